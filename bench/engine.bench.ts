@@ -2,14 +2,14 @@
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { Kernel } from '../src/engine/kernel';
 import type { RunSpec } from '../src/engine/spec';
-import { specOf } from '../src/engine/testing/driver';
+import { createTestSpec } from '../src/engine/testing/driver';
 import { Trace } from '../src/engine/trace';
 import { measureBestRate } from './measure';
 import type { Bench, BenchResult } from './types';
 
 /** The same settings as the yardstick: delays of 10 to 15 ms, timeouts of 100 to 200 ms, heartbeats every 50 ms. */
 function createSpec(nodes: number): RunSpec {
-  const base = specOf(raft, {
+  const base = createTestSpec(raft, {
     nodes,
     timers: true,
     params: { electionTimeoutMs: [100, 200], heartbeatMs: 50 },
@@ -26,7 +26,7 @@ function runEvents(nodes: number, events: number, isTraced: boolean): number {
     kernel.observe({ trace, facts: [], onStep: null });
   }
   while (kernel.events < events && kernel.step());
-  if (kernel.view.seats.length !== 1) throw new Error(`no leader after ${kernel.events} events`);
+  if (kernel.view.leaderships.length !== 1) throw new Error(`no leader after ${kernel.events} events`);
   return kernel.events;
 }
 

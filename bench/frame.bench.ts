@@ -3,8 +3,8 @@
  * time. Rendering is measured in e2e/bench and needs most of a frame, so the simulation may use only 5%.
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { cruise } from '../src/narration/cruise';
-import type { Cruise } from '../src/narration/cruise';
+import { advanceAutoPlayback } from '../src/narration/cruise';
+import type { AutoPlaybackState } from '../src/narration/cruise';
 import { loadProperties } from '../src/properties/registry';
 import type { Scenario } from '../src/scenario/types';
 import { createSession } from '../src/session/createSession';
@@ -32,10 +32,10 @@ const SCENARIO: Scenario = {
 
 /** Returns a function that advances by one frame, at `msPerSecond` simulated ms per second, or at Auto speed if null. */
 function createFrameStepper(session: Session, msPerSecond: number | null): () => void {
-  let at: Cruise = { exactUs: 0, msPerSecond: 50 };
+  let at: AutoPlaybackState = { exactUs: 0, msPerSecond: 50 };
   return () => {
     if (msPerSecond === null) {
-      at = cruise(session, at, FRAME_MS / 1000, EVENTS_PER_FRAME);
+      at = advanceAutoPlayback(session, at, FRAME_MS / 1000, EVENTS_PER_FRAME);
     } else {
       at = { ...at, exactUs: at.exactUs + msPerSecond * FRAME_MS };
       session.advanceTo(Math.floor(at.exactUs), EVENTS_PER_FRAME);

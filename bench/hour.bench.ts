@@ -3,8 +3,8 @@
  * time to simulate, to seek and to find the key events. Needs `--expose-gc`.
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { Stream } from '../src/lib/random';
-import { beatsOf } from '../src/narration/beats';
+import { RandomStream } from '../src/lib/random';
+import { getKeyEvents } from '../src/narration/beats';
 import { loadProperties } from '../src/properties/registry';
 import type { Scenario } from '../src/scenario/types';
 import { createSession } from '../src/session/createSession';
@@ -74,7 +74,7 @@ function compute(session: Session, minute: number): number {
 
 /** The 95th percentile of the time for a random seek, in seconds. */
 function measureSeekP95(session: Session): number {
-  const positions = new Stream('places');
+  const positions = new RandomStream('places');
   const durations = Array.from({ length: SEEKS }, () => {
     const us = positions.between(0, MINUTES * MINUTE_US);
     return measureSeconds(() => session.seekUs(us));
@@ -113,7 +113,7 @@ function measure(): BenchResult[] {
   const beforeKeyEvents = sum(measureMemory(true));
   let keyEvents = 0;
   const keyEventSeconds = measureSeconds(() => {
-    keyEvents = beatsOf(session).all.length;
+    keyEvents = getKeyEvents(session).all.length;
   });
   if (keyEvents < 300) throw new Error(`the hour has only ${keyEvents} key events`);
   const total = sum(measureMemory(true));

@@ -3,7 +3,7 @@
  * percentile matters more than the mean.
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { Stream } from '../src/lib/random';
+import { RandomStream } from '../src/lib/random';
 import { loadProperties } from '../src/properties/registry';
 import { createSession } from '../src/session/createSession';
 import { measureSeconds } from './measure';
@@ -29,7 +29,7 @@ function measureSeekP95Ms(nodes: number): number {
   const session = createSession({ v: 2, algorithm: 'raft', nodes, seed: '1', commands }, raft);
   session.seekUs(SPAN_US);
   if (session.frontier.us < SPAN_US) throw new Error(`the run ended at ${session.frontier.us} us`);
-  const positions = new Stream('places');
+  const positions = new RandomStream('places');
   const seek = (): number => {
     const us = positions.between(0, SPAN_US);
     const seconds = measureSeconds(() => session.seekUs(us));

@@ -5,11 +5,11 @@
 import { join } from 'node:path';
 import { defineConfig } from 'playwright/test';
 import type { PlaywrightTestConfig } from 'playwright/test';
-import type { Guard } from '../e2e/support/test';
+import type { ConclaveFixtures } from '../e2e/support/test';
 import { findBrowser, CHROMIUM_MISSING_MESSAGE, LAUNCH_ARGS } from '../scripts/lib/findBrowser.mjs';
 import { ROOT } from '../scripts/lib/project.mjs';
 
-type Config = PlaywrightTestConfig<Guard>;
+type Config = PlaywrightTestConfig<ConclaveFixtures>;
 
 const mode = process.env['E2E_DEEP'] ?? 'quick';
 const port = Number(process.env['E2E_PORT'] ?? 4174);
@@ -29,8 +29,8 @@ const TESTS: Config = {
     ['html', { open: 'never', outputFolder: join(ROOT, 'playwright-report') }],
   ],
   use: {
-    hurry: 6,
-    rests: mode !== 'quick',
+    speedFactor: 6,
+    runsIdleCallbacks: mode !== 'quick',
     trace: { mode: 'on-first-retry', screenshots: false, sources: false },
     launchOptions: { executablePath, args: [...LAUNCH_ARGS, ...SHORT_LIVED_PAGE_ARGS] },
   },
@@ -39,7 +39,7 @@ const TESTS: Config = {
 /** Screenshots and benchmarks run the page at its real speed. */
 const REAL_SPEED: Config = {
   reporter: [['list']],
-  use: { hurry: 1, rests: true, launchOptions: { executablePath, args: LAUNCH_ARGS } },
+  use: { speedFactor: 1, runsIdleCallbacks: true, launchOptions: { executablePath, args: LAUNCH_ARGS } },
 };
 
 const SCREENSHOTS: Config = {
@@ -81,7 +81,7 @@ const MODES: Record<string, Config> = {
     workers: 1,
     timeout: 180_000,
     globalTimeout: 900_000,
-    use: { ...REAL_SPEED.use, alone: true },
+    use: { ...REAL_SPEED.use, isolatedContext: true },
   },
 };
 
@@ -90,7 +90,7 @@ if (selected === undefined) {
   throw new Error(`Unknown mode '${mode}'. Use one of: ${Object.keys(MODES).join(', ')}.`);
 }
 
-export default defineConfig<Guard>({
+export default defineConfig<ConclaveFixtures>({
   // Playwright empties this folder before each run, so the JSON reports are written next to it.
   outputDir: join(ROOT, 'test-results/page'),
   workers: 2,

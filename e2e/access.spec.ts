@@ -3,13 +3,13 @@
  * reduced motion and both themes.
  */
 import type { Page } from 'playwright/test';
-import { Conclave } from './support/conclave';
-import { PHONE, readGeometry } from './support/geometry';
-import { stateOf } from './support/states';
+import { ConclavePage } from './support/conclave';
+import { PHONE_MIN_SIZES, checkLayout } from './support/geometry';
+import { findStateMoment } from './support/states';
 import { expect, SLOW, test } from './support/test';
 
 /** Doubles the root font size before the first render, like the browser's text size setting. */
-async function largeText(page: Page): Promise<void> {
+async function enableLargeText(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const enlarge = (): void => {
       if (document.documentElement !== null) document.documentElement.style.fontSize = '200%';
@@ -19,54 +19,54 @@ async function largeText(page: Page): Promise<void> {
   });
 }
 
-const twin = (page: Page) => page.getByRole('region', { name: 'Text description of the run' });
+const getTextAlternative = (page: Page) => page.getByRole('region', { name: 'Text description of the run' });
 
 test("the text alternative describes a leader crash and the new election", async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-  const words = twin(page);
-  await expect(words).toContainText(
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  const description = getTextAlternative(page);
+  await expect(description).toContainText(
     /At [\d,.]+ ms, after event \d+\. The run is paused\. Leader: n\d\./,
   );
-  const old = /Leader: (n\d)\./.exec((await words.textContent()) ?? '')?.[1] ?? '';
-  await expect(words.getByRole('list', { name: 'Network links' })).toHaveText('All links are up.');
+  const old = /Leader: (n\d)\./.exec((await description.textContent()) ?? '')?.[1] ?? '';
+  await expect(description.getByRole('list', { name: 'Network links' })).toHaveText('All links are up.');
 
   await page.keyboard.press('c');
-  await expect(words).toContainText('There is no leader.');
-  await expect(words.getByRole('list', { name: 'Node states' })).toContainText(`${old}: crashed`);
+  await expect(description).toContainText('There is no leader.');
+  await expect(description.getByRole('list', { name: 'Node states' })).toContainText(`${old}: crashed`);
 
-  const heard: string[] = [];
-  const asked = words.getByRole('list', { name: 'Messages in flight' });
+  const messageLines: string[] = [];
+  const messageList = description.getByRole('list', { name: 'Messages in flight' });
   for (let presses = 0; presses < 60; presses += 1) {
     await page.keyboard.press('ArrowRight');
-    heard.push(...(await asked.getByRole('listitem').allTextContents()));
-    if (!((await words.textContent()) ?? '').includes('There is no leader.')) break;
+    messageLines.push(...(await messageList.getByRole('listitem').allTextContents()));
+    if (!((await description.textContent()) ?? '').includes('There is no leader.')) break;
   }
-  await expect(words).toContainText(/Leader: n\d\./);
-  await expect(words).not.toContainText(`Leader: ${old}.`);
-  const requests = heard.filter((line) => /^RequestVote.* from n\d to n\d$/.test(line));
+  await expect(description).toContainText(/Leader: n\d\./);
+  await expect(description).not.toContainText(`Leader: ${old}.`);
+  const requests = messageLines.filter((line) => /^RequestVote.* from n\d to n\d$/.test(line));
   expect(new Set(requests).size, 'requests and votes are told on their way').toBeGreaterThan(3);
-  const next = /Leader: (n\d)\./.exec((await words.textContent()) ?? '')?.[1] ?? '';
-  await expect(words).toContainText(new RegExp(`${next}: \\w+, term \\d+, is the leader`));
+  const next = /Leader: (n\d)\./.exec((await description.textContent()) ?? '')?.[1] ?? '';
+  await expect(description).toContainText(new RegExp(`${next}: \\w+, term \\d+, is the leader`));
 });
 
 test(
   "the text alternative is not a live region, reports partitions and holds, and matches the node labels",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
-    const words = twin(page);
-    await expect(words.getByRole('list', { name: 'Network links' })).toContainText(
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+    const description = getTextAlternative(page);
+    await expect(description.getByRole('list', { name: 'Network links' })).toContainText(
       'Partitioned into 2 groups',
     );
     expect(
-      await words.locator('[aria-live], [role=status], [role=log], [role=alert]').count(),
+      await description.locator('[aria-live], [role=status], [role=log], [role=alert]').count(),
     ).toBe(0);
-    const said = await conclave.said();
-    await expect(conclave.twin.getByRole('listitem')).toHaveText([...said]);
+    const nodeLabels = await conclave.getNodeLabels();
+    await expect(conclave.nodeStates.getByRole('listitem')).toHaveText([...nodeLabels]);
     await page.keyboard.press('w');
-    await expect(words).toContainText('Events are on hold.');
+    await expect(description).toContainText('Events are on hold.');
   },
 );
 
@@ -74,7 +74,7 @@ for (const [how, prepare] of [
   [
     'text at 200 %',
     async (page: Page) => {
-      await largeText(page);
+      await enableLargeText(page);
     },
   ],
   [
@@ -96,15 +96,15 @@ for (const [how, prepare] of [
     async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await prepare(page);
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       for (const state of ['rest', 'two-leaders'] as const) {
-        await conclave.openAfresh((await stateOf(state, 'raft', 5)).fragment);
+        await conclave.openWithFullLoad((await findStateMoment(state, 'raft', 5)).fragment);
         const close = conclave.notices.getByRole('button', { name: 'Close' });
         while ((await close.count()) > 0) await close.first().click();
-        const { faults } = await readGeometry(page, { ...PHONE, caption: 15 });
+        const { faults } = await checkLayout(page, { ...PHONE_MIN_SIZES, caption: 15 });
         expect.soft(faults, `${how}, ${state}`).toEqual([]);
       }
-      await conclave.openAfresh((await stateOf('rest', 'raft', 5)).fragment);
+      await conclave.openWithFullLoad((await findStateMoment('rest', 'raft', 5)).fragment);
       const old = await conclave.leader();
       await conclave.node(old).click();
       await conclave.toolbar(old).getByRole('button', { name: 'Crash' }).click();
@@ -125,7 +125,7 @@ for (const [how, prepare] of [
 }
 
 test("200% text size also enlarges the text in the cluster view", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   const sizes = async (): Promise<readonly number[]> => {
     const name = conclave.stage.getByText('n1', { exact: true }).first();
     const caption = page.locator('[data-caption]');
@@ -141,12 +141,12 @@ test("200% text size also enlarges the text in the cluster view", SLOW, async ({
       await page.getByRole('heading', { level: 1 }).evaluate(px),
     ];
   };
-  const { fragment } = await stateOf('rest', 'raft', 5);
+  const { fragment } = await findStateMoment('rest', 'raft', 5);
   await page.setViewportSize({ width: 1920, height: 1200 });
   await conclave.open(fragment);
   const before = await sizes();
-  await largeText(page);
-  await conclave.openAfresh(fragment);
+  await enableLargeText(page);
+  await conclave.openWithFullLoad(fragment);
   const after = await sizes();
   after.forEach((px, index) => expect(px / (before[index] ?? 0)).toBeGreaterThan(1.6));
 });
@@ -155,14 +155,14 @@ test("selection, focus and marks are distinguishable in forced colors", async ({
   page,
 }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-  const look = (name: string) =>
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  const getColors = (name: string) =>
     conclave.button(name).evaluate((element) => {
       const { backgroundColor, color, borderColor } = getComputedStyle(element);
       return { backgroundColor, color, borderColor };
     });
-  const [focus, all] = [await look('Focus'), await look('All')];
+  const [focus, all] = [await getColors('Focus'), await getColors('All')];
   expect(focus.backgroundColor).not.toBe(all.backgroundColor);
   expect(focus.color).not.toBe(focus.backgroundColor);
   await conclave.button('All').focus();
@@ -184,8 +184,8 @@ test("selection, focus and marks are distinguishable in forced colors", async ({
       name: paint('.label-name'),
     };
   });
-  for (const [mark, colour] of Object.entries(marks)) {
-    if (mark !== 'ground') expect(colour, mark).not.toBe(marks.ground);
+  for (const [mark, color] of Object.entries(marks)) {
+    if (mark !== 'ground') expect(color, mark).not.toBe(marks.ground);
   }
   const leader = await conclave.leader();
   const fill = (id: string) =>
@@ -200,7 +200,7 @@ test.describe('reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
   test("starts paused and moves nodes without animation", SLOW, async ({ page }) => {
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
     await conclave.expectPlaying(false);
     const durations = await page.evaluate(() =>
@@ -212,24 +212,24 @@ test.describe('reduced motion', () => {
       }),
     );
     expect(durations).toEqual([]);
-    const seats = async (): Promise<string> => {
+    const getPositions = async (): Promise<string> => {
       const all: string[] = [];
       for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-        const { x, y } = await conclave.middleOf(id);
+        const { x, y } = await conclave.getNodeCenter(id);
         all.push(`${Math.round(x)} ${Math.round(y)}`);
       }
       return all.join(', ');
     };
-    const before = await seats();
+    const before = await getPositions();
     await page.keyboard.press('Shift+Digit1');
     await page.keyboard.press('Shift+Digit2');
     await page.keyboard.press('k');
     await page.keyboard.press('Enter');
     await expect(conclave.button('Heal')).toBeVisible();
-    await expect.poll(seats).not.toBe(before);
-    const at = await seats();
+    await expect.poll(getPositions).not.toBe(before);
+    const at = await getPositions();
     await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => done(null))));
-    expect(await seats(), 'no glide').toBe(at);
+    expect(await getPositions(), 'no glide').toBe(at);
   });
 });
 
@@ -237,7 +237,7 @@ test("the theme follows the system until the user chooses one, and can follow it
   page,
 }) => {
   await page.emulateMedia({ colorScheme: 'light' });
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const root = page.locator('html');
   await expect(root).toHaveAttribute('data-theme', 'paper');

@@ -6,22 +6,22 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { CLASS_LESSON, classPile } from '../src/lessons/testing/answers';
-import { Conclave } from './support/conclave';
+import { GRADING_TEST_LESSON, createClassSubmissions } from '../src/lessons/testing/answers';
+import { ConclavePage } from './support/conclave';
 import { expect, LONG, test } from './support/test';
 
-const start = promisify(execFile);
+const execFileAsync = promisify(execFile);
 
 /** Returns the CSV that `sim grade --out` writes. */
-async function graded(answers: string | Buffer, base: string): Promise<string> {
+async function gradeWithCli(answers: string | Buffer, base: string): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'conclave-'));
   try {
     const [lesson, text] = [join(folder, 'lesson.json'), join(folder, 'answers.txt')];
-    await writeFile(lesson, JSON.stringify(CLASS_LESSON));
+    await writeFile(lesson, JSON.stringify(GRADING_TEST_LESSON));
     await writeFile(text, answers);
     const out = join(folder, 'grades.csv');
     const args = ['scripts/sim.mjs', 'grade', lesson, text, '--out', out, '--base', base];
-    await start(process.execPath, args);
+    await execFileAsync(process.execPath, args);
     return await readFile(out, 'utf8');
   } finally {
     await rm(folder, { recursive: true });
@@ -33,10 +33,10 @@ test(
   LONG,
   async ({ page, context }) => {
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
     await page.keyboard.press('s');
-    const buffer = Buffer.from(JSON.stringify(CLASS_LESSON));
+    const buffer = Buffer.from(JSON.stringify(GRADING_TEST_LESSON));
     await page
       .locator('input[type=file]')
       .setInputFiles({ name: 'lesson.json', mimeType: 'application/json', buffer });
@@ -54,7 +54,7 @@ test(
     await expect(lesson.getByRole('button', { name: 'Copied' })).toBeVisible();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
 
-    const { text, expected } = await classPile();
+    const { text, expected } = await createClassSubmissions();
     const answers = `Hello,\nhere is mine: ${copied}.\n${text}`;
     await conclave.button('For teachers: check answers').click();
     await conclave.dialog.getByRole('textbox', { name: 'Answers' }).fill(answers);
@@ -63,7 +63,7 @@ test(
     await expect(rows).toHaveCount(expected.length + 2);
     await expect(rows.nth(1)).toContainText(/Ada =1\+1.*Crash it.*Solved/);
     const table = await conclave.dialog.locator('textarea[readonly]').inputValue();
-    expect(`\ufeff${table}`).toBe((await graded(answers, page.url())).replaceAll('\r\n', '\n'));
+    expect(`\ufeff${table}`).toBe((await gradeWithCli(answers, page.url())).replaceAll('\r\n', '\n'));
     const solved = expected.filter((one) => one.solved).length + 1;
     await expect(conclave.dialog).toContainText(`${solved} of ${expected.length + 1} solved`);
 
@@ -85,6 +85,6 @@ test(
       page.waitForEvent('download'),
       conclave.button('Save as CSV').click(),
     ]);
-    expect(await readFile(await download.path(), 'utf8')).toBe(await graded(csv, page.url()));
+    expect(await readFile(await download.path(), 'utf8')).toBe(await gradeWithCli(csv, page.url()));
   },
 );

@@ -2,24 +2,24 @@
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
-import { INJECTED, breakPart, breakable, brokenFromTheStart } from './support/breaking';
-import { brokenLinks } from './support/broken';
-import { Conclave } from './support/conclave';
-import { openLesson, openNotes } from './support/lecture';
-import { SERVICES, WORKLOADS } from './support/services';
-import { stateOf } from './support/states';
+import { INJECTED_ERROR_PATTERN, injectRenderError, installErrorInjection, injectRenderErrorOnLoad } from './support/breaking';
+import { createBrokenLinks } from './support/broken';
+import { ConclavePage } from './support/conclave';
+import { openLesson, openSpeakerNotes } from './support/lecture';
+import { SERVICE_ALGORITHMS, WORKLOAD_ALGORITHM_PAIRS } from './support/services';
+import { findStateMoment } from './support/states';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
 /** Returns one string per violating element, with the rule and the reason. */
-async function findings(page: Page): Promise<readonly string[]> {
+async function getAxeViolations(page: Page): Promise<readonly string[]> {
   const { violations } = await new AxeBuilder({ page }).withTags(TAGS).analyze();
   return violations.flatMap(({ id, impact, nodes }) =>
     nodes.map(({ html, failureSummary }) => `${id} (${impact}): ${html}\n${failureSummary}`),
   );
 }
 
-test.use({ tolerated: [INJECTED] });
+test.use({ tolerated: [INJECTED_ERROR_PATTERN] });
 
 for (const theme of ['paper', 'night'] as const) {
   // A unit test already checks color contrast, so the dark theme runs only with the deep tests.
@@ -29,253 +29,253 @@ for (const theme of ['paper', 'night'] as const) {
     test.use({ colorScheme: theme === 'night' ? 'dark' : 'light' });
 
     test(`the initial view and two leaders have no violations, ${theme}`, async ({ page }) => {
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       await conclave.open();
       await conclave.pause();
-      expect(await findings(page)).toEqual([]);
-      await conclave.openAfresh((await stateOf('two-leaders', 'raft', 5)).fragment);
-      expect(await findings(page), 'two leaders').toEqual([]);
+      expect(await getAxeViolations(page)).toEqual([]);
+      await conclave.openWithFullLoad((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+      expect(await getAxeViolations(page), 'two leaders').toEqual([]);
     });
 
     test(`the comparison view and the Guarantees dialog have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       await conclave.open();
       await page.keyboard.press('v');
       await conclave.button('Compare Raft with Bully').click();
       await expect(conclave.stage).toHaveCount(2);
       await page.keyboard.press('c');
       await page.keyboard.press('n');
-      expect(await findings(page)).toEqual([]);
+      expect(await getAxeViolations(page)).toEqual([]);
       await conclave.button('Guarantees').click();
       await expect(conclave.dialog).toBeVisible();
-      expect(await findings(page), 'promises').toEqual([]);
+      expect(await getAxeViolations(page), 'promises').toEqual([]);
     });
 
     test(`the embed form and the embedded view have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
-      await conclave.open((await stateOf('election', 'raft', 5)).fragment);
+      const conclave = new ConclavePage(page);
+      await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
       await page.keyboard.press('s');
       await conclave.dialog.getByText('Embed', { exact: true }).click();
       const code = conclave.dialog.getByRole('textbox', { name: 'Embed code' });
       await expect(code).toBeVisible();
-      expect(await findings(page), 'the code').toEqual([]);
+      expect(await getAxeViolations(page), 'the code').toEqual([]);
       await page.goto(/src="([^"]+)"/.exec(await code.inputValue())?.[1] ?? '');
       await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
-      expect(await findings(page)).toEqual([]);
+      expect(await getAxeViolations(page)).toEqual([]);
     });
 
     test(`an election, a crash and 25 nodes have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       for (const state of ['election', 'crashed'] as const) {
-        await conclave.openAfresh((await stateOf(state, 'raft', 5)).fragment);
-        expect(await findings(page), state).toEqual([]);
+        await conclave.openWithFullLoad((await findStateMoment(state, 'raft', 5)).fragment);
+        expect(await getAxeViolations(page), state).toEqual([]);
       }
-      await conclave.openAfresh((await stateOf('rest', 'bully', 25)).fragment);
-      expect(await findings(page), '25 nodes').toEqual([]);
+      await conclave.openWithFullLoad((await findStateMoment('rest', 'bully', 25)).fragment);
+      expect(await getAxeViolations(page), '25 nodes').toEqual([]);
     });
 
     test(`the ring and two-tier layouts have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       for (const algorithm of ['ring', 'chubby']) {
-        await conclave.openAfresh((await stateOf('election', algorithm, 5)).fragment);
-        expect(await findings(page), algorithm).toEqual([]);
+        await conclave.openWithFullLoad((await findStateMoment('election', algorithm, 5)).fragment);
+        expect(await getAxeViolations(page), algorithm).toEqual([]);
       }
     });
 
     test(`services and workloads have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
-      for (const algorithm of SERVICES) {
-        await conclave.openAfresh((await stateOf('election', algorithm, 5)).fragment);
-        expect(await findings(page), algorithm).toEqual([]);
+      const conclave = new ConclavePage(page);
+      for (const algorithm of SERVICE_ALGORITHMS) {
+        await conclave.openWithFullLoad((await findStateMoment('election', algorithm, 5)).fragment);
+        expect(await getAxeViolations(page), algorithm).toEqual([]);
       }
-      for (const [kind, algorithm] of WORKLOADS) {
-        const moment = await stateOf('election', algorithm, 5, { workload: { kind } });
-        await conclave.openAfresh(moment.fragment);
-        expect(await findings(page), kind).toEqual([]);
+      for (const [kind, algorithm] of WORKLOAD_ALGORITHM_PAIRS) {
+        const moment = await findStateMoment('election', algorithm, 5, { workload: { kind } });
+        await conclave.openWithFullLoad(moment.fragment);
+        expect(await getAxeViolations(page), kind).toEqual([]);
       }
       await conclave.button('Settings').click();
       await expect(conclave.dialog.getByRole('combobox', { name: 'Workload' })).toBeVisible();
-      expect(await findings(page), 'set-up').toEqual([]);
+      expect(await getAxeViolations(page), 'set-up').toEqual([]);
     });
 
     test(`the panels and the node toolbar have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
-      await conclave.open((await stateOf('election', 'raft', 5)).fragment);
+      const conclave = new ConclavePage(page);
+      await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
       await conclave.node('n2').click();
       await expect(conclave.toolbar('n2')).toBeVisible();
-      expect(await findings(page), 'toolbar').toEqual([]);
+      expect(await getAxeViolations(page), 'toolbar').toEqual([]);
       await page.keyboard.press('Escape');
       await conclave.button('Why').click();
       for (const name of ['Why', 'Node', 'Events', 'Checks']) {
         await page.getByRole('tab', { name }).click();
         await expect(page.getByRole('tabpanel', { name })).not.toBeEmpty();
-        expect(await findings(page), name).toEqual([]);
+        expect(await getAxeViolations(page), name).toEqual([]);
       }
     });
 
     test(`the main dialogs have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       await conclave.open();
       for (const name of ['Scenarios', 'Share', 'Shortcuts']) {
         await conclave.button(name).click();
         await expect(conclave.dialog).toBeVisible();
         await expect(conclave.dialog.getByText(/^(Loading|Creating)/)).toHaveCount(0);
-        expect(await findings(page), name).toEqual([]);
+        expect(await getAxeViolations(page), name).toEqual([]);
         await page.keyboard.press('Escape');
         await expect(conclave.dialog).toHaveCount(0);
       }
     });
 
     test(`the grading dialog has no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       await conclave.open();
       await page.keyboard.press('Control+k');
       await conclave.dialog.getByRole('combobox').fill('answers');
       await conclave.dialog.getByRole('option', { name: /^Check student answers/ }).click();
-      const { fragment } = await stateOf('crashed', 'raft', 5);
+      const { fragment } = await findStateMoment('crashed', 'raft', 5);
       const text = `Ada: ${fragment}\nBob: ${fragment.slice(0, 60)}`;
       await conclave.dialog.getByRole('textbox', { name: 'Answers' }).fill(text);
       await conclave.button('Check').click();
       await expect(conclave.dialog.getByRole('row')).toHaveCount(3);
-      expect(await findings(page)).toEqual([]);
+      expect(await getAxeViolations(page)).toEqual([]);
     });
 
     test(`pending events, menus, the command palette and settings have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
-      await conclave.open((await stateOf('election', 'raft', 5)).fragment);
+      const conclave = new ConclavePage(page);
+      await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
       await page.keyboard.press('2');
       await page.keyboard.press('m');
       await expect(page.getByRole('menu')).toBeVisible();
-      expect(await findings(page), 'menu of a node').toEqual([]);
+      expect(await getAxeViolations(page), 'menu of a node').toEqual([]);
       await page.keyboard.press('Escape');
       await page.keyboard.press('e');
       await expect(page.getByRole('button', { name: 'Deliver now' })).toBeVisible();
-      expect(await findings(page), 'acts on a message').toEqual([]);
+      expect(await getAxeViolations(page), 'acts on a message').toEqual([]);
       await page.keyboard.press('Escape');
       await page.keyboard.press('w');
       const lines = page.getByRole('list', { name: /^Pending events/ }).getByRole('button');
       await expect(lines.first()).toBeFocused();
       await page.keyboard.press('5');
       await expect(lines.first()).toContainText('overdue');
-      expect(await findings(page), 'choosing').toEqual([]);
+      expect(await getAxeViolations(page), 'choosing').toEqual([]);
       await page.keyboard.press('d');
       await expect(page.getByRole('list', { name: 'Actions in this run' })).toBeVisible();
-      expect(await findings(page), 'what you did').toEqual([]);
+      expect(await getAxeViolations(page), 'what you did').toEqual([]);
       for (const [key, name] of [
         ['Control+k', 'Search commands'],
         ['a', 'Network settings'],
       ] as const) {
         await page.keyboard.press(key);
         await expect(conclave.dialog.getByRole('heading', { name })).toBeVisible();
-        expect(await findings(page), name).toEqual([]);
+        expect(await getAxeViolations(page), name).toEqual([]);
         await page.keyboard.press('Escape');
         await expect(conclave.dialog).toHaveCount(0);
       }
       await conclave.button('Settings').click();
       await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
-      expect(await findings(page), 'set-up').toEqual([]);
+      expect(await getAxeViolations(page), 'set-up').toEqual([]);
     });
 
     test(`the lesson editor has no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
-      await conclave.open((await stateOf('election', 'raft', 5)).fragment);
+      const conclave = new ConclavePage(page);
+      await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
       await page.keyboard.press('Shift+L');
       const panel = page.getByRole('complementary', { name: 'Write a lesson' });
       const question = panel.getByRole('button', { name: 'Which node will be the next leader?' });
       await expect(question).toBeVisible();
-      expect(await findings(page), 'a scene').toEqual([]);
+      expect(await getAxeViolations(page), 'a scene').toEqual([]);
       await question.click();
       await panel.getByRole('button', { name: 'When is answer 1 correct?' }).click();
       await expect(panel.getByRole('group', { name: 'This answer is correct if' })).toBeVisible();
-      expect(await findings(page), 'its question').toEqual([]);
+      expect(await getAxeViolations(page), 'its question').toEqual([]);
       await panel.getByRole('button', { name: 'Save and share' }).click();
       await expect(panel.getByRole('list')).toContainText('1 scene');
-      expect(await findings(page), 'save and share').toEqual([]);
+      expect(await getAxeViolations(page), 'save and share').toEqual([]);
     });
 
     test(`the error page for a broken link has no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
-      const [broken] = await brokenLinks();
+      const conclave = new ConclavePage(page);
+      const [broken] = await createBrokenLinks();
       await page.goto(`./${broken?.fragment}`);
       await expect(conclave.button('Open the default scenario')).toBeVisible();
-      expect(await findings(page)).toEqual([]);
+      expect(await getAxeViolations(page)).toEqual([]);
     });
 
     test(
       `presentation mode, the timeline and the glossary have no violations, ${theme}`,
       SLOW,
       async ({ page }) => {
-        const conclave = new Conclave(page);
-        await conclave.open((await stateOf('election', 'raft', 5)).fragment);
+        const conclave = new ConclavePage(page);
+        await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
         await page.keyboard.press('f');
         await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
-        expect(await findings(page), 'present').toEqual([]);
+        expect(await getAxeViolations(page), 'present').toEqual([]);
         await page.keyboard.press('f');
         await conclave.button('Timeline').click();
         await expect(page.getByRole('grid')).toBeVisible();
-        expect(await findings(page), 'timeline').toEqual([]);
-        await conclave.openAfresh((await stateOf('election', 'raft', 5)).fragment);
+        expect(await getAxeViolations(page), 'timeline').toEqual([]);
+        await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
         await page.keyboard.press('Shift+G');
         await expect(conclave.dialog).toBeVisible();
-        expect(await findings(page), 'glossary').toEqual([]);
+        expect(await getAxeViolations(page), 'glossary').toEqual([]);
       },
     );
 
     test(`a presented lesson and its speaker notes have no violations, ${theme}`, SLOW, async ({ page, context }) => {
       await openLesson(page, 'ring');
-      const notes = await openNotes(page, context);
-      expect(await findings(notes), 'notes').toEqual([]);
+      const notes = await openSpeakerNotes(page, context);
+      expect(await getAxeViolations(notes), 'notes').toEqual([]);
       await page.keyboard.press('f');
       await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
-      expect(await findings(page), 'question').toEqual([]);
+      expect(await getAxeViolations(page), 'question').toEqual([]);
       for (const answer = page.getByText('Correct.'); (await answer.count()) === 0;)
         await page.keyboard.press('PageDown');
-      expect(await findings(page), 'answer').toEqual([]);
+      expect(await getAxeViolations(page), 'answer').toEqual([]);
     });
 
     test(`the error fallbacks have no violations, ${theme}`, SLOW, async ({ page }) => {
-      await breakable(page);
-      await brokenFromTheStart(page, { name: 'data-node', value: /./ });
+      await installErrorInjection(page);
+      await injectRenderErrorOnLoad(page, { name: 'data-node', value: /./ });
       await page.goto('./');
       const alert = page.getByRole('alert').filter({ hasText: 'The cluster view stopped working' });
       await expect(alert.getByRole('list', { name: 'Node states' })).toBeVisible();
-      expect(await findings(page), 'a part').toEqual([]);
-      await breakPart(page, { name: 'data-panel', value: /open/ });
+      expect(await getAxeViolations(page), 'a part').toEqual([]);
+      await injectRenderError(page, { name: 'data-panel', value: /open/ });
       await page.getByRole('button', { name: 'Why', exact: true }).click();
       await expect(page.getByRole('heading', { name: 'Something went wrong' })).toBeVisible();
-      expect(await findings(page), 'the page').toEqual([]);
+      expect(await getAxeViolations(page), 'the page').toEqual([]);
     });
 
     test(`the 320 px and landscape phone layouts have no violations, ${theme}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       for (const [width, height] of [
         [320, 640],
         [844, 390],
       ] as const) {
         await page.setViewportSize({ width, height });
-        await conclave.openAfresh((await stateOf('election', 'raft', 5)).fragment);
-        expect(await findings(page), `${width}`).toEqual([]);
+        await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
+        expect(await getAxeViolations(page), `${width}`).toEqual([]);
         await conclave.button('Why').click();
         await expect(page.getByRole('tabpanel')).not.toBeEmpty();
-        expect(await findings(page), `${width}, panel`).toEqual([]);
+        expect(await getAxeViolations(page), `${width}, panel`).toEqual([]);
       }
     });
 
     test(`the phone layout, its settings and its bottom sheet have no violations, ${theme}`, SLOW, async ({ page }) => {
       await page.setViewportSize({ width: 390, height: 844 });
-      const conclave = new Conclave(page);
-      await conclave.open((await stateOf('election', 'raft', 5)).fragment);
-      expect(await findings(page)).toEqual([]);
+      const conclave = new ConclavePage(page);
+      await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
+      expect(await getAxeViolations(page)).toEqual([]);
       await conclave.button('Settings and more').click();
       await expect(conclave.dialog).toBeVisible();
-      expect(await findings(page), 'more').toEqual([]);
+      expect(await getAxeViolations(page), 'more').toEqual([]);
       await conclave.dialog.getByRole('button', { name: 'Settings', exact: true }).click();
       await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
-      expect(await findings(page), 'set-up').toEqual([]);
+      expect(await getAxeViolations(page), 'set-up').toEqual([]);
       await page.keyboard.press('Escape');
       await conclave.button('Why').click();
       await expect(page.getByRole('tabpanel')).not.toBeEmpty();
-      expect(await findings(page), 'sheet').toEqual([]);
+      expect(await getAxeViolations(page), 'sheet').toEqual([]);
     });
   });
 }

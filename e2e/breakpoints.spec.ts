@@ -5,8 +5,8 @@
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { linkTo, momentOf } from './support/moments';
+import { ConclavePage } from './support/conclave';
+import { createShareLink, findFirstMoment } from './support/moments';
 import type { Scenario } from '../src/scenario/types';
 
 const CRASH: Scenario = {
@@ -17,42 +17,42 @@ const CRASH: Scenario = {
   commands: [{ atMs: 1200, do: 'crash', node: 'leader' }],
 };
 
-async function openStops(conclave: Conclave): Promise<Locator> {
+async function openBreakpointsDialog(conclave: ConclavePage): Promise<Locator> {
   await conclave.page.keyboard.press('b');
-  const sheet = conclave.page.getByRole('dialog', { name: 'Breakpoints and loop' });
-  await expect(sheet).toBeVisible();
-  return sheet;
+  const dialog = conclave.page.getByRole('dialog', { name: 'Breakpoints and loop' });
+  await expect(dialog).toBeVisible();
+  return dialog;
 }
 
 /** Opens the scenario paused after its first event. */
-async function openAtStart(conclave: Conclave, scenario: Scenario): Promise<void> {
-  const { hash } = await momentOf(scenario, ({ events }) => events === 1);
-  await conclave.open(await linkTo(scenario, { event: 1, hash }));
+async function openAtStart(conclave: ConclavePage, scenario: Scenario): Promise<void> {
+  const { hash } = await findFirstMoment(scenario, ({ events }) => events === 1);
+  await conclave.open(await createShareLink(scenario, { event: 1, hash }));
   await conclave.expectPlaying(false);
 }
 
 test("pauses each time a leader is established, at the highest speed", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await openAtStart(conclave, CRASH);
-  const sheet = await openStops(conclave);
-  await sheet.getByRole('checkbox', { name: 'a node becomes the leader' }).check();
-  await sheet.getByRole('button', { name: 'Close' }).click();
-  await expect(sheet).toHaveCount(0);
+  const dialog = await openBreakpointsDialog(conclave);
+  await dialog.getByRole('checkbox', { name: 'a node becomes the leader' }).check();
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(dialog).toHaveCount(0);
   for (let step = 0; step < 16; step++) await page.keyboard.press('+');
   await expect(page.getByText('100,000 ms/s')).toBeVisible();
 
-  const first = await momentOf(CRASH, ({ world }) => world.seats.length === 1);
+  const first = await findFirstMoment(CRASH, ({ world }) => world.leaderships.length === 1);
   await page.keyboard.press('Space');
   await expect(conclave.caption).toContainText(
     'Paused at a breakpoint: a node becomes the leader.',
   );
   await conclave.expectPlaying(false);
   await conclave.expectMs(first.us);
-  await expect.poll(() => conclave.address()?.at?.event).toBe(first.event);
+  await expect.poll(() => conclave.getLinkInUrl()?.at?.event).toBe(first.event);
 
-  const second = await momentOf(
+  const second = await findFirstMoment(
     CRASH,
-    ({ us, world }) => us > 1_200_000 && world.seats.length === 1,
+    ({ us, world }) => us > 1_200_000 && world.leaderships.length === 1,
   );
   await page.keyboard.press('Space');
   await conclave.expectMs(second.us);
@@ -67,18 +67,18 @@ test(
   "pauses on a vote and on a message delivery, until the breakpoints are removed",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await openAtStart(conclave, CRASH);
-    const sheet = await openStops(conclave);
+    const dialog = await openBreakpointsDialog(conclave);
     const add = async (who: string, what: string): Promise<void> => {
-      await sheet.getByRole('combobox', { name: 'Node' }).selectOption(who);
-      await sheet.getByRole('combobox', { name: 'Condition' }).selectOption(what);
-      await sheet.getByRole('button', { name: 'Add' }).click();
+      await dialog.getByRole('combobox', { name: 'Node' }).selectOption(who);
+      await dialog.getByRole('combobox', { name: 'Condition' }).selectOption(what);
+      await dialog.getByRole('button', { name: 'Add' }).click();
     };
     await add('n2', 'grants a vote or a promise');
-    const votes = sheet.getByRole('checkbox', { name: 'n2 grants a vote or a promise' });
+    const votes = dialog.getByRole('checkbox', { name: 'n2 grants a vote or a promise' });
     await expect(votes).toBeChecked();
-    const vote = await momentOf(CRASH, ({ flights }) =>
+    const vote = await findFirstMoment(CRASH, ({ flights }) =>
       flights().some(
         ({ from, message }) => from === 'n2' && (message as { granted?: boolean }).granted === true,
       ),
@@ -97,11 +97,11 @@ test(
     );
     await expect.poll(() => conclave.ms()).toBeGreaterThan(vote.us / 1000);
 
-    const own = sheet.getByRole('button', { name: /^Remove breakpoint:/ });
-    await expect(own).toHaveCount(2);
-    await own.first().click();
-    await own.first().click();
-    await expect(own).toHaveCount(0);
+    const removeButtons = dialog.getByRole('button', { name: /^Remove breakpoint:/ });
+    await expect(removeButtons).toHaveCount(2);
+    await removeButtons.first().click();
+    await removeButtons.first().click();
+    await expect(removeButtons).toHaveCount(0);
     const at = await conclave.ms();
     await conclave.button('Play').click();
     await expect.poll(() => conclave.ms()).toBeGreaterThan(at + 60);
@@ -113,7 +113,7 @@ test(
   "pauses on a property violation, and offers no vote breakpoint for Bully",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await openAtStart(conclave, {
       v: 2,
       algorithm: 'bully',
@@ -121,14 +121,14 @@ test(
       seed: '3',
       commands: [{ atMs: 1500, do: 'partition', groups: [['n4', 'n5'], ['rest']] }],
     });
-    const sheet = await openStops(conclave);
-    await expect(sheet.getByRole('option', { name: /grants/ })).toHaveCount(0);
-    await expect(sheet.getByRole('option', { name: 'receives COORDINATOR' })).toHaveCount(1);
-    await sheet.getByRole('checkbox', { name: 'a property is violated' }).check();
+    const dialog = await openBreakpointsDialog(conclave);
+    await expect(dialog.getByRole('option', { name: /grants/ })).toHaveCount(0);
+    await expect(dialog.getByRole('option', { name: 'receives COORDINATOR' })).toHaveCount(1);
+    await dialog.getByRole('checkbox', { name: 'a property is violated' }).check();
     const { violations } = await new AxeBuilder({ page }).include('[role=dialog]').analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
     await page.keyboard.press('Escape');
-    await expect(sheet).toHaveCount(0);
+    await expect(dialog).toHaveCount(0);
     for (let step = 0; step < 16; step++) await page.keyboard.press('+');
     await page.keyboard.press('Space');
     await expect(conclave.caption).toContainText(

@@ -3,11 +3,11 @@
  * user's work.
  */
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { brokenLinks } from './support/broken';
+import { ConclavePage } from './support/conclave';
+import { createBrokenLinks } from './support/broken';
 
 /** The limit on the length of an error message. */
-const MOST_CHARACTERS = 300;
+const MAX_MESSAGE_LENGTH = 300;
 
 const KINDS = [
   'cut short',
@@ -31,23 +31,23 @@ const KINDS = [
 
 for (const kind of KINDS) {
   test(`shows an error for a broken link: ${kind}`, SLOW, async ({ page }) => {
-    const conclave = new Conclave(page);
-    const broken = (await brokenLinks()).find((one) => one.kind === kind);
+    const conclave = new ConclavePage(page);
+    const broken = (await createBrokenLinks()).find((one) => one.kind === kind);
     if (broken === undefined) throw new Error(`no broken link is called ${kind}`);
     await page.goto(`./${broken.fragment}`);
     const alert = page.getByRole('alert');
     await expect(alert.getByRole('heading', { name: 'This link cannot be opened' })).toBeVisible();
     const problems = alert.getByRole('listitem');
     await expect(problems.first()).toContainText(broken.says);
-    for (const words of await problems.allInnerTexts()) {
-      expect(words.length).toBeLessThanOrEqual(MOST_CHARACTERS);
-      expect(words, 'what, where, and what to do').toMatch(/\S/);
+    for (const text of await problems.allInnerTexts()) {
+      expect(text.length).toBeLessThanOrEqual(MAX_MESSAGE_LENGTH);
+      expect(text, 'what, where, and what to do').toMatch(/\S/);
     }
-    const left = await page.evaluate(() => ({
+    const sideEffects = await page.evaluate(() => ({
       stored: window.localStorage.length,
       tainted: 'tainted' in Object.prototype,
     }));
-    expect(left).toEqual({ stored: 0, tainted: false });
+    expect(sideEffects).toEqual({ stored: 0, tainted: false });
     await conclave.button('Open the default scenario').click();
     await expect(conclave.nodes).toHaveCount(5);
     await expect(alert).toHaveCount(0);
@@ -58,28 +58,28 @@ for (const kind of KINDS) {
 }
 
 test("every kind of broken link has a distinct fixture", async () => {
-  const links = await brokenLinks();
+  const links = await createBrokenLinks();
   expect(links.map(({ kind }) => kind)).toEqual([...KINDS]);
   expect(new Set(links.map(({ fragment }) => fragment)).size).toBe(KINDS.length);
 });
 
 test("a broken link preserves the current run and its undo history", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('c');
-  await conclave.expectNobody();
+  await conclave.expectNoLeader();
   await page.keyboard.press('n');
   await conclave.leader();
-  const said = await conclave.said();
-  const [broken] = await brokenLinks();
+  const nodeLabels = await conclave.getNodeLabels();
+  const [broken] = await createBrokenLinks();
   await page.evaluate((hash) => {
     window.location.hash = hash;
   }, broken?.fragment ?? '');
   await expect(page.getByRole('heading', { name: 'This link cannot be opened' })).toBeVisible();
   await expect(page.getByText('Your current run has not been changed.')).toBeVisible();
   await conclave.button('Keep my work').click();
-  await expect.poll(() => conclave.said()).toEqual(said);
-  await expect.poll(() => conclave.deeds()).toMatchObject([{ do: 'crash' }]);
+  await expect.poll(() => conclave.getNodeLabels()).toEqual(nodeLabels);
+  await expect.poll(() => conclave.getCommands()).toMatchObject([{ do: 'crash' }]);
   await page.keyboard.press('u');
   await expect(conclave.leaders).toHaveCount(1);
 });

@@ -3,60 +3,60 @@
  * screens.
  */
 import type { Locator, Page } from 'playwright/test';
-import { presets } from '../src/algorithms/bully/scenarios';
+import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Command, Scenario } from '../src/scenario/types';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { believers, linkTo, momentOf } from './support/moments';
+import { ConclavePage } from './support/conclave';
+import { getSelfDeclaredLeaders, createShareLink, findFirstMoment } from './support/moments';
 
 /** The visible caption, as opposed to the live region that screen readers announce. */
-const seen = (page: Page): Locator => page.locator('[data-caption]');
+const getVisibleCaption = (page: Page): Locator => page.locator('[data-caption]');
 
-const raftOf = (commands: readonly Command[], more: Partial<Scenario> = {}): Scenario => ({
+const createRaftScenario = (commands: readonly Command[], overrides: Partial<Scenario> = {}): Scenario => ({
   v: 2,
   algorithm: 'raft',
   nodes: 5,
   seed: '2',
   commands,
-  ...more,
+  ...overrides,
 });
 
-const TORN = raftOf([{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }]);
+const PARTITIONED = createRaftScenario([{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }]);
 const crash = (...node: string[]): Command => ({ atMs: 1000, do: 'crash', node });
-const SEATED = { initial: { leader: 'n5' } } as const;
+const WITH_LEADER = { initial: { leader: 'n5' } } as const;
 
-function twoLeaders(): Scenario {
-  const preset = presets.find(({ id }) => id === 'two-leaders');
+function getTwoLeadersScenario(): Scenario {
+  const preset = scenarios.find(({ id }) => id === 'two-leaders');
   return preset?.scenario as unknown as Scenario;
 }
 
 test("names the leader and the stale leader during a partition", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   let after = 0;
-  const { fragment } = await momentOf(
-    TORN,
-    ({ world }) => believers(world).length === 2 && ++after > 12,
+  const { fragment } = await findFirstMoment(
+    PARTITIONED,
+    ({ world }) => getSelfDeclaredLeaders(world).length === 2 && ++after > 12,
   );
   await conclave.open(fragment);
   const why =
     'n1 is the leader for term 2, but n5 believes it is still the leader. n5 has not seen term 2 because of the partition.';
-  await expect(seen(page)).toContainText(why);
+  await expect(getVisibleCaption(page)).toContainText(why);
   await expect(conclave.caption).toContainText(why);
 });
 
 test.describe("at normal speed", () => {
-  test.use({ hurry: 1 });
+  test.use({ speedFactor: 1 });
 
   test("names the leader and the stale leader during playback", SLOW, async ({ page }) => {
     test.slow();
-    const conclave = new Conclave(page);
-    const { fragment } = await momentOf(TORN, ({ us }) => us > 990_000);
+    const conclave = new ConclavePage(page);
+    const { fragment } = await findFirstMoment(PARTITIONED, ({ us }) => us > 990_000);
     await conclave.open(fragment);
     await conclave.button('Play').click();
-    await expect(seen(page)).toContainText('The network is partitioned');
-    await expect(seen(page)).toContainText(
+    await expect(getVisibleCaption(page)).toContainText('The network is partitioned');
+    await expect(getVisibleCaption(page)).toContainText(
       'n1 becomes the leader for term 2, but n5 believes it is still the leader. n5 has not seen term 2 because of the partition.',
       { timeout: 30_000 },
     );
@@ -65,42 +65,42 @@ test.describe("at normal speed", () => {
 });
 
 test("reports split brain in Bully during and after a partition", async ({ page }) => {
-  const conclave = new Conclave(page);
-  const scenario = twoLeaders();
+  const conclave = new ConclavePage(page);
+  const scenario = getTwoLeadersScenario();
   const heal = scenario.commands?.find((command) => command.do === 'heal');
   const healUs = Number(heal?.atMs) * 1000;
-  const torn = await momentOf(scenario, ({ us, world }) => {
-    return us > healUs - 400_000 && believers(world).length === 2;
+  const partitioned = await findFirstMoment(scenario, ({ us, world }) => {
+    return us > healUs - 400_000 && getSelfDeclaredLeaders(world).length === 2;
   });
-  await conclave.open(torn.fragment);
-  await expect(seen(page)).toContainText('Split brain: n3 and n5 are both leaders');
-  const whole = await momentOf(scenario, ({ us }) => us > healUs + 1_000_000);
-  await conclave.openAfresh(whole.fragment);
-  await expect(seen(page)).toContainText(
+  await conclave.open(partitioned.fragment);
+  await expect(getVisibleCaption(page)).toContainText('Split brain: n3 and n5 are both leaders');
+  const healed = await findFirstMoment(scenario, ({ us }) => us > healUs + 1_000_000);
+  await conclave.openWithFullLoad(healed.fragment);
+  await expect(getVisibleCaption(page)).toContainText(
     'Split brain: n3 and n5 are both leaders. They are connected, but n5 has not been notified about n3.',
   );
 });
 
 test("shows the scenario's highlight when stepping through key events", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   const say = 'The partition has healed, but both leaders stay.';
   const scenario: Scenario = {
-    ...twoLeaders(),
+    ...getTwoLeadersScenario(),
     point: { when: 'applies', rule: 'PI2', node: 'n3', afterMs: 2500, say },
   };
-  const { fragment } = await momentOf(scenario, ({ us }) => us > 2_050_000);
+  const { fragment } = await findFirstMoment(scenario, ({ us }) => us > 2_050_000);
   await conclave.open(fragment);
-  await expect(seen(page)).not.toContainText(say);
+  await expect(getVisibleCaption(page)).not.toContainText(say);
   await page.keyboard.press('PageDown');
-  await expect(seen(page)).toContainText('The network heals, and all links are up again.');
+  await expect(getVisibleCaption(page)).toContainText('The network heals, and all links are up again.');
   await page.keyboard.press('PageDown');
-  await expect(seen(page)).toContainText(say);
+  await expect(getVisibleCaption(page)).toContainText(say);
   await page.keyboard.press('PageUp');
-  await expect(seen(page)).not.toContainText(say);
+  await expect(getVisibleCaption(page)).not.toContainText(say);
 });
 
 test.describe("a stuck run is explained and offers a remedy", () => {
-  const ends: readonly {
+  const deadEnds: readonly {
     readonly name: string;
     readonly scenario: Scenario;
     readonly us: number;
@@ -109,14 +109,14 @@ test.describe("a stuck run is explained and offers a remedy", () => {
   }[] = [
     {
       name: 'the majority is gone',
-      scenario: raftOf([crash('n1', 'n2', 'n3')], SEATED),
+      scenario: createRaftScenario([crash('n1', 'n2', 'n3')], WITH_LEADER),
       us: 1_200_000,
       says: 'Only 2 of 5 nodes are up, but 3 are needed. n5 believes it is still the leader but cannot make progress.',
       way: 'Restart n3',
     },
     {
       name: 'no majority can talk',
-      scenario: raftOf([
+      scenario: createRaftScenario([
         { atMs: 1000, do: 'partition', groups: [['n1', 'n2'], ['n3', 'n4'], ['n5']] },
       ]),
       us: 1_300_000,
@@ -125,51 +125,51 @@ test.describe("a stuck run is explained and offers a remedy", () => {
     },
     {
       name: 'all are down',
-      scenario: raftOf([crash('n1', 'n2', 'n3', 'n4', 'n5')], SEATED),
+      scenario: createRaftScenario([crash('n1', 'n2', 'n3', 'n4', 'n5')], WITH_LEADER),
       us: 1_000_000,
       says: 'All nodes are down, so there can be no leader until one restarts.',
       way: 'Restart n5',
     },
     {
       name: 'too few are awake',
-      scenario: raftOf([{ atMs: 5, do: 'pause', node: ['n1', 'n2', 'n3'] }]),
+      scenario: createRaftScenario([{ atMs: 5, do: 'pause', node: ['n1', 'n2', 'n3'] }]),
       us: 600_000,
       says: 'only 2 of 5 nodes are running. A majority is 3, so no leader can be elected.',
       way: 'Resume n1',
     },
   ];
-  for (const { name, scenario, us, says, way } of ends) {
+  for (const { name, scenario, us, says, way: remedy } of deadEnds) {
     test(name, async ({ page }) => {
-      const conclave = new Conclave(page);
-      const { fragment } = await momentOf(scenario, (at) => at.us >= us || at.us === us);
+      const conclave = new ConclavePage(page);
+      const { fragment } = await findFirstMoment(scenario, (at) => at.us >= us || at.us === us);
       await conclave.open(fragment);
-      await expect(seen(page)).toContainText(says);
-      await conclave.button(way).click();
-      await expect(conclave.button(way)).toHaveCount(0);
+      await expect(getVisibleCaption(page)).toContainText(says);
+      await conclave.button(remedy).click();
+      await expect(conclave.button(remedy)).toHaveCount(0);
       await conclave.expectPlaying(true);
     });
   }
 
   test("repeated split votes offer a new seed", SLOW, async ({ page }) => {
-    const conclave = new Conclave(page);
-    const even = raftOf([], {
+    const conclave = new ConclavePage(page);
+    const even = createRaftScenario([], {
       nodes: 4,
       params: { electionTimeoutMs: [150, 150], heartbeatMs: 50 },
       network: { delayMs: 10 },
     });
-    const { fragment } = await momentOf(even, ({ us }) => us > 2_000_000);
+    const { fragment } = await findFirstMoment(even, ({ us }) => us > 2_000_000);
     await conclave.open(fragment);
-    await expect(seen(page)).toContainText(/No leader has been elected after \d+ attempts/);
+    await expect(getVisibleCaption(page)).toContainText(/No leader has been elected after \d+ attempts/);
     await expect(conclave.button('New seed').last()).toBeVisible();
   });
 
   test("an ended scenario offers a replay", SLOW, async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open(await linkTo(raftOf([], { untilMs: 700 })));
+    const conclave = new ConclavePage(page);
+    await conclave.open(await createShareLink(createRaftScenario([], { untilMs: 700 })));
     await page.keyboard.press('End');
-    await expect(seen(page)).toContainText('The scenario has ended.');
+    await expect(getVisibleCaption(page)).toContainText('The scenario has ended.');
     await conclave.button('Replay').last().click();
-    await expect(seen(page)).not.toContainText('The scenario has ended.');
+    await expect(getVisibleCaption(page)).not.toContainText('The scenario has ended.');
   });
 });
 
@@ -181,15 +181,15 @@ for (const [width, height, lines] of [
   test(`is never clipped at ${width}x${height}`, SLOW, async ({ page }) => {
     test.slow();
     await page.setViewportSize({ width, height });
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     let after = 0;
-    const torn = await momentOf(TORN, ({ world }) => believers(world).length === 2 && ++after > 40);
-    const whole = await momentOf(twoLeaders(), ({ us }) => us > 5_000_000);
-    for (const { fragment } of [torn, whole]) {
-      await conclave.openAfresh(fragment);
+    const partitioned = await findFirstMoment(PARTITIONED, ({ world }) => getSelfDeclaredLeaders(world).length === 2 && ++after > 40);
+    const healed = await findFirstMoment(getTwoLeadersScenario(), ({ us }) => us > 5_000_000);
+    for (const { fragment } of [partitioned, healed]) {
+      await conclave.openWithFullLoad(fragment);
       if (width > 640) await conclave.button('Why').click();
       for (let step = 0; step < 40; step++) {
-        const caption = await seen(page).evaluate((element) => ({
+        const caption = await getVisibleCaption(page).evaluate((element) => ({
           text: element.textContent,
           over: element.scrollHeight - element.clientHeight,
           lines: Math.round(
@@ -205,17 +205,17 @@ for (const [width, height, lines] of [
 }
 
 test.describe("screen reader announcements at normal speed", () => {
-  test.use({ hurry: 1 });
+  test.use({ speedFactor: 1 });
 
   test(
     "each key event is announced once, at least 4 s apart",
     SLOW,
     async ({ page }) => {
       test.slow();
-      const conclave = new Conclave(page);
-      const { fragment } = await momentOf(TORN, ({ us }) => us > 990_000);
+      const conclave = new ConclavePage(page);
+      const { fragment } = await findFirstMoment(PARTITIONED, ({ us }) => us > 990_000);
       await conclave.open(fragment);
-      const heard = await conclave.caption.evaluateHandle((status) => {
+      const announcements = await conclave.caption.evaluateHandle((status) => {
         const all: { text: string; ms: number }[] = [];
         new MutationObserver(() =>
           all.push({ text: status.textContent ?? '', ms: performance.now() }),
@@ -223,17 +223,17 @@ test.describe("screen reader announcements at normal speed", () => {
         return all;
       });
       await conclave.button('Play').click();
-      await expect(seen(page)).toContainText('becomes the leader for term 2', { timeout: 30_000 });
+      await expect(getVisibleCaption(page)).toContainText('becomes the leader for term 2', { timeout: 30_000 });
       await expect(conclave.caption).toContainText('n5 believes it is still the leader', {
         timeout: 10_000,
       });
-      const said = await heard.jsonValue();
+      const announced = await announcements.jsonValue();
       await conclave.pause();
-      const playing = said.map(({ text }) => text);
+      const playing = announced.map(({ text }) => text);
       expect(new Set(playing).size, playing.join(' | ')).toBe(playing.length);
       expect(playing.some((text) => text.startsWith('The network is partitioned'))).toBe(true);
-      for (let i = 2; i < said.length; i++) {
-        expect((said[i]?.ms ?? 0) - (said[i - 1]?.ms ?? 0)).toBeGreaterThan(3900);
+      for (let i = 2; i < announced.length; i++) {
+        expect((announced[i]?.ms ?? 0) - (announced[i - 1]?.ms ?? 0)).toBeGreaterThan(3900);
       }
     },
   );

@@ -3,12 +3,12 @@
  * to the end with a single key.
  */
 import type { Locator, Page } from 'playwright/test';
-import { countActions } from './support/actions';
-import { Conclave } from './support/conclave';
-import { answerOf, LESSON_END, openNotes, presentToEnd } from './support/lecture';
+import { countUserActions } from './support/actions';
+import { ConclavePage } from './support/conclave';
+import { getAnswerLabel, LESSON_END_HEADING, openSpeakerNotes, presentToEnd } from './support/lecture';
 import { expect, SLOW, test } from './support/test';
 
-interface Wanted {
+interface SceneSpec {
   /** The search query that finds the scenario in the library. */
   readonly find: string;
   readonly title: string;
@@ -28,7 +28,7 @@ const EXERCISE = 'Make two servers claim to be the leader at the same time for h
  * Seven topics: why a leader is needed, Bully and a partition, a ring, Raft (election, split vote,
  * stale leader), the herd effect, double charges and fencing, and an exercise.
  */
-const SCENES: readonly Wanted[] = [
+const SCENES: readonly SceneSpec[] = [
   {
     find: 'why leader',
     title: 'Three servers, no leader',
@@ -111,30 +111,30 @@ const SCENES: readonly Wanted[] = [
 const NAME = 'Who decides?';
 const SUMMARY = 'A majority elects one leader. Whoever does the work checks its term.';
 /** The number of user actions needed to prepare the lesson. It must stay below 45. */
-const ACTIONS = 31;
+const EXPECTED_ACTIONS = 31;
 
 /** True if the scene has a question rather than a task. */
-const hasAnswer = (wanted: Wanted | undefined): boolean =>
-  wanted !== undefined && wanted.ask !== EXERCISE;
+const hasAnswer = (spec: SceneSpec | undefined): boolean =>
+  spec !== undefined && spec.ask !== EXERCISE;
 
 async function tabTo(page: Page, field: Locator): Promise<void> {
   await expect(field).toBeVisible();
-  const isThere = (): Promise<boolean> => field.evaluate((one) => one === document.activeElement);
-  while (!(await isThere())) await page.keyboard.press('Tab');
+  const isFocused = (): Promise<boolean> => field.evaluate((one) => one === document.activeElement);
+  while (!(await isFocused())) await page.keyboard.press('Tab');
 }
 
 /** Moves focus to the field with Tab, then types. */
-async function write(page: Page, field: Locator, text: string): Promise<void> {
+async function typeInto(page: Page, field: Locator, text: string): Promise<void> {
   await tabTo(page, field);
   await page.keyboard.insertText(text);
 }
 
 /** Writes the lesson, with notes and a question for each topic. Returns a link to its exercise. */
-async function prepare(page: Page): Promise<string> {
-  const { dialog } = new Conclave(page);
+async function prepareLesson(page: Page): Promise<string> {
+  const { dialog } = new ConclavePage(page);
   const panel = page.getByRole('complementary', { name: 'Write a lesson' });
   await page.getByRole('button', { name: 'Write a lesson' }).click();
-  await write(page, panel.getByRole('textbox', { name: 'Lesson title' }), NAME);
+  await typeInto(page, panel.getByRole('textbox', { name: 'Lesson title' }), NAME);
   await panel.getByRole('button', { name: 'Browse scenarios' }).click();
   for (const { find, title, of } of SCENES) {
     await expect(dialog.getByRole('searchbox')).toBeFocused();
@@ -145,14 +145,14 @@ async function prepare(page: Page): Promise<string> {
   }
   await page.keyboard.press('Escape');
   const summary = panel.getByRole('textbox', { name: 'Summary (shown after the last scene)' });
-  await write(page, summary, SUMMARY);
+  await typeInto(page, summary, SUMMARY);
   for (const [at, { title, say, notes, ask }] of SCENES.entries()) {
     const scene = panel.getByRole('listitem', { name: `${at + 1}: ${title}` });
     await scene.getByRole('button', { name: title }).last().click();
     const text = scene.getByRole('textbox', { name: 'Text for students' });
-    if (say !== undefined) await write(page, text, say);
+    if (say !== undefined) await typeInto(page, text, say);
     // Inserted before the scene's existing notes.
-    await write(page, scene.getByRole('textbox', { name: 'Speaker notes' }), `${notes}\n`);
+    await typeInto(page, scene.getByRole('textbox', { name: 'Speaker notes' }), `${notes}\n`);
     if (ask !== undefined) await scene.getByRole('button', { name: ask }).click();
   }
   await panel.getByRole('button', { name: 'Copy a link to this scene' }).click();
@@ -161,28 +161,28 @@ async function prepare(page: Page): Promise<string> {
 }
 
 test(
-  `a lecture on seven topics takes ${ACTIONS} actions to prepare and one key to present`,
+  `a lecture on seven topics takes ${EXPECTED_ACTIONS} actions to prepare and one key to present`,
   SLOW,
   async ({ page, context }) => {
     test.setTimeout(240_000);
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    const actions = await countActions(page);
-    await new Conclave(page).open();
-    const link = await prepare(page);
-    expect(await actions()).toBe(ACTIONS);
+    const actions = await countUserActions(page);
+    await new ConclavePage(page).open();
+    const link = await prepareLesson(page);
+    expect(await actions()).toBe(EXPECTED_ACTIONS);
 
-    const notes = await openNotes(page, context);
+    const notes = await openSpeakerNotes(page, context);
     await page.keyboard.press('f');
     const room = page.getByRole('complementary', { name: 'Lesson' });
-    const look = async (title: string): Promise<void> => {
-      const wanted = SCENES.find((one) => one.title === title);
-      await expect(room.getByRole('list')).toHaveCount(hasAnswer(wanted) ? 1 : 0);
-      if (wanted !== undefined) await expect(notes.getByRole('main')).toContainText(wanted.notes);
+    const checkScene = async (title: string): Promise<void> => {
+      const spec = SCENES.find((one) => one.title === title);
+      await expect(room.getByRole('list')).toHaveCount(hasAnswer(spec) ? 1 : 0);
+      if (spec !== undefined) await expect(notes.getByRole('main')).toContainText(spec.notes);
     };
-    expect(await presentToEnd(page, notes, look)).toEqual([
-      ...SCENES.flatMap((one) => [one.title, ...(hasAnswer(one) ? [answerOf(one.title)] : [])]),
-      LESSON_END,
+    expect(await presentToEnd(page, notes, checkScene)).toEqual([
+      ...SCENES.flatMap((one) => [one.title, ...(hasAnswer(one) ? [getAnswerLabel(one.title)] : [])]),
+      LESSON_END_HEADING,
     ]);
     await page.keyboard.press('PageDown');
     await expect(room).toContainText(SUMMARY);

@@ -3,26 +3,26 @@
  * it as a link and exiting it.
  */
 import type { Locator, Page } from 'playwright/test';
-import { Conclave, idOf } from './support/conclave';
+import { ConclavePage, parseNodeId } from './support/conclave';
 import { expect, SLOW, test } from './support/test';
 
-test.use({ hurry: 6, contextOptions: { reducedMotion: 'reduce' } });
+test.use({ speedFactor: 6, contextOptions: { reducedMotion: 'reduce' } });
 
-const clusterOf = (page: Page, name: string): Locator =>
+const getCluster = (page: Page, name: string): Locator =>
   page.getByRole('region', { name, exact: true });
 
-const leaderOf = (page: Page, name: string): Locator =>
-  clusterOf(page, name).getByRole('button', { name: /is the leader/ });
+const getLeader = (page: Page, name: string): Locator =>
+  getCluster(page, name).getByRole('button', { name: /is the leader/ });
 
-async function compare(page: Page): Promise<void> {
+async function compareWithBully(page: Page): Promise<void> {
   await page.keyboard.press('v');
   await page.getByRole('button', { name: 'Compare Raft with Bully' }).click();
-  await expect(leaderOf(page, 'Raft')).toHaveCount(1);
-  await expect(leaderOf(page, 'Bully')).toHaveCount(1);
+  await expect(getLeader(page, 'Raft')).toHaveCount(1);
+  await expect(getLeader(page, 'Bully')).toHaveCount(1);
 }
 
 /** Returns a cluster's row in the metrics table, keyed by column heading. */
-async function figuresOf(page: Page, name: string): Promise<{ readonly [of: string]: string }> {
+async function readMetrics(page: Page, name: string): Promise<{ readonly [of: string]: string }> {
   const table = page.getByRole('table');
   const heads = await table.getByRole('columnheader').allTextContents();
   const row = table.getByRole('row').filter({ has: page.getByRole('rowheader', { name }) });
@@ -30,81 +30,81 @@ async function figuresOf(page: Page, name: string): Promise<{ readonly [of: stri
   return Object.fromEntries(heads.map((head, index) => [head, cells[index] ?? '']));
 }
 
-const number = (text = ''): number => Number(text.replaceAll(/[^\d]/g, ''));
+const parseNumber = (text = ''): number => Number(text.replaceAll(/[^\d]/g, ''));
 
 test("one crash hits both leaders, the faster recovery is marked, and the link restores the comparison", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
-  await compare(page);
+  await compareWithBully(page);
   const [raft, bully] = await Promise.all(
     ['Raft', 'Bully'].map(async (name) =>
-      idOf((await leaderOf(page, name).getAttribute('aria-label')) ?? ''),
+      parseNodeId((await getLeader(page, name).getAttribute('aria-label')) ?? ''),
     ),
   );
   await page.keyboard.press('c');
   await expect(
-    clusterOf(page, 'Raft').getByRole('button', { name: `${raft}: crashed` }),
+    getCluster(page, 'Raft').getByRole('button', { name: `${raft}: crashed` }),
   ).toBeVisible();
   await expect(
-    clusterOf(page, 'Bully').getByRole('button', { name: `${bully}: crashed` }),
+    getCluster(page, 'Bully').getByRole('button', { name: `${bully}: crashed` }),
   ).toBeVisible();
 
   // Raft elects its next leader before Bully does.
   await page.keyboard.press('n');
-  await expect(clusterOf(page, 'Raft')).toContainText(/First to recover: \d+ ms/);
-  await expect(clusterOf(page, 'Bully')).toContainText(/No leader for \d+ ms/);
-  await expect(leaderOf(page, 'Raft')).toHaveCount(1);
-  await expect(leaderOf(page, 'Bully')).toHaveCount(0);
+  await expect(getCluster(page, 'Raft')).toContainText(/First to recover: \d+ ms/);
+  await expect(getCluster(page, 'Bully')).toContainText(/No leader for \d+ ms/);
+  await expect(getLeader(page, 'Raft')).toHaveCount(1);
+  await expect(getLeader(page, 'Bully')).toHaveCount(0);
   await page.keyboard.press('n');
-  await expect(leaderOf(page, 'Bully')).toHaveCount(1);
+  await expect(getLeader(page, 'Bully')).toHaveCount(1);
   await expect(async () => {
-    const [ofRaft, ofBully] = [await figuresOf(page, 'Raft'), await figuresOf(page, 'Bully')];
+    const [ofRaft, ofBully] = [await readMetrics(page, 'Raft'), await readMetrics(page, 'Bully')];
     const without = 'Time without a leader';
-    expect(number(ofRaft[without])).toBeLessThan(number(ofBully[without]));
+    expect(parseNumber(ofRaft[without])).toBeLessThan(parseNumber(ofBully[without]));
     expect(ofRaft[without]).toContain('Best');
     expect(ofBully[without]).not.toContain('Best');
   }).toPass();
 
   // An action on a node in one cluster also applies to its counterpart in the other.
-  await leaderOf(page, 'Bully').click();
-  await clusterOf(page, 'Bully').getByRole('button', { name: 'Pause', exact: true }).click();
+  await getLeader(page, 'Bully').click();
+  await getCluster(page, 'Bully').getByRole('button', { name: 'Pause', exact: true }).click();
   const paused = (name: string) =>
-    clusterOf(page, name).getByRole('button', { name: /^n\d: .*paused/ });
+    getCluster(page, name).getByRole('button', { name: /^n\d: .*paused/ });
   await expect(paused('Raft')).toHaveCount(1);
   await expect(paused('Bully')).toHaveCount(1);
   await page.keyboard.press('u');
   await expect(paused('Raft')).toHaveCount(0);
   await expect(paused('Bully')).toHaveCount(0);
 
-  const before = [await figuresOf(page, 'Raft'), await figuresOf(page, 'Bully')];
-  await conclave.expectPlace();
-  expect(conclave.address()?.beside).toHaveLength(1);
-  const address = page.url();
+  const before = [await readMetrics(page, 'Raft'), await readMetrics(page, 'Bully')];
+  await conclave.waitForUrlPosition();
+  expect(conclave.getLinkInUrl()?.beside).toHaveLength(1);
+  const url = page.url();
   await page.goto('about:blank');
-  await page.goto(address);
-  await expect(leaderOf(page, 'Bully')).toHaveCount(1);
+  await page.goto(url);
+  await expect(getLeader(page, 'Bully')).toHaveCount(1);
   await expect(async () => {
-    expect([await figuresOf(page, 'Raft'), await figuresOf(page, 'Bully')]).toEqual(before);
+    expect([await readMetrics(page, 'Raft'), await readMetrics(page, 'Bully')]).toEqual(before);
   }).toPass();
 
   await page.getByRole('button', { name: 'Exit comparison' }).click();
   await expect(conclave.nodes).toHaveCount(5);
   await expect(conclave.node(raft ?? ''), 'what was done stays').toHaveAccessibleName(/crashed/);
-  await expect.poll(() => conclave.address()?.beside).toBeUndefined();
+  await expect.poll(() => conclave.getLinkInUrl()?.beside).toBeUndefined();
 });
 
 test("playback pauses and announces the result once every cluster has recovered", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
-  await compare(page);
+  await compareWithBully(page);
   await page.keyboard.press('c');
   // Speed up playback to keep the test short.
   for (let steps = 0; steps < 3; steps++) await page.keyboard.press('+');
   await conclave.button('Play').click();
-  const told = page.getByRole('status', { name: 'Recovery status' });
-  await expect(told).toHaveText(
+  const status = page.getByRole('status', { name: 'Recovery status' });
+  await expect(status).toHaveText(
     /^Raft: First to recover: \d+ ms\. Detection took \d+ ms and .* Bully: Recovered after/,
   );
   await conclave.expectPlaying(false);
@@ -118,9 +118,9 @@ test(
   "a comparison can be added to a lesson, previewed, presented and restored",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
-    await compare(page);
+    await compareWithBully(page);
     await page.keyboard.press('c');
     await page.keyboard.press('Shift+ArrowLeft');
     await page.keyboard.press('Shift+L');
@@ -155,27 +155,27 @@ for (const [name, viewport] of [
     test.use({ viewport });
 
     test(`the recovery status is not covered and does not shift the layout on ${name}`, SLOW, async ({ page }) => {
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       await conclave.open();
       await page.keyboard.press('v');
       await conclave.button('Add a third cluster').click();
       await page.getByRole('button', { name: /^Compare Raft with/ }).click();
       await expect(conclave.stage).toHaveCount(3);
       const middle = async (): Promise<number> => {
-        const node = clusterOf(page, 'Raft').getByRole('button', { name: /^n1:/ });
+        const node = getCluster(page, 'Raft').getByRole('button', { name: /^n1:/ });
         const { y = NaN, height = NaN } = (await node.boundingBox()) ?? {};
         return y + height / 2;
       };
       const before = await middle();
       await page.keyboard.press('c');
       await page.keyboard.press('n');
-      const verdict = clusterOf(page, 'Raft').getByText(/First to recover/);
+      const verdict = getCluster(page, 'Raft').getByText(/First to recover/);
       await expect(verdict).toBeVisible();
       const hidden = await verdict.evaluate((one) => {
         const { left, top, width, height } = one.getBoundingClientRect();
         return [0.05, 0.5, 0.95].filter((at) => {
-          const met = document.elementFromPoint(left + at * width, top + height / 2);
-          return met === null || !(one.contains(met) || met.contains(one));
+          const hit = document.elementFromPoint(left + at * width, top + height / 2);
+          return hit === null || !(one.contains(hit) || hit.contains(one));
         });
       });
       expect(hidden).toEqual([]);

@@ -1,7 +1,7 @@
 /** Pointer input on elements that are scaled with CSS `zoom`, under both ways in which browsers report their geometry. */
 import type { Locator, Page } from 'playwright/test';
-import { Conclave } from './support/conclave';
-import { momentOf } from './support/moments';
+import { ConclavePage } from './support/conclave';
+import { findFirstMoment } from './support/moments';
 import { expect, SLOW, slowUnless, test } from './support/test';
 
 test.use({ viewport: { width: 1024, height: 768 } });
@@ -26,9 +26,9 @@ async function clickAt(locator: Locator, shareX: number, shareY: number): Promis
   await locator.page().mouse.click(x + width * shareX, y + height * shareY);
 }
 
-async function openPresenting(page: Page, isWebKit: boolean): Promise<Conclave> {
+async function openPresenting(page: Page, isWebKit: boolean): Promise<ConclavePage> {
   if (isWebKit) await page.addInitScript(emulateWebKitGeometry);
-  const { fragment } = await momentOf(
+  const { fragment } = await findFirstMoment(
     {
       v: 2,
       algorithm: 'raft',
@@ -36,9 +36,9 @@ async function openPresenting(page: Page, isWebKit: boolean): Promise<Conclave> 
       initial: { leader: 'n1' },
       commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
     },
-    ({ world }) => world.seats.some(({ node }) => node !== 'n1'),
+    ({ world }) => world.leaderships.some(({ node }) => node !== 'n1'),
   );
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open(fragment);
   await page.keyboard.press('f');
   await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
@@ -52,13 +52,13 @@ for (const engine of ['standard', 'WebKit']) {
     `the leader bar seeks to the clicked time in presentation mode (${engine} geometry)`,
     slowUnless(isWebKit),
     async ({ page }) => {
-      const { strip } = await openPresenting(page, isWebKit);
-      const readMs = async (): Promise<number> => Number(await strip.getAttribute('aria-valuenow'));
-      const spanMs = Number(await strip.getAttribute('aria-valuemax'));
-      await clickAt(strip, 400 / spanMs, 0.3);
+      const { leaderBar } = await openPresenting(page, isWebKit);
+      const readMs = async (): Promise<number> => Number(await leaderBar.getAttribute('aria-valuenow'));
+      const spanMs = Number(await leaderBar.getAttribute('aria-valuemax'));
+      await clickAt(leaderBar, 400 / spanMs, 0.3);
       await expect.poll(async () => Math.abs((await readMs()) - 400)).toBeLessThan(5);
       // A click just beside the crash mark snaps to it.
-      await clickAt(strip, 1000 / spanMs - 0.006, 0.7);
+      await clickAt(leaderBar, 1000 / spanMs - 0.006, 0.7);
       await expect.poll(readMs).toBe(1000);
     },
   );
@@ -67,8 +67,8 @@ for (const engine of ['standard', 'WebKit']) {
     `a tooltip appears above its zoomed trigger (${engine} geometry)`,
     SLOW,
     async ({ page }) => {
-      const { strip } = await openPresenting(page, isWebKit);
-      const trigger = strip.locator('[data-tip]').first();
+      const { leaderBar } = await openPresenting(page, isWebKit);
+      const trigger = leaderBar.locator('[data-tip]').first();
       await trigger.hover();
       const [target, tooltip] = [await getBox(trigger), await getBox(page.locator('.tooltip'))];
       expect(Math.abs(target.y - (tooltip.y + tooltip.height))).toBeLessThan(12);

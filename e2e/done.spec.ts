@@ -1,17 +1,17 @@
 /** Tests the "Your actions" panel, where actions can be rescheduled, removed and added. */
 import { expect, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { stateOf } from './support/states';
+import { ConclavePage } from './support/conclave';
+import { findStateMoment } from './support/states';
 
 test("reschedules, adds and removes actions, and undoes a removal", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
-  const rest = await stateOf('rest', 'raft', 5);
+  const conclave = new ConclavePage(page);
+  const rest = await findStateMoment('rest', 'raft', 5);
   await conclave.open(rest.fragment);
   const first = await conclave.leader();
   await page.keyboard.press('c');
-  await conclave.expectNobody();
+  await conclave.expectNoLeader();
   await page.keyboard.press('n');
   await conclave.leader();
   await page.keyboard.press('d');
@@ -22,8 +22,8 @@ test("reschedules, adds and removes actions, and undoes a removal", async ({
   });
   await expect(list).toHaveCount(1);
   await expect(list).toContainText(`${first}, the leader`);
-  const actMs = (): readonly unknown[] => conclave.acts().map(({ atMs }) => atMs);
-  await expect.poll(actMs).toEqual([rest.us / 1000]);
+  const getActionTimes = (): readonly unknown[] => conclave.getUserCommands().map(({ atMs }) => atMs);
+  await expect.poll(getActionTimes).toEqual([rest.us / 1000]);
 
   await crash.fill('soon');
   await crash.press('Enter');
@@ -34,7 +34,7 @@ test("reschedules, adds and removes actions, and undoes a removal", async ({
   await expect(list).toContainText('No effect: there is no leader.');
   await expect(crash).toHaveValue('10 ms');
   await expect(crash).toBeFocused();
-  await expect.poll(actMs).toEqual([10]);
+  await expect.poll(getActionTimes).toEqual([10]);
 
   const form = conclave.details.getByRole('region', { name: 'Schedule an action' });
   await form.getByRole('combobox', { name: 'Target' }).selectOption('n2');
@@ -42,15 +42,15 @@ test("reschedules, adds and removes actions, and undoes a removal", async ({
   await form.getByRole('button', { name: 'Add' }).click();
   await expect(list).toHaveCount(2);
   await expect(list.first()).toContainText('n2 crashes.');
-  await expect.poll(actMs).toEqual([5, 10]);
+  await expect.poll(getActionTimes).toEqual([5, 10]);
   await expect(conclave.node('n2')).toHaveAccessibleName('n2: crashed');
 
   // The link reproduces the current state.
-  const place = await conclave.expectPlace();
-  const said = await conclave.said();
-  await conclave.openAfresh(new URL(page.url()).hash);
-  expect(await conclave.expectPlace()).toEqual(place);
-  expect(await conclave.said()).toEqual(said);
+  const position = await conclave.waitForUrlPosition();
+  const nodeLabels = await conclave.getNodeLabels();
+  await conclave.openWithFullLoad(new URL(page.url()).hash);
+  expect(await conclave.waitForUrlPosition()).toEqual(position);
+  expect(await conclave.getNodeLabels()).toEqual(nodeLabels);
 
   await page.keyboard.press('d');
   await conclave.button('Remove: Crash n2').click();
@@ -61,7 +61,7 @@ test("reschedules, adds and removes actions, and undoes a removal", async ({
   await expect(conclave.node('n2')).toHaveAccessibleName('n2: crashed');
 
   // After acting in the past, the later actions can be reapplied.
-  await conclave.strip.focus();
+  await conclave.leaderBar.focus();
   await page.keyboard.press('Home');
   await expect.poll(() => conclave.ms()).toBe(0);
   await conclave.node('n4').focus();
@@ -70,5 +70,5 @@ test("reschedules, adds and removes actions, and undoes a removal", async ({
   await expect(list).toHaveCount(1);
   await conclave.details.getByRole('button', { name: 'Reapply' }).click();
   await expect(list).toHaveCount(3);
-  await expect.poll(actMs).toEqual([0, 5, 10]);
+  await expect.poll(getActionTimes).toEqual([0, 5, 10]);
 });

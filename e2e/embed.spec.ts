@@ -3,12 +3,12 @@
  * host allows no cross-origin reads.
  */
 import type { FrameLocator, Page } from 'playwright/test';
-import { registry } from '../src/algorithms/registry';
+import { algorithmRegistry } from '../src/algorithms/registry';
 import type { Scenario } from '../src/scenario/types';
 import { workloadKinds } from '../src/workloads/registry';
-import { Conclave } from './support/conclave';
-import { linkTo, momentOf } from './support/moments';
-import { siteOfHtml, siteOfPage } from './support/site';
+import { ConclavePage } from './support/conclave';
+import { createShareLink, findFirstMoment } from './support/moments';
+import { serveHtmlPage, serveBuiltApp } from './support/site';
 import { expect, LONG, SLOW, test } from './support/test';
 
 /** These tests start two more local servers on other ports. */
@@ -18,7 +18,7 @@ test.use({ tolerated: [/^request left: http:\/\/127\.0\.0\.1:/] });
  * Serves `html` as a third-party site, and records any access to browser storage. Returns a
  * function that stops the server.
  */
-async function visit(page: Page, html: string): Promise<() => Promise<void>> {
+async function openHostPage(page: Page, html: string): Promise<() => Promise<void>> {
   await page.addInitScript(() => {
     const touched: string[] = [];
     Object.assign(window, { touched });
@@ -28,61 +28,61 @@ async function visit(page: Page, html: string): Promise<() => Promise<void>> {
     }
     Object.defineProperty(document, 'cookie', { get: () => touched.push('cookie') });
   });
-  const other = await siteOfHtml(`<!doctype html><title>A course</title>${html}`);
+  const other = await serveHtmlPage(`<!doctype html><title>A course</title>${html}`);
   await page.goto(`http://127.0.0.1:${other.port}/`);
   return other.close;
 }
 
-const toldBy = (of: FrameLocator | Page) =>
+const getTextAlternative = (of: FrameLocator | Page) =>
   of.getByRole('region', { name: 'Text description of the run' });
 
-async function eventOf(of: FrameLocator | Page): Promise<string> {
-  const words = (await toldBy(of).textContent()) ?? '';
-  return /after event \d+\./.exec(words)?.[0] ?? words;
+async function readEventText(of: FrameLocator | Page): Promise<string> {
+  const text = (await getTextAlternative(of).textContent()) ?? '';
+  return /after event \d+\./.exec(text)?.[0] ?? text;
 }
 
 test("the embed code shows the run on another site at any width, and links back to the app", async ({
   page,
   context,
 }) => {
-  const site = await siteOfPage();
-  const conclave = new Conclave(page);
+  const site = await serveBuiltApp();
+  const conclave = new ConclavePage(page);
   await page.goto(`http://127.0.0.1:${site.port}/`);
   await conclave.leader();
   await page.keyboard.press('c');
-  await conclave.expectNobody();
+  await conclave.expectNoLeader();
   await page.keyboard.press('n');
   const leader = await conclave.leader();
   await page.keyboard.press('s');
   await conclave.dialog.getByText('Embed', { exact: true }).click();
   const code = await conclave.dialog.getByRole('textbox', { name: 'Embed code' }).inputValue();
-  const event = await eventOf(page);
+  const event = await readEventText(page);
 
   const other = await context.newPage();
   const widths = ['320', '900'];
   const frames = widths.map((px) =>
     code.replace('100%', px).replace('<iframe', `<iframe id="px${px}" sandbox="allow-scripts"`),
   );
-  const close = await visit(other, frames.join(''));
+  const close = await openHostPage(other, frames.join(''));
   for (const px of widths) {
     const frame = other.frameLocator(`#px${px}`);
-    await expect(toldBy(frame)).toContainText(`${event} The run is paused. Leader: ${leader}`);
+    await expect(getTextAlternative(frame)).toContainText(`${event} The run is paused. Leader: ${leader}`);
     await frame.getByRole('button', { name: 'Play' }).click();
-    await expect(toldBy(frame)).not.toContainText(event);
+    await expect(getTextAlternative(frame)).not.toContainText(event);
     await frame.getByRole('button', { name: 'Pause' }).click();
-    const [beyond, touched] = await frame.locator('body').evaluate((body) => {
+    const [overflowPx, touched] = await frame.locator('body').evaluate((body) => {
       const { touched: all } = window as unknown as { readonly touched: readonly string[] };
       return [body.scrollWidth - body.clientWidth, all];
     });
-    expect(beyond).toBe(0);
+    expect(overflowPx).toBe(0);
     expect(touched).toEqual([]);
   }
   const frame = other.frameLocator('#px900');
-  await expect(toldBy(frame)).toContainText('The run is paused');
-  const now = await eventOf(frame);
-  const way = frame.getByRole('link', { name: 'Open in Conclave' });
-  await page.goto((await way.getAttribute('href')) ?? '');
-  await expect(toldBy(page)).toContainText(`${now} The run is paused`);
+  await expect(getTextAlternative(frame)).toContainText('The run is paused');
+  const now = await readEventText(frame);
+  const fullPageLink = frame.getByRole('link', { name: 'Open in Conclave' });
+  await page.goto((await fullPageLink.getAttribute('href')) ?? '');
+  await expect(getTextAlternative(page)).toContainText(`${now} The run is paused`);
   await close();
   await site.close();
 });
@@ -91,20 +91,20 @@ test(
   "the embed URL sets the time range and options, and invalid values show an error",
   LONG,
   async ({ page }) => {
-    const link = await linkTo({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' });
+    const link = await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' });
     const open = async (fragment: string): Promise<void> => {
       await page.goto('about:blank');
       await page.goto(`./embed.html${fragment}`);
     };
     await open(`${link}&from=400&to=600&theme=dark`);
-    await expect(toldBy(page)).toContainText('At 400 ms');
+    await expect(getTextAlternative(page)).toContainText('At 400 ms');
     await expect(page.locator('html')).toHaveAttribute('data-theme', 'night');
     await page.keyboard.press('End');
-    await expect(toldBy(page)).toContainText('At 600 ms');
+    await expect(getTextAlternative(page)).toContainText('At 600 ms');
     // Playing from the end restarts the range and pauses at its end again.
     await page.keyboard.press('Space');
-    await expect(toldBy(page)).not.toContainText('At 600 ms');
-    await expect(toldBy(page)).toContainText('At 600 ms');
+    await expect(getTextAlternative(page)).not.toContainText('At 600 ms');
+    await expect(getTextAlternative(page)).toContainText('At 600 ms');
     await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
 
     await open(`${link}&controls=no`);
@@ -117,16 +117,16 @@ test(
       [`${link}&from=soon`, 'Use a time in ms'],
       [`${link}&loop=yes`, 'This run has no end'],
     ] as const;
-    for (const [fragment, said] of problems) {
+    for (const [fragment, message] of problems) {
       await open(fragment);
-      await expect(page.getByRole('alert')).toContainText(said);
+      await expect(page.getByRole('alert')).toContainText(message);
     }
   },
 );
 
 test("every algorithm and workload runs in the embedded view", SLOW, async ({ page }) => {
-  const site = await siteOfPage();
-  const plain = registry.map(({ id }): Scenario => ({ v: 2, algorithm: id, nodes: 5, seed: '7' }));
+  const site = await serveBuiltApp();
+  const plain = algorithmRegistry.map(({ id }): Scenario => ({ v: 2, algorithm: id, nodes: 5, seed: '7' }));
   const loaded = workloadKinds.map((kind): Scenario => ({
     v: 2,
     algorithm: 'raft',
@@ -134,14 +134,14 @@ test("every algorithm and workload runs in the embedded view", SLOW, async ({ pa
     seed: '7',
     workload: { kind },
   }));
-  const address = `http://127.0.0.1:${site.port}/embed.html`;
-  const close = await visit(page, '<iframe sandbox="allow-scripts"></iframe>');
+  const url = `http://127.0.0.1:${site.port}/embed.html`;
+  const close = await openHostPage(page, '<iframe sandbox="allow-scripts"></iframe>');
   const frame = page.frameLocator('iframe');
   for (const scenario of [...plain, ...loaded]) {
-    const { fragment, event } = await momentOf(scenario, ({ world }) => world.seats.length > 0);
-    const src = address + fragment;
+    const { fragment, event } = await findFirstMoment(scenario, ({ world }) => world.leaderships.length > 0);
+    const src = url + fragment;
     await page.locator('iframe').evaluate((element, to) => element.setAttribute('src', to), src);
-    await expect(toldBy(frame)).toContainText(
+    await expect(getTextAlternative(frame)).toContainText(
       new RegExp(`after event ${event}\\. The run (is paused|has ended)\\. Leader:`),
     );
   }

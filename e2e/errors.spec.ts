@@ -5,29 +5,29 @@
  */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright/test';
-import type { Break } from './support/breaking';
-import { INJECTED, breakPart, breakable, brokenFromTheStart, mend } from './support/breaking';
-import { Conclave } from './support/conclave';
-import { stateOf } from './support/states';
+import type { RenderFault } from './support/breaking';
+import { INJECTED_ERROR_PATTERN, injectRenderError, installErrorInjection, injectRenderErrorOnLoad, clearRenderError } from './support/breaking';
+import { ConclavePage } from './support/conclave';
+import { findStateMoment } from './support/states';
 import { expect, SLOW, test } from './support/test';
 
-test.use({ tolerated: [INJECTED] });
+test.use({ tolerated: [INJECTED_ERROR_PATTERN] });
 
-const is = (name: string): RegExp => new RegExp(`(^| )${name}( |$)`);
-const ofClass = (name: string): Break => ({ name: 'class', value: is(name) });
+const matchClassName = (name: string): RegExp => new RegExp(`(^| )${name}( |$)`);
+const failOnClass = (name: string): RenderFault => ({ name: 'class', value: matchClassName(name) });
 
-interface PartOfPage {
+interface SectionCase {
   readonly called: string;
-  readonly broken: Break;
+  readonly broken: RenderFault;
   /** Opens the section, if it is not visible initially. */
-  readonly open?: (conclave: Conclave) => Promise<void>;
+  readonly open?: (conclave: ConclavePage) => Promise<void>;
   /** An element that is visible when the section works. */
-  readonly whole: (conclave: Conclave) => Locator;
+  readonly whole: (conclave: ConclavePage) => Locator;
   /** The expected error message. */
   readonly says: RegExp;
 }
 
-const panel = (name: 'Why' | 'Node' | 'Events' | 'Checks', broken: Break): PartOfPage => ({
+const createPanelCase = (name: 'Why' | 'Node' | 'Events' | 'Checks', broken: RenderFault): SectionCase => ({
   called: `the panel ${name}`,
   broken,
   open: async ({ page }) => {
@@ -38,7 +38,7 @@ const panel = (name: 'Why' | 'Node' | 'Events' | 'Checks', broken: Break): PartO
   says: /stopped working\. Your run is not affected\./,
 });
 
-const dialog = (name: string, broken: Break, key: string): PartOfPage => ({
+const createDialogCase = (name: string, broken: RenderFault, key: string): SectionCase => ({
   called: `the dialog ${name}`,
   broken,
   open: async ({ page }) => page.keyboard.press(key),
@@ -46,10 +46,10 @@ const dialog = (name: string, broken: Break, key: string): PartOfPage => ({
   says: /^This dialog stopped working/,
 });
 
-const PARTS: readonly PartOfPage[] = [
+const SECTIONS: readonly SectionCase[] = [
   {
     called: 'the title row',
-    broken: ofClass('title-row__name'),
+    broken: failOnClass('title-row__name'),
     whole: ({ page }) => page.getByRole('heading', { level: 1 }),
     says: /^The header stopped working/,
   },
@@ -61,7 +61,7 @@ const PARTS: readonly PartOfPage[] = [
   },
   {
     called: 'the legend',
-    broken: ofClass('legend'),
+    broken: failOnClass('legend'),
     whole: ({ page }) => page.getByRole('list', { name: 'Legend', exact: true }),
     says: /^The legend stopped working/,
   },
@@ -73,48 +73,48 @@ const PARTS: readonly PartOfPage[] = [
   },
   {
     called: 'the invitation',
-    broken: ofClass('invitation'),
+    broken: failOnClass('invitation'),
     whole: (conclave) => conclave.button('Start here'),
     says: /^The suggestion button stopped working/,
   },
   {
     called: 'the strip',
-    broken: ofClass('strip__base'),
-    whole: ({ strip }) => strip,
+    broken: failOnClass('strip__base'),
+    whole: ({ leaderBar }) => leaderBar,
     says: /^The leader bar stopped working/,
   },
   {
     called: 'the row of controls',
-    broken: ofClass('transport__pace'),
+    broken: failOnClass('transport__pace'),
     whole: (conclave) => conclave.button('Slower'),
     says: /^The playback toolbar stopped working/,
   },
-  panel('Why', { name: 'class', value: /^why/ }),
-  panel('Node', { name: 'class', value: /^node__/ }),
-  panel('Events', { name: 'class', value: /^events/ }),
-  panel('Checks', { name: 'class', value: /^checks/ }),
+  createPanelCase('Why', { name: 'class', value: /^why/ }),
+  createPanelCase('Node', { name: 'class', value: /^node__/ }),
+  createPanelCase('Events', { name: 'class', value: /^events/ }),
+  createPanelCase('Checks', { name: 'class', value: /^checks/ }),
   {
     called: 'the tabs of the details',
-    broken: ofClass('tabs'),
+    broken: failOnClass('tabs'),
     open: async (conclave) => conclave.button('Why').click(),
     whole: ({ page }) => page.getByRole('tablist', { name: 'Details' }),
     says: /^The panel stopped working/,
   },
   {
     called: 'the timeline',
-    broken: ofClass('timeline__plot'),
+    broken: failOnClass('timeline__plot'),
     open: async (conclave) => conclave.button('Timeline').click(),
     whole: ({ page }) => page.locator('canvas'),
     says: /^The timeline stopped working/,
   },
-  dialog('Shortcuts', ofClass('keys'), '?'),
-  dialog('Search commands', ofClass('palette'), 'Control+k'),
-  dialog('Share this run', { name: 'class', value: /^share/ }, 's'),
+  createDialogCase('Shortcuts', failOnClass('keys'), '?'),
+  createDialogCase('Search commands', failOnClass('palette'), 'Control+k'),
+  createDialogCase('Share this run', { name: 'class', value: /^share/ }, 's'),
   {
     called: 'the toolbar of a node',
     broken: { name: 'role', value: /^toolbar$/ },
     open: async (conclave) => {
-      const { x, y } = await conclave.middleOf('n2');
+      const { x, y } = await conclave.getNodeCenter('n2');
       await conclave.page.mouse.click(x, y);
     },
     whole: (conclave) => conclave.toolbar('n2'),
@@ -132,7 +132,7 @@ const PARTS: readonly PartOfPage[] = [
   },
   {
     called: 'the bar of present mode',
-    broken: ofClass('present-bar'),
+    broken: failOnClass('present-bar'),
     open: async ({ page }) => page.keyboard.press('f'),
     whole: ({ page }) => page.getByRole('toolbar', { name: 'Presentation mode' }),
     says: /^The presentation toolbar stopped working/,
@@ -142,43 +142,43 @@ const PARTS: readonly PartOfPage[] = [
 /**
  * Checks that keyboard shortcuts still control the run, using the text alternative to observe it.
  */
-async function expectAlive(page: Page): Promise<void> {
-  const twin = page.getByRole('list', { name: 'Node states' });
-  await expect(twin.first()).toContainText('is the leader');
-  const old = /(\w+): [^\n]*is the leader/.exec((await twin.first().innerText()) ?? '')?.[1];
+async function expectPageStillWorks(page: Page): Promise<void> {
+  const nodeStates = page.getByRole('list', { name: 'Node states' });
+  await expect(nodeStates.first()).toContainText('is the leader');
+  const old = /(\w+): [^\n]*is the leader/.exec((await nodeStates.first().innerText()) ?? '')?.[1];
   await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
   await page.keyboard.press('c');
-  await expect(twin.first()).toContainText(`${old}: crashed`);
+  await expect(nodeStates.first()).toContainText(`${old}: crashed`);
   await page.keyboard.press('u');
-  await expect(twin.first()).not.toContainText(`${old}: crashed`);
+  await expect(nodeStates.first()).not.toContainText(`${old}: crashed`);
 }
 
-for (const part of PARTS) {
+for (const part of SECTIONS) {
   test(`${part.called} fails in isolation and recovers on retry`, { tag: '@deep' }, async ({ page }) => {
-    await breakable(page);
-    const conclave = new Conclave(page);
-    const { fragment } = await stateOf('rest', 'raft', 5);
+    await installErrorInjection(page);
+    const conclave = new ConclavePage(page);
+    const { fragment } = await findStateMoment('rest', 'raft', 5);
     await conclave.open(fragment);
-    const said = page.getByRole('alert').filter({ hasText: part.says });
+    const errorMessage = page.getByRole('alert').filter({ hasText: part.says });
     if (part.open === undefined) {
       // The section is always visible, so reload the page to make it fail while rendering.
-      await brokenFromTheStart(page, part.broken);
+      await injectRenderErrorOnLoad(page, part.broken);
       await page.reload();
-      await expect(said).toBeVisible();
-      await expectAlive(page);
+      await expect(errorMessage).toBeVisible();
+      await expectPageStillWorks(page);
     } else {
-      await expectAlive(page);
-      await breakPart(page, part.broken);
+      await expectPageStillWorks(page);
+      await injectRenderError(page, part.broken);
       await part.open(conclave);
-      await expect(said).toBeVisible();
+      await expect(errorMessage).toBeVisible();
       await expect(conclave.nodes, 'the cluster stays in sight').toHaveCount(5);
       await expect(conclave.leaders).toHaveCount(1);
     }
-    await mend(page);
-    await said.getByRole('button', { name: /^(Try again|Reload panel)$/ }).click();
-    await expect(said).toHaveCount(0);
+    await clearRenderError(page);
+    await errorMessage.getByRole('button', { name: /^(Try again|Reload panel)$/ }).click();
+    await expect(errorMessage).toHaveCount(0);
     await expect(part.whole(conclave)).toBeVisible();
   });
 }
@@ -187,8 +187,8 @@ test(
   "shows the text alternative when the cluster view cannot be drawn",
   SLOW,
   async ({ page }) => {
-    await breakable(page);
-    await brokenFromTheStart(page, { name: 'data-node', value: /./ });
+    await installErrorInjection(page);
+    await injectRenderErrorOnLoad(page, { name: 'data-node', value: /./ });
     await page.goto('./');
     const alert = page.getByRole('alert').filter({ hasText: 'The cluster view stopped working' });
     await expect(alert.getByRole('list', { name: 'Node states' })).toContainText('is the leader');
@@ -204,18 +204,18 @@ test("after a full crash, the run can be saved and a retry restores the page", a
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await breakable(page);
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  await installErrorInjection(page);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
   await page.keyboard.press('c');
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
-  await breakPart(page, { name: 'data-panel', value: /open/ });
+  await injectRenderError(page, { name: 'data-panel', value: /open/ });
   await conclave.button('Why').click();
   const screen = page.getByRole('alert').filter({ hasText: 'Something went wrong' });
   await expect(screen).toBeVisible();
-  const offers = await screen.getByRole('button').allTextContents();
-  expect(offers).toEqual([
+  const buttonLabels = await screen.getByRole('button').allTextContents();
+  expect(buttonLabels).toEqual([
     'Save run as a file',
     'Copy link',
     'Try again',
@@ -232,21 +232,21 @@ test("after a full crash, the run can be saved and a retry restores the page", a
   const link = await page.evaluate(() => navigator.clipboard.readText());
   expect(link).toMatch(/#s=/);
 
-  await mend(page);
+  await clearRenderError(page);
   await conclave.button('Try again').click();
   await expect(conclave.node(old), 'the run is the same').toHaveAccessibleName(`${old}: crashed`);
   await expect(conclave.details).toBeVisible();
-  await conclave.openAfresh(new URL(link).hash);
+  await conclave.openWithFullLoad(new URL(link).hash);
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
 });
 
 test("starting over after a crash opens the default scenario", SLOW, async ({ page }) => {
-  await breakable(page);
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('crashed', 'bully', 5)).fragment);
-  await breakPart(page, { name: 'data-panel', value: /open/ });
+  await installErrorInjection(page);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('crashed', 'bully', 5)).fragment);
+  await injectRenderError(page, { name: 'data-panel', value: /open/ });
   await conclave.button('Why').click();
-  await mend(page);
+  await clearRenderError(page);
   await conclave.button('Start over').click();
   await expect(page.getByRole('combobox', { name: 'Algorithm' })).toHaveValue('raft');
   await expect(conclave.leaders).toHaveCount(1);
@@ -256,7 +256,7 @@ test("starting over after a crash opens the default scenario", SLOW, async ({ pa
  * Returns 404 for matching chunks during the first `until` page loads. Returns a function that
  * counts the loads.
  */
-async function deployWithout(page: Page, part: RegExp, until: number): Promise<() => number> {
+async function simulateMissingChunk(page: Page, part: RegExp, until: number): Promise<() => number> {
   let loads = 0;
   page.on('load', () => {
     loads += 1;
@@ -269,15 +269,15 @@ async function deployWithout(page: Page, part: RegExp, until: number): Promise<(
 }
 
 test("a chunk missing after a deployment causes one reload that keeps the run", async ({ page }) => {
-  const conclave = new Conclave(page);
-  const loads = await deployWithout(page, /assets\/Panels-[\w-]+\.js/, 1);
+  const conclave = new ConclavePage(page);
+  const loads = await simulateMissingChunk(page, /assets\/Panels-[\w-]+\.js/, 1);
   await conclave.open();
   const old = await conclave.leader();
   await page.keyboard.press('c');
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
   await page.keyboard.press('n');
   const next = await conclave.leader();
-  await conclave.expectPlace();
+  await conclave.waitForUrlPosition();
   const at = await conclave.ms();
   await conclave.button('Why').click();
   await expect.poll(loads).toBe(2);
@@ -293,19 +293,19 @@ test(
   "a chunk that stays missing shows an error without a second reload",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    const loads = await deployWithout(page, /assets\/Panels-[\w-]+\.js/, 99);
+    const conclave = new ConclavePage(page);
+    const loads = await simulateMissingChunk(page, /assets\/Panels-[\w-]+\.js/, 99);
     await conclave.open();
     await conclave.pause();
     await conclave.button('Why').click();
     await expect.poll(loads).toBe(2);
     await expect(conclave.nodes.first()).toBeVisible();
     await conclave.button('Why').click();
-    const said = page.getByRole('alert').filter({ hasText: 'The panel stopped working' });
-    await expect(said).toBeVisible();
+    const errorMessage = page.getByRole('alert').filter({ hasText: 'The panel stopped working' });
+    await expect(errorMessage).toBeVisible();
     expect(loads()).toBe(2);
-    await said.getByRole('button', { name: 'Close' }).click();
-    await expect(said).toHaveCount(0);
+    await errorMessage.getByRole('button', { name: 'Close' }).click();
+    await expect(errorMessage).toHaveCount(0);
     await conclave.button('Share').click();
     await expect(conclave.dialog).toBeVisible();
   },

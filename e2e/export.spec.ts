@@ -5,39 +5,39 @@ import AxeBuilder from '@axe-core/playwright';
 import type { Download, Page } from 'playwright/test';
 import { runnerImport } from 'vite';
 import type { LibraryEntry } from '../src/scenario/library';
-import { PACE_MAX } from '../src/scenario/limits';
-import { Conclave } from './support/conclave';
-import { linkTo } from './support/moments';
-import { stateOf } from './support/states';
+import { MAX_PLAYBACK_SPEED } from '../src/scenario/limits';
+import { ConclavePage } from './support/conclave';
+import { createShareLink } from './support/moments';
+import { findStateMoment } from './support/states';
 import { expect, LONG, SLOW, test } from './support/test';
 
-async function openAt(page: Page, state: 'election' | 'crashed'): Promise<Conclave> {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf(state, 'raft', 5)).fragment);
+async function openAt(page: Page, state: 'election' | 'crashed'): Promise<ConclavePage> {
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment(state, 'raft', 5)).fragment);
   return conclave;
 }
 
-async function saved(page: Page, button: string): Promise<Buffer> {
+async function downloadVia(page: Page, button: string): Promise<Buffer> {
   const [download] = await Promise.all([
     page.waitForEvent('download', { timeout: 60_000 }),
     page.getByRole('dialog').getByRole('button', { name: button, exact: true }).click(),
   ]);
-  return bytesOf(download);
+  return readDownload(download);
 }
 
-const bytesOf = async (download: Download): Promise<Buffer> => readFile(await download.path());
+const readDownload = async (download: Download): Promise<Buffer> => readFile(await download.path());
 
-const addressOf = (type: string, bytes: Buffer): string =>
+const toDataUrl = (type: string, bytes: Buffer): string =>
   `data:${type};base64,${bytes.toString('base64')}`;
 
 /** Only every nth pixel is sampled. */
-const EACH = 7;
+const PIXEL_STRIDE = 7;
 
 /**
  * Opens an image in a blank page. Returns its size, its number of colors and the fraction of pixels
  * that differ from `other`.
  */
-async function shown(page: Page, one: string, other = one) {
+async function analyzeImage(page: Page, one: string, other = one) {
   const blank = await page.context().newPage();
   try {
     return await blank.evaluate(
@@ -54,18 +54,18 @@ async function shown(page: Page, one: string, other = one) {
         const width = Math.min(a.naturalWidth, b.naturalWidth);
         const height = Math.min(a.naturalHeight, b.naturalHeight);
         const [left, right] = [a, b].map((image) => {
-          const pen = new OffscreenCanvas(width, height).getContext('2d');
-          pen?.drawImage(image, 0, 0);
-          return pen?.getImageData(0, 0, width, height).data ?? [];
+          const context = new OffscreenCanvas(width, height).getContext('2d');
+          context?.drawImage(image, 0, 0);
+          return context?.getImageData(0, 0, width, height).data ?? [];
         });
-        const inks = new Set<number>();
-        let [looked, unlike] = [0, 0];
+        const colors = new Set<number>();
+        let [sampled, different] = [0, 0];
         for (let at = 0; at < width * height * 4; at += 4 * each) {
-          const away = (part: number): number =>
+          const getChannelDifference = (part: number): number =>
             Math.abs((left?.[at + part] ?? 0) - (right?.[at + part] ?? 0));
-          looked++;
-          if (away(0) + away(1) + away(2) > 60) unlike++;
-          inks.add(
+          sampled++;
+          if (getChannelDifference(0) + getChannelDifference(1) + getChannelDifference(2) > 60) different++;
+          colors.add(
             (left?.[at] ?? 0) * 65_536 + (left?.[at + 1] ?? 0) * 256 + (left?.[at + 2] ?? 0),
           );
         }
@@ -73,11 +73,11 @@ async function shown(page: Page, one: string, other = one) {
         return {
           width: naturalWidth,
           height: naturalHeight,
-          inks: inks.size,
-          unlike: unlike / looked,
+          inks: colors.size,
+          unlike: different / sampled,
         };
       },
-      [one, other, EACH] as const,
+      [one, other, PIXEL_STRIDE] as const,
     );
   } finally {
     await blank.close();
@@ -91,30 +91,30 @@ test("exported images are self-contained and match the page, and text exports li
   if (box === null) throw new Error('no stage');
   // Exclude the empty area on the right that is reserved for the panel.
   const clip = { ...box, width: box.width - 360 };
-  const seen = addressOf('image/png', await page.screenshot({ clip }));
+  const screenshot = toDataUrl('image/png', await page.screenshot({ clip }));
   await conclave.button('Share').click();
   await conclave.dialog.getByRole('button', { name: 'Export' }).click();
   await conclave.dialog.getByLabel('For slides (16:9, larger text)').uncheck();
-  const svg = addressOf('image/svg+xml', await saved(page, 'Save as SVG'));
-  const asSeen = await shown(page, svg, seen);
-  expect(asSeen.width).toBe(Math.round(clip.width));
-  expect(asSeen.unlike).toBeLessThan(0.002);
+  const svg = toDataUrl('image/svg+xml', await downloadVia(page, 'Save as SVG'));
+  const comparison = await analyzeImage(page, svg, screenshot);
+  expect(comparison.width).toBe(Math.round(clip.width));
+  expect(comparison.unlike).toBeLessThan(0.002);
   await conclave.dialog.getByLabel('Theme').selectOption('night');
-  const night = addressOf('image/svg+xml', await saved(page, 'Save as SVG'));
-  expect((await shown(page, night, seen)).unlike).toBeGreaterThan(0.5);
+  const night = toDataUrl('image/svg+xml', await downloadVia(page, 'Save as SVG'));
+  expect((await analyzeImage(page, night, screenshot)).unlike).toBeGreaterThan(0.5);
   await conclave.dialog.getByLabel('For slides (16:9, larger text)').check();
-  const png = await shown(page, addressOf('image/png', await saved(page, 'Save as PNG')));
+  const png = await analyzeImage(page, toDataUrl('image/png', await downloadVia(page, 'Save as PNG')));
   expect(png).toMatchObject({ width: 2560, height: 1440 });
   expect(png.inks).toBeGreaterThan(20);
-  expect((await saved(page, 'Sequence diagram')).toString()).toMatch(
+  expect((await downloadVia(page, 'Sequence diagram')).toString()).toMatch(
     /^sequenceDiagram\n.* crashes/s,
   );
-  expect((await saved(page, 'ShiViz log')).toString()).toMatch(/^\(\?<event>.*\n\n.*\nn\d \{"n/s);
-  expect((await saved(page, 'JSON Lines')).toString()).toMatch(/^\{"event":\d+,"atMs":/);
+  expect((await downloadVia(page, 'ShiViz log')).toString()).toMatch(/^\(\?<event>.*\n\n.*\nn\d \{"n/s);
+  expect((await downloadVia(page, 'JSON Lines')).toString()).toMatch(/^\{"event":\d+,"atMs":/);
 });
 
 /** Loads a video in a blank page and returns its size and duration. */
-async function played(page: Page, type: string, bytes: Buffer) {
+async function readVideoMetadata(page: Page, type: string, bytes: Buffer) {
   const blank = await page.context().newPage();
   try {
     return await blank.evaluate(
@@ -128,7 +128,7 @@ async function played(page: Page, type: string, bytes: Buffer) {
         });
         return { width: video.videoWidth, height: video.videoHeight, seconds: video.duration };
       },
-      addressOf(type, bytes),
+      toDataUrl(type, bytes),
     );
   } finally {
     await blank.close();
@@ -148,13 +148,13 @@ test("exports the loop range as a GIF and a video", LONG, async ({ page }) => {
   await page.keyboard.press('Enter');
   await expect(conclave.dialog.getByText(/^Current loop: /)).toBeVisible();
   await conclave.dialog.getByLabel('Format').selectOption('gif');
-  const drawn = await saved(page, 'Export animation');
-  expect(await shown(page, addressOf('image/gif', drawn))).toMatchObject({
+  const drawn = await downloadVia(page, 'Export animation');
+  expect(await analyzeImage(page, toDataUrl('image/gif', drawn))).toMatchObject({
     width: 960,
     height: 540,
   });
   await conclave.dialog.getByLabel('Format').selectOption('webm');
-  const video = await played(page, 'video/webm', await saved(page, 'Export animation'));
+  const video = await readVideoMetadata(page, 'video/webm', await downloadVia(page, 'Export animation'));
   expect(video).toMatchObject({ width: 1280, height: 720 });
   expect(video.seconds).toBeGreaterThan(1.5);
 });
@@ -170,7 +170,7 @@ test(
     await expect(conclave.stage).toHaveCount(2);
     await conclave.button('Share').click();
     await conclave.dialog.getByRole('button', { name: 'Export' }).click();
-    const both = (await saved(page, 'Save as SVG')).toString();
+    const both = (await downloadVia(page, 'Save as SVG')).toString();
     for (const name of ['Raft', 'Bully'])
       expect(both).toMatch(new RegExp(`<text[^>]*>${name}</text>`));
     const { violations } = await new AxeBuilder({ page }).include('.dialog').analyze();
@@ -189,13 +189,13 @@ test(
     await conclave.dialog.getByLabel('Runs').selectOption('100');
     await conclave.dialog.getByRole('button', { name: 'Run', exact: true }).click();
     await expect(conclave.dialog.getByRole('slider')).toHaveCount(2, { timeout: 60_000 });
-    const chart = await saved(page, 'Save chart as SVG');
+    const chart = await downloadVia(page, 'Save chart as SVG');
     expect(chart.toString()).toMatch(
       />Time without a leader<.*>Raft<.*>Bully<.*>Each dot represents one of/s,
     );
     const [, wide, high] = /viewBox="0 0 (\d+) (\d+)"/.exec(chart.toString()) ?? [];
     expect(Number(wide) * 9).toBe(Number(high) * 16);
-    expect((await shown(page, addressOf('image/svg+xml', chart))).inks).toBeGreaterThan(20);
+    expect((await analyzeImage(page, toDataUrl('image/svg+xml', chart))).inks).toBeGreaterThan(20);
   },
 );
 
@@ -254,17 +254,17 @@ async function loadLibrary(): Promise<readonly LibraryEntry[]> {
  * Only `npm run test:deep` exports the whole library, because that many tests would dominate the
  * sample that CI runs.
  */
-const SWEPT = process.env['E2E_DEEP'] === 'matrix' ? await loadLibrary() : [];
+const LIBRARY_ENTRIES = process.env['E2E_DEEP'] === 'matrix' ? await loadLibrary() : [];
 
-for (const entry of SWEPT) {
+for (const entry of LIBRARY_ENTRIES) {
   test(`${entry.id} exports as PNG, GIF and video`, { tag: '@deep' }, async ({ page }) => {
     const loaded = entry.load();
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     const { untilMs = 10_000 } = loaded.value.scenario;
     // At this speed, the whole run takes about six frames of video.
-    const view = { at: 0, pace: Math.min(PACE_MAX, untilMs * 4) };
-    const conclave = new Conclave(page);
-    await conclave.open(await linkTo({ ...loaded.value.scenario, untilMs, view }));
+    const view = { at: 0, pace: Math.min(MAX_PLAYBACK_SPEED, untilMs * 4) };
+    const conclave = new ConclavePage(page);
+    await conclave.open(await createShareLink({ ...loaded.value.scenario, untilMs, view }));
     await page.keyboard.press('[');
     await page.keyboard.press('End');
     await expect.poll(() => conclave.ms()).toBeGreaterThan(0);
@@ -275,14 +275,14 @@ for (const entry of SWEPT) {
 
     for (const subject of ['stage', 'strip', 'timeline']) {
       await conclave.dialog.getByLabel('Content').selectOption(subject);
-      const png = await shown(page, addressOf('image/png', await saved(page, 'Save as PNG')));
+      const png = await analyzeImage(page, toDataUrl('image/png', await downloadVia(page, 'Save as PNG')));
       expect(png).toMatchObject({ width: 2560, height: 1440 });
       expect(png.inks).toBeGreaterThan(20);
     }
 
     const format = conclave.dialog.getByLabel('Format');
     await format.selectOption('gif');
-    const gif = await shown(page, addressOf('image/gif', await saved(page, 'Export animation')));
+    const gif = await analyzeImage(page, toDataUrl('image/gif', await downloadVia(page, 'Export animation')));
     expect(gif).toMatchObject({ width: 960, height: 540 });
     expect(gif.inks).toBeGreaterThan(5);
 
@@ -292,7 +292,7 @@ for (const entry of SWEPT) {
     if (!hasMp4) test.info().annotations.push({ type: 'not tested', description: 'MP4' });
     for (const kind of hasMp4 ? ['webm', 'mp4'] : ['webm']) {
       await format.selectOption(kind);
-      const video = await played(page, `video/${kind}`, await saved(page, 'Export animation'));
+      const video = await readVideoMetadata(page, `video/${kind}`, await downloadVia(page, 'Export animation'));
       expect(video).toMatchObject({ width: 1280, height: 720 });
     }
   });

@@ -4,38 +4,38 @@
  */
 import type { Locator, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import type { Entry } from './support/menus';
+import { ConclavePage } from './support/conclave';
+import type { MenuItemName } from './support/menus';
 import {
-  clickThrough,
-  keyThrough,
-  linkByKey,
-  linkByMouse,
-  moreByKey,
-  moreByMouse,
+  selectMenuPathByMouse,
+  selectMenuPathByKeyboard,
+  openLinkMenuByKeyboard,
+  openLinkMenuByMouse,
+  openNodeMenuByKeyboard,
+  openNodeMenuByMouse,
 } from './support/menus';
 import { expectReplay } from './support/replay';
-import { stateOf } from './support/states';
+import { findStateMoment } from './support/states';
 
-type Deed = Readonly<Record<string, unknown>>;
+type ExpectedCommand = Readonly<Record<string, unknown>>;
 
 /** The leader in this run. */
 const LEADER = 'n3';
 const NODE = 'n2';
 const OTHER = 'n4';
 
-async function atRest(page: Page): Promise<Conclave> {
-  const conclave = new Conclave(page);
+async function openSteadyRun(page: Page): Promise<ConclavePage> {
+  const conclave = new ConclavePage(page);
   const view = { messages: 'all' } as const;
-  await conclave.open((await stateOf('rest', 'raft', 5, { view })).fragment);
+  await conclave.open((await findStateMoment('rest', 'raft', 5, { view })).fragment);
   await conclave.expectLeader(LEADER);
   return conclave;
 }
 
 /** A fault that is applied through a node or link menu, and its expected effect. */
 interface Fault {
-  readonly path: readonly Entry[];
-  readonly deed: Deed;
+  readonly path: readonly MenuItemName[];
+  readonly deed: ExpectedCommand;
   /** The expected accessible name of the node, or the expected caption. */
   readonly seen: { readonly node: RegExp } | { readonly says: RegExp };
 }
@@ -126,7 +126,7 @@ const LINK_FAULTS: readonly Fault[] = [
   },
 ];
 
-const WAYS = ['mouse', 'keyboard'] as const;
+const INPUT_METHODS = ['mouse', 'keyboard'] as const;
 
 // These tests perform many actions in sequence, which takes a while on a slow machine.
 test.slow();
@@ -134,16 +134,16 @@ test.slow();
 /**
  * Applies each fault through the menu that `open` opens, then checks that the link replays them.
  */
-async function doAll(
-  conclave: Conclave,
+async function applyFaults(
+  conclave: ConclavePage,
   faults: readonly Fault[],
   open: () => Promise<void>,
-  through: (page: Page, path: readonly Entry[]) => Promise<void>,
+  selectPath: (page: Page, path: readonly MenuItemName[]) => Promise<void>,
 ): Promise<void> {
   for (const { path, seen } of faults) {
     await test.step(path.join(', '), async () => {
       await open();
-      await through(conclave.page, path);
+      await selectPath(conclave.page, path);
       if ('node' in seen) await expect(conclave.node(NODE)).toHaveAccessibleName(seen.node);
       else await expect(conclave.caption).toContainText(seen.says);
     });
@@ -151,22 +151,22 @@ async function doAll(
   }
   await expectReplay(
     conclave,
-    faults.map(({ deed }) => deed),
+    faults.map(({ deed: command }) => command),
   );
 }
 
-for (const way of WAYS) {
-  const [node, link, through] =
-    way === 'mouse' ? [moreByMouse, linkByMouse, clickThrough] : [moreByKey, linkByKey, keyThrough];
+for (const way of INPUT_METHODS) {
+  const [node, link, selectPath] =
+    way === 'mouse' ? [openNodeMenuByMouse, openLinkMenuByMouse, selectMenuPathByMouse] : [openNodeMenuByKeyboard, openLinkMenuByKeyboard, selectMenuPathByKeyboard];
 
   test(`applies every node fault by ${way}`, SLOW, async ({ page }) => {
-    const conclave = await atRest(page);
-    await doAll(conclave, NODE_FAULTS, () => node(conclave, NODE), through);
+    const conclave = await openSteadyRun(page);
+    await applyFaults(conclave, NODE_FAULTS, () => node(conclave, NODE), selectPath);
   });
 
   test(`applies every link fault by ${way}`, SLOW, async ({ page }) => {
-    const conclave = await atRest(page);
-    await doAll(conclave, LINK_FAULTS, () => link(conclave, NODE, OTHER), through);
+    const conclave = await openSteadyRun(page);
+    await applyFaults(conclave, LINK_FAULTS, () => link(conclave, NODE, OTHER), selectPath);
   });
 }
 
@@ -178,51 +178,51 @@ const MESSAGE_FAULTS = [
   { button: 'Deliver now', deed: { do: 'deliver' }, says: /n\d/ },
 ] as const;
 
-function cardOf(page: Page): Locator {
+function getMessageCard(page: Page): Locator {
   return page.getByRole('region', { name: /^Message n\d>n\d#\d+/ });
 }
 
 test("applies every message fault by mouse", SLOW, async ({ page }) => {
-  const conclave = await atRest(page);
+  const conclave = await openSteadyRun(page);
   for (const [index, { button, says }] of MESSAGE_FAULTS.entries()) {
     const word = conclave.stage.getByText(/^(AppendEntries(Reply)?|AER?)$/).locator('visible=true');
     const pill = await word.nth(index % (await word.count())).boundingBox();
     if (pill === null) throw new Error('no message is drawn');
     await page.mouse.click(pill.x + pill.width / 2, pill.y + pill.height / 2);
-    await cardOf(page).getByRole('button', { name: button, exact: true }).click();
-    await expect(cardOf(page)).toHaveCount(0);
+    await getMessageCard(page).getByRole('button', { name: button, exact: true }).click();
+    await expect(getMessageCard(page)).toHaveCount(0);
     await expect(conclave.caption).toContainText(says);
   }
   await expectReplay(
     conclave,
-    MESSAGE_FAULTS.map(({ deed }) => deed),
+    MESSAGE_FAULTS.map(({ deed: command }) => command),
   );
 });
 
 test("applies every message fault by keyboard", SLOW, async ({ page }) => {
-  const conclave = await atRest(page);
+  const conclave = await openSteadyRun(page);
   for (const { button, says } of MESSAGE_FAULTS) {
     await page.keyboard.press('e');
-    await expect(cardOf(page)).toBeFocused();
-    const wanted = cardOf(page).getByRole('button', { name: button, exact: true });
-    await expect(wanted).toBeVisible();
+    await expect(getMessageCard(page)).toBeFocused();
+    const target = getMessageCard(page).getByRole('button', { name: button, exact: true });
+    await expect(target).toBeVisible();
     for (let presses = 0; presses < 8; presses += 1) {
-      if (await wanted.evaluate((one) => one === document.activeElement)) break;
+      if (await target.evaluate((one) => one === document.activeElement)) break;
       await page.keyboard.press('Tab');
     }
-    await expect(wanted).toBeFocused();
+    await expect(target).toBeFocused();
     await page.keyboard.press('Enter');
-    await expect(cardOf(page)).toHaveCount(0);
+    await expect(getMessageCard(page)).toHaveCount(0);
     await expect(conclave.caption).toContainText(says);
   }
   await expectReplay(
     conclave,
-    MESSAGE_FAULTS.map(({ deed }) => deed),
+    MESSAGE_FAULTS.map(({ deed: command }) => command),
   );
 });
 
 /** Fills in and submits the Network settings dialog. */
-async function fillRules(conclave: Conclave): Promise<void> {
+async function fillNetworkSettings(conclave: ConclavePage): Promise<void> {
   const { dialog, page } = conclave;
   await dialog.getByRole('textbox', { name: 'Message loss in percent' }).fill('20');
   await dialog.getByRole('textbox', { name: 'Minimum delay in ms' }).fill('20');
@@ -234,27 +234,27 @@ async function fillRules(conclave: Conclave): Promise<void> {
 const ALL_LINKS = { do: 'set', network: { loss: 0.2, delayMs: [20, 40] } };
 
 test("changes the settings of all links by mouse", SLOW, async ({ page }) => {
-  const conclave = await atRest(page);
-  await linkByMouse(conclave, NODE, OTHER);
+  const conclave = await openSteadyRun(page);
+  await openLinkMenuByMouse(conclave, NODE, OTHER);
   await page.getByRole('menuitem', { name: /^Network settings/ }).click();
   await conclave.dialog.getByRole('combobox', { name: 'Links' }).selectOption('All links');
-  await fillRules(conclave);
+  await fillNetworkSettings(conclave);
   await expectReplay(conclave, [ALL_LINKS]);
 });
 
 test("changes the settings of all links by keyboard, and rejects an invalid value", async ({ page }) => {
-  const conclave = await atRest(page);
+  const conclave = await openSteadyRun(page);
   await page.keyboard.press('a');
   const loss = conclave.dialog.getByRole('textbox', { name: 'Message loss in percent' });
   await loss.fill('101');
   await page.keyboard.press('Enter');
   await expect(conclave.dialog.getByRole('status')).toContainText('between 0% and 100%');
-  await fillRules(conclave);
+  await fillNetworkSettings(conclave);
   await expectReplay(conclave, [ALL_LINKS]);
 });
 
 test("T forces a timeout, and a paused run shows it immediately", async ({ page }) => {
-  const conclave = await atRest(page);
+  const conclave = await openSteadyRun(page);
   await page.keyboard.press('2');
   await page.keyboard.press('t');
   await expect(conclave.node(NODE)).toHaveAccessibleName(/candidate/);
@@ -264,7 +264,7 @@ test("T forces a timeout, and a paused run shows it immediately", async ({ page 
 test("changes the disk, clock and crashed inbox settings", SLOW, async ({ page }) => {
   // Reduced motion disables autoplay, so the new run stays paused at its first leader.
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const conclave = await atRest(page);
+  const conclave = await openSteadyRun(page);
   await conclave.button('Settings').click();
   const { dialog } = conclave;
   await dialog
@@ -277,7 +277,7 @@ test("changes the disk, clock and crashed inbox settings", SLOW, async ({ page }
   await dialog.getByRole('button', { name: 'Apply and restart' }).click();
   await expect(dialog).toHaveCount(0);
   await expect
-    .poll(() => conclave.address()?.document)
+    .poll(() => conclave.getLinkInUrl()?.document)
     .toMatchObject({
       network: { crashedInbox: 'kept' },
       disk: { writeMs: [1, 3] },

@@ -3,12 +3,12 @@
  * one.
  */
 import { expect, SLOW, slowUnless, test } from './support/test';
-import { Conclave } from './support/conclave';
+import { ConclavePage } from './support/conclave';
 
 test("the first frame shows a playing cluster with a leader", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await page.goto('./');
   await expect(conclave.nodes).toHaveCount(5);
   expect(await conclave.leaders.count(), 'a leader in the first picture').toBe(1);
@@ -17,7 +17,7 @@ test("the first frame shows a playing cluster with a leader", async ({
   await expect(page.getByRole('heading', { level: 1, name: 'Conclave' })).toBeVisible();
   await expect(page.getByRole('combobox', { name: 'Algorithm' })).toHaveValue('raft');
   await expect(conclave.button('Start here')).toBeVisible();
-  await expect(conclave.strip).toBeVisible();
+  await expect(conclave.leaderBar).toBeVisible();
   await expect(conclave.button('Why')).toBeVisible();
   await expect(conclave.details).toHaveCount(0);
 });
@@ -32,7 +32,7 @@ for (const [width, height] of [
     slowUnless(width === 1280),
     async ({ page }) => {
       await page.setViewportSize({ width, height });
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       await conclave.open();
       const stage = await page.getByRole('group', { name: 'Cluster view' }).boundingBox();
       expect(stage?.height ?? 0).toBeGreaterThanOrEqual(0.6 * height);
@@ -46,7 +46,7 @@ for (const [width, height] of [
 }
 
 test("one key crashes the leader and another skips to the next leader", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const old = await conclave.leader();
   await page.keyboard.press('c');
@@ -60,7 +60,7 @@ test("one key crashes the leader and another skips to the next leader", async ({
 });
 
 test("two clicks crash the leader and one skips to the next leader", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const old = await conclave.leader();
   await conclave.node(old).click();
@@ -74,7 +74,7 @@ test("two clicks crash the leader and one skips to the next leader", SLOW, async
 test("the suggestion button crashes the leader, and playback at Auto speed elects a new one", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const old = await conclave.leader();
   await conclave.button('Not now').click();
@@ -86,9 +86,9 @@ test("the suggestion button crashes the leader, and playback at Auto speed elect
 });
 
 test("clicking a message opens its card", async ({ page }) => {
-  const conclave = new Conclave(page);
-  const { stateOf } = await import('./support/states');
-  const { fragment } = await stateOf('election', 'raft', 5);
+  const conclave = new ConclavePage(page);
+  const { findStateMoment } = await import('./support/states');
+  const { fragment } = await findStateMoment('election', 'raft', 5);
   await conclave.open(fragment);
   const pill = conclave.stage.getByText('RequestVote', { exact: true }).first();
   const box = await pill.boundingBox();
@@ -98,7 +98,7 @@ test("clicking a message opens its card", async ({ page }) => {
 });
 
 test('the message counter matches the cluster view in every frame', async ({ page }) => {
-  await new Conclave(page).open();
+  await new ConclavePage(page).open();
   const mismatches = await page.evaluate(async () => {
     const found: string[] = [];
     for (let framesWithTicks = 0; framesWithTicks < 8;) {

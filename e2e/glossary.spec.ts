@@ -5,15 +5,15 @@
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { believers, momentOf } from './support/moments';
+import { ConclavePage } from './support/conclave';
+import { getSelfDeclaredLeaders, findFirstMoment } from './support/moments';
 
 /** Opens a run with two leaders, whose caption contains glossary terms. */
-async function openTorn(
+async function openPartitionedRun(
   page: Page,
-): Promise<{ conclave: Conclave; term: Locator; entry: Locator }> {
+): Promise<{ conclave: ConclavePage; term: Locator; entry: Locator }> {
   let after = 0;
-  const { fragment } = await momentOf(
+  const { fragment } = await findFirstMoment(
     {
       v: 2,
       algorithm: 'raft',
@@ -21,9 +21,9 @@ async function openTorn(
       seed: '2',
       commands: [{ atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] }],
     },
-    ({ world }) => believers(world).length === 2 && ++after > 12,
+    ({ world }) => getSelfDeclaredLeaders(world).length === 2 && ++after > 12,
   );
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open(fragment);
   const term = page.locator('[data-caption]').getByRole('button', { name: 'term', exact: true });
   await expect(term).toBeVisible();
@@ -34,7 +34,7 @@ test(
   "hovering over a term opens its definition, and leaving closes it",
   SLOW,
   async ({ page }) => {
-    const { term, entry } = await openTorn(page);
+    const { term, entry } = await openPartitionedRun(page);
     await expect(term).toHaveCount(1);
     await term.hover();
     await expect(entry).toContainText('A numbered period');
@@ -48,7 +48,7 @@ test(
 );
 
 test("focus shows the definition, Enter moves into it and Escape returns", SLOW, async ({ page }) => {
-  const { conclave, term, entry } = await openTorn(page);
+  const { conclave, term, entry } = await openPartitionedRun(page);
   await term.focus();
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Tab');
@@ -72,7 +72,7 @@ test(
   "a clicked definition stays open while the caption changes",
   SLOW,
   async ({ page }) => {
-    const { term, entry } = await openTorn(page);
+    const { term, entry } = await openPartitionedRun(page);
     await term.click();
     await expect(entry).toBeVisible();
     const texts = new Set<string>();
@@ -90,7 +90,7 @@ test(
 );
 
 test("terms are also linked in the legend and the details panel", SLOW, async ({ page }) => {
-  const { conclave } = await openTorn(page);
+  const { conclave } = await openPartitionedRun(page);
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
   await legend.getByRole('button', { name: 'majority' }).first().click();
   const majority = page.getByRole('dialog', { name: 'majority', exact: true });
@@ -104,7 +104,7 @@ test("terms are also linked in the legend and the details panel", SLOW, async ({
 });
 
 test("Shift+G opens the searchable glossary", async ({ page }) => {
-  const { conclave } = await openTorn(page);
+  const { conclave } = await openPartitionedRun(page);
   await page.keyboard.press('Shift+G');
   const list = page.getByRole('dialog', { name: 'Glossary' });
   await expect(list).toBeVisible();
@@ -127,17 +127,17 @@ for (const theme of ['light', 'dark'] as const) {
     async ({ page }) => {
       test.slow();
       await page.emulateMedia({ colorScheme: theme });
-      const { term } = await openTorn(page);
+      const { term } = await openPartitionedRun(page);
       const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-      const findings = async (): Promise<readonly string[]> => {
+      const getAxeViolations = async (): Promise<readonly string[]> => {
         const { violations } = await new AxeBuilder({ page }).withTags(tags).analyze();
         return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
       };
       await term.click();
-      expect(await findings()).toEqual([]);
+      expect(await getAxeViolations()).toEqual([]);
       await page.getByRole('button', { name: 'All terms' }).click();
       await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
-      expect(await findings()).toEqual([]);
+      expect(await getAxeViolations()).toEqual([]);
     },
   );
 }
@@ -149,7 +149,7 @@ test.describe('on a phone', () => {
     "a tap opens a definition within the screen, and a tap outside closes it",
     SLOW,
     async ({ page }) => {
-      const { term, entry } = await openTorn(page);
+      const { term, entry } = await openPartitionedRun(page);
       await term.tap();
       await expect(entry).toBeVisible();
       const box = await entry.boundingBox();
@@ -167,7 +167,7 @@ test('opens an entry in a browser without the Popover API', async ({ page }) => 
       Reflect.deleteProperty(HTMLElement.prototype, name);
     }
   });
-  const { term, entry } = await openTorn(page);
+  const { term, entry } = await openPartitionedRun(page);
   await term.click();
   await expect(entry).toContainText('A numbered period');
   await expect(entry).toBeInViewport({ ratio: 1 });

@@ -1,6 +1,6 @@
 /** Tests a one-hour run: progress while simulating, seeking and memory use. */
-import { Conclave } from './support/conclave';
-import { heapMb, HOUR_MS, hourLink, seekTo, toTheEnd } from './support/hour';
+import { ConclavePage } from './support/conclave';
+import { measureHeapMb, HOUR_MS, createOneHourLink, timeLeaderBarSeeks, seekToEndOfHour } from './support/hour';
 import { expect, SLOW, test } from './support/test';
 
 test(
@@ -8,28 +8,28 @@ test(
   SLOW,
   async ({ page }) => {
     test.setTimeout(240_000);
-    const conclave = new Conclave(page);
-    await conclave.open(await hourLink());
+    const conclave = new ConclavePage(page);
+    await conclave.open(await createOneHourLink());
     await conclave.pause();
     const computing = page.getByText(/^Simulating: \d+%$/);
-    const seen = computing.waitFor({ timeout: 60_000 });
-    await toTheEnd(conclave);
-    await seen;
+    const progressShown = computing.waitFor({ timeout: 60_000 });
+    await seekToEndOfHour(conclave);
+    await progressShown;
     await expect(computing).toHaveCount(0);
     await expect(conclave.caption).toContainText('The scenario has ended.');
-    expect(Number(await conclave.strip.getAttribute('aria-valuemax'))).toBeGreaterThan(HOUR_MS);
+    expect(Number(await conclave.leaderBar.getAttribute('aria-valuemax'))).toBeGreaterThan(HOUR_MS);
 
-    await seekTo(conclave, [0.31, 0.02, 0.77, 0.5, 0.85]);
-    await expect(conclave.strip).toHaveAttribute('aria-valuetext', /n\d is the leader$/);
-    expect((await heapMb(page)).all).toBeLessThanOrEqual(200);
+    await timeLeaderBarSeeks(conclave, [0.31, 0.02, 0.77, 0.5, 0.85]);
+    await expect(conclave.leaderBar).toHaveAttribute('aria-valuetext', /n\d is the leader$/);
+    expect((await measureHeapMb(page)).all).toBeLessThanOrEqual(200);
   },
 );
 
 test("another control cancels a long seek", async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open(await hourLink());
+  const conclave = new ConclavePage(page);
+  await conclave.open(await createOneHourLink());
   await conclave.pause();
-  await conclave.strip.focus();
+  await conclave.leaderBar.focus();
   await page.keyboard.press('End');
   const at = await conclave.ms();
   await page.keyboard.press('End');

@@ -1,9 +1,9 @@
 /** Tests keyboard-only use of nodes, menus, dialogs and panels. */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, slowUnless, test } from './support/test';
-import { Conclave, idOf } from './support/conclave';
-import { linkTo } from './support/moments';
-import { stateOf } from './support/states';
+import { ConclavePage, parseNodeId } from './support/conclave';
+import { createShareLink } from './support/moments';
+import { findStateMoment } from './support/states';
 
 const FOCUSED = ':focus';
 
@@ -13,21 +13,21 @@ async function tabTo(page: Page, name: RegExp): Promise<void> {
     await page.keyboard.press('Tab');
     const focused = page.locator(FOCUSED);
     if ((await focused.count()) === 0) continue;
-    const words = await focused.evaluate(
+    const label = await focused.evaluate(
       (element) => element.getAttribute('aria-label') ?? element.textContent ?? '',
     );
-    if (name.test(words)) return;
+    if (name.test(label)) return;
   }
   throw new Error(`Tab never comes to ${name}`);
 }
 
 test("crashes the leader and reaches a new one with Tab, arrows and Enter", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const old = await conclave.leader();
   await tabTo(page, /^n\d: /);
   for (let presses = 0; presses < 5; presses += 1) {
-    const at = idOf(await page.locator(FOCUSED).getAttribute('aria-label'));
+    const at = parseNodeId(await page.locator(FOCUSED).getAttribute('aria-label'));
     if (at === old) break;
     await page.keyboard.press('ArrowRight');
   }
@@ -47,14 +47,14 @@ for (const nodes of [1, 5, 9, 25]) {
     `arrow keys reach all ${nodes} nodes, which share one tab stop`,
     slowUnless(nodes === 5),
     async ({ page }) => {
-      const conclave = new Conclave(page);
-      await conclave.open(await linkTo({ v: 2, algorithm: 'raft', nodes, seed: '3' }));
+      const conclave = new ConclavePage(page);
+      await conclave.open(await createShareLink({ v: 2, algorithm: 'raft', nodes, seed: '3' }));
       await expect(conclave.nodes).toHaveCount(nodes);
       await conclave.pause();
       await tabTo(page, /^n\d+: /);
       const reached = new Set<string>();
       for (let presses = 0; presses < nodes; presses += 1) {
-        reached.add(idOf(await page.locator(FOCUSED).getAttribute('aria-label')));
+        reached.add(parseNodeId(await page.locator(FOCUSED).getAttribute('aria-label')));
         await page.keyboard.press('ArrowRight');
       }
       expect(reached.size).toBe(nodes);
@@ -66,8 +66,8 @@ for (const nodes of [1, 5, 9, 25]) {
 }
 
 test("digits select a node, letters act on it and Esc deselects it", async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await page.keyboard.press('2');
   await expect(conclave.node('n2')).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('p');
@@ -83,8 +83,8 @@ test("digits select a node, letters act on it and Esc deselects it", async ({ pa
 });
 
 test("shortcuts are ignored in fields, and single-key shortcuts can be disabled", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await page.getByRole('textbox', { name: 'Seed' }).press('c');
   await expect(conclave.leaders).toHaveCount(1);
   await page.keyboard.press('Escape');
@@ -103,7 +103,7 @@ test("shortcuts are ignored in fields, and single-key shortcuts can be disabled"
 });
 
 test("a dialog traps focus and restores it on close", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Scenarios').focus();
   await page.keyboard.press('Enter');
@@ -118,8 +118,8 @@ test("a dialog traps focus and restores it on close", async ({ page }) => {
 });
 
 test("arrow keys switch between the tabs of the details panel", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('election', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
   await conclave.button('Why').focus();
   await page.keyboard.press('Enter');
   await page.getByRole('tab', { name: 'Why' }).focus();

@@ -3,41 +3,41 @@
  * here fails the first test. Timeline shortcuts apply only while the timeline has focus.
  */
 import type { Page } from 'playwright/test';
-import { pageActs } from '../src/ui/state/actions/pageActs';
-import { shortcutOf } from '../src/ui/lib/keys';
+import { pageActionList } from '../src/ui/state/actions/pageActs';
+import { formatShortcut } from '../src/ui/lib/keys';
 import { TIMELINE_KEYS } from '../src/ui/features/timeline/keys';
-import { Conclave } from './support/conclave';
-import { stateOf } from './support/states';
+import { ConclavePage } from './support/conclave';
+import { findStateMoment } from './support/states';
 import { expect, test } from './support/test';
 
-type Check = (conclave: Conclave, page: Page) => Promise<void>;
+type ShortcutCheck = (conclave: ConclavePage, page: Page) => Promise<void>;
 
 const press = (page: Page, key: string): Promise<void> => page.keyboard.press(key);
 
 /** Checks that the key moves the playhead in the given direction. */
-function moves(key: string, way: 1 | -1): Check {
+function checkMovesPlayhead(key: string, direction: 1 | -1): ShortcutCheck {
   return async (conclave, page) => {
     const before = await conclave.ms();
     await press(page, key);
     await expect
       .poll(async () => Math.sign((await conclave.ms()) - before) || 0, { message: key })
-      .toBe(way);
+      .toBe(direction);
   };
 }
 
 /** Checks the event count rather than the time, which may not change between events. */
-function steps(key: string, way: 1 | -1): Check {
+function checkStepsOneEvent(key: string, direction: 1 | -1): ShortcutCheck {
   return async (_conclave, page) => {
     const words = page.getByRole('region', { name: 'Text description of the run' });
     const event = async (): Promise<number> =>
       Number(/after event (\d+)/.exec((await words.textContent()) ?? '')?.[1]);
     const before = await event();
     await press(page, key);
-    await expect.poll(event, { message: key }).toBe(before + way);
+    await expect.poll(event, { message: key }).toBe(before + direction);
   };
 }
 
-function opens(key: string, heading: string): Check {
+function checkOpensDialog(key: string, heading: string): ShortcutCheck {
   return async (conclave, page) => {
     await press(page, key);
     await expect(
@@ -48,14 +48,14 @@ function opens(key: string, heading: string): Check {
   };
 }
 
-const paceOf = async (page: Page): Promise<number> =>
+const readSpeed = async (page: Page): Promise<number> =>
   Number(
     /([\d,.]+)/
       .exec((await page.getByRole('group', { name: 'Speed' }).textContent()) ?? '')?.[1]
       ?.replaceAll(',', ''),
   );
 
-const TIME: Readonly<Record<string, Check>> = {
+const TIME: Readonly<Record<string, ShortcutCheck>> = {
   toggle: async (conclave, page) => {
     await press(page, 'Space');
     await conclave.expectPlaying(true);
@@ -64,19 +64,19 @@ const TIME: Readonly<Record<string, Check>> = {
   },
   storyForward: async (conclave, page) => {
     // Go back into the first election, because a steady cluster has no event to step forward to.
-    for (const key of ['PageUp', 'PageUp', 'PageUp']) await moves(key, -1)(conclave, page);
-    await moves('ArrowRight', 1)(conclave, page);
+    for (const key of ['PageUp', 'PageUp', 'PageUp']) await checkMovesPlayhead(key, -1)(conclave, page);
+    await checkMovesPlayhead('ArrowRight', 1)(conclave, page);
   },
-  storyBack: moves('ArrowLeft', -1),
-  eventForward: steps('.', 1),
-  eventBack: steps(',', -1),
+  storyBack: checkMovesPlayhead('ArrowLeft', -1),
+  eventForward: checkStepsOneEvent('.', 1),
+  eventBack: checkStepsOneEvent(',', -1),
   beatForward: async (conclave, page) => {
-    await moves('Shift+ArrowRight', 1)(conclave, page);
-    await moves('PageDown', 1)(conclave, page);
+    await checkMovesPlayhead('Shift+ArrowRight', 1)(conclave, page);
+    await checkMovesPlayhead('PageDown', 1)(conclave, page);
   },
   beatBack: async (conclave, page) => {
-    await moves('Shift+ArrowLeft', -1)(conclave, page);
-    await moves('PageUp', -1)(conclave, page);
+    await checkMovesPlayhead('Shift+ArrowLeft', -1)(conclave, page);
+    await checkMovesPlayhead('PageUp', -1)(conclave, page);
   },
   nextReign: async (conclave, page) => {
     await press(page, 'Home');
@@ -88,16 +88,16 @@ const TIME: Readonly<Record<string, Check>> = {
     await press(page, 'Home');
     await conclave.expectMs(0);
   },
-  toEnd: moves('End', 1),
+  toEnd: checkMovesPlayhead('End', 1),
   faster: async (_conclave, page) => {
-    const before = await paceOf(page);
+    const before = await readSpeed(page);
     await press(page, '+');
-    await expect.poll(() => paceOf(page)).toBeGreaterThan(before);
+    await expect.poll(() => readSpeed(page)).toBeGreaterThan(before);
   },
   slower: async (_conclave, page) => {
-    const before = await paceOf(page);
+    const before = await readSpeed(page);
     await press(page, '-');
-    await expect.poll(() => paceOf(page)).toBeLessThan(before);
+    await expect.poll(() => readSpeed(page)).toBeLessThan(before);
   },
   autoPace: async (conclave, page) => {
     await expect(conclave.button('Auto')).toHaveAttribute('aria-pressed', 'false');
@@ -108,7 +108,7 @@ const TIME: Readonly<Record<string, Check>> = {
     await press(page, 'w');
     await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
     await press(page, 'w');
-    await expect.poll(() => conclave.acts().length).toBe(2);
+    await expect.poll(() => conclave.getUserCommands().length).toBe(2);
     await press(page, 'Escape');
     await press(page, 'u');
     await press(page, 'u');
@@ -131,9 +131,9 @@ const TIME: Readonly<Record<string, Check>> = {
 
 const DIGITS = ['1', '2', '3', '4', '5'] as const;
 
-const NODES: Readonly<Record<string, Check>> = {
+const NODES: Readonly<Record<string, ShortcutCheck>> = {
   ...Object.fromEntries(
-    DIGITS.map((digit): [string, Check] => [
+    DIGITS.map((digit): [string, ShortcutCheck] => [
       `select${digit}`,
       async (conclave, page) => {
         await press(page, digit);
@@ -166,23 +166,23 @@ const NODES: Readonly<Record<string, Check>> = {
     await expect(page.getByRole('menu')).toHaveCount(0);
   },
   move: async (conclave, page) => {
-    const before = await conclave.middleOf('n2');
+    const before = await conclave.getNodeCenter('n2');
     await press(page, 'Shift+M');
     await press(page, 'ArrowRight');
     await press(page, 'ArrowRight');
     await press(page, 'Enter');
-    await expect.poll(async () => (await conclave.middleOf('n2')).x).not.toBe(before.x);
+    await expect.poll(async () => (await conclave.getNodeCenter('n2')).x).not.toBe(before.x);
   },
   zoom: async (_conclave, page) => {
     await press(page, 'z');
-    const whole = page.getByRole('button', { name: /reset zoom/i });
-    await expect(whole).toBeVisible();
+    const resetButton = page.getByRole('button', { name: /reset zoom/i });
+    await expect(resetButton).toBeVisible();
     await press(page, 'z');
-    await expect(whole).toHaveCount(0);
+    await expect(resetButton).toHaveCount(0);
   },
 };
 
-const NETWORK: Readonly<Record<string, Check>> = {
+const NETWORK: Readonly<Record<string, ShortcutCheck>> = {
   linkTo: async (_conclave, page) => {
     await press(page, 'l');
     await expect(page.getByRole('menu')).toBeVisible();
@@ -190,7 +190,7 @@ const NETWORK: Readonly<Record<string, Check>> = {
     await press(page, 'Escape');
     await expect(page.getByRole('menu')).toHaveCount(0);
   },
-  network: opens('a', 'Network settings'),
+  network: checkOpensDialog('a', 'Network settings'),
   message: async (_conclave, page) => {
     await press(page, 'e');
     const card = page.getByRole('region', { name: /^Message n\d>n\d#\d+/ });
@@ -205,7 +205,7 @@ const NETWORK: Readonly<Record<string, Check>> = {
     await expect(conclave.button('Partition')).toHaveAttribute('aria-pressed', 'false');
   },
   ...Object.fromEntries(
-    DIGITS.map((digit): [string, Check] => [
+    DIGITS.map((digit): [string, ShortcutCheck] => [
       `gather${digit}`,
       async (conclave, page) => {
         const node = conclave.stage.locator(`[data-node=n${digit}]`);
@@ -230,7 +230,7 @@ const NETWORK: Readonly<Record<string, Check>> = {
   },
 };
 
-const PAGE: Readonly<Record<string, Check>> = {
+const PAGE: Readonly<Record<string, ShortcutCheck>> = {
   undo: async (conclave, page) => {
     const old = await conclave.leader();
     for (const key of ['u', 'Control+z']) {
@@ -256,9 +256,9 @@ const PAGE: Readonly<Record<string, Check>> = {
     await press(page, 'd');
     await expect(title).toHaveCount(0);
   },
-  palette: opens('Control+k', 'Search commands'),
-  share: opens('s', 'Share this run'),
-  compare: opens('v', 'Compare'),
+  palette: checkOpensDialog('Control+k', 'Search commands'),
+  share: checkOpensDialog('s', 'Share this run'),
+  compare: checkOpensDialog('v', 'Compare'),
   present: async (_conclave, page) => {
     const title = page.getByRole('combobox', { name: 'Algorithm' });
     await press(page, 'f');
@@ -277,7 +277,7 @@ const PAGE: Readonly<Record<string, Check>> = {
     await press(page, 'Escape');
     await expect(conclave.dialog).toHaveCount(0);
   },
-  keys: opens('?', 'Shortcuts'),
+  keys: checkOpensDialog('?', 'Shortcuts'),
   escape: async (conclave, page) => {
     await press(page, '3');
     await expect(conclave.node('n3')).toHaveAttribute('aria-pressed', 'true');
@@ -289,13 +289,13 @@ const PAGE: Readonly<Record<string, Check>> = {
     await expect(conclave.details).toHaveCount(0);
   },
   plainLabels: async (conclave, page) => {
-    const { fragment } = await stateOf('election', 'raft', 5);
-    await conclave.openAfresh(fragment);
+    const { fragment } = await findStateMoment('election', 'raft', 5);
+    await conclave.openWithFullLoad(fragment);
     await expect(conclave.stage).toContainText('RequestVote');
     await press(page, 'Shift+N');
     await expect(conclave.stage).toContainText('Vote for me?');
     // The setting survives a reload, and can be turned off in Settings.
-    await conclave.openAfresh(fragment);
+    await conclave.openWithFullLoad(fragment);
     await expect(conclave.stage).toContainText('Vote for me?');
     await conclave.button('Settings').click();
     await conclave.dialog.getByLabel('Plain message labels').uncheck();
@@ -305,16 +305,16 @@ const PAGE: Readonly<Record<string, Check>> = {
 };
 
 /** Other specs cover the time dialogs and the lesson editor. */
-const ELSEWHERE = /^(goTo|stops|loop|addToLesson)/;
+const TESTED_ELSEWHERE = /^(goTo|stops|loop|addToLesson)/;
 
 test("every shortcut has a check", () => {
   const checked = new Set([TIME, NODES, NETWORK, PAGE].flatMap((group) => Object.keys(group)));
-  const lines = pageActs
-    .filter(({ id, keys }) => keys.length > 0 && !ELSEWHERE.test(id))
+  const shortcutIds = pageActionList
+    .filter(({ id, keys }) => keys.length > 0 && !TESTED_ELSEWHERE.test(id))
     // These runs have five nodes, so five digits are checked.
     .flatMap(({ id }) => (/^(select|gather)$/.test(id) ? [1, 2, 3, 4, 5].map((n) => id + n) : id));
-  expect(lines.filter((id) => !checked.has(id))).toEqual([]);
-  expect([...checked].filter((id) => !lines.includes(id))).toEqual([]);
+  expect(shortcutIds.filter((id) => !checked.has(id))).toEqual([]);
+  expect([...checked].filter((id) => !shortcutIds.includes(id))).toEqual([]);
 });
 
 for (const [name, group] of [
@@ -325,8 +325,8 @@ for (const [name, group] of [
 ] as const) {
   test(`the ${name} shortcuts work`, async ({ page }) => {
     test.slow();
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
     for (const [id, check] of Object.entries(group)) {
       await test.step(id, () => check(conclave, page));
     }
@@ -336,17 +336,17 @@ for (const [name, group] of [
 test("the Shortcuts dialog lists all page and timeline shortcuts, and the mouse and touch gestures", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await press(page, '?');
   await expect(conclave.dialog.getByRole('heading', { name: 'Mouse and touch' })).toBeVisible();
   const shown = await conclave.dialog.locator('kbd').allTextContents();
-  const written = pageActs.flatMap((act) => {
-    const { shown: key, also } = shortcutOf(act);
-    return [key, also].filter((one) => one !== '');
+  const pageShortcuts = pageActionList.flatMap((act) => {
+    const { shown: key, alternative } = formatShortcut(act);
+    return [key, alternative].filter((one) => one !== '');
   });
-  const wanted = [...written, ...TIMELINE_KEYS.map(({ shown: key }) => key)];
-  expect(wanted.filter((key) => !shown.includes(key))).toEqual([]);
+  const expected = [...pageShortcuts, ...TIMELINE_KEYS.map(({ shown: key }) => key)];
+  expect(expected.filter((key) => !shown.includes(key))).toEqual([]);
   expect(shown).toContain('1 … 9');
   for (const name of ['Playback', 'Nodes', 'Network', 'Mouse and touch', 'General']) {
     await expect(conclave.dialog.getByRole('heading', { name, exact: true })).toBeVisible();
@@ -359,27 +359,27 @@ test("the Shortcuts dialog lists all page and timeline shortcuts, and the mouse 
 test("shortcuts are ignored in fields, menus and sliders", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const letters = ['c', 'p', 'h', '2'];
-  const quiet = async (where: string): Promise<void> => {
+  const expectNoEffect = async (where: string): Promise<void> => {
     await expect(conclave.leaders, where).toHaveCount(1);
-    expect(await conclave.said(), where).not.toContainEqual(
+    expect(await conclave.getNodeLabels(), where).not.toContainEqual(
       expect.stringMatching(/paused|crashed/),
     );
     await expect(conclave.node('n2'), where).toHaveAttribute('aria-pressed', 'false');
   };
   await page.getByRole('textbox', { name: 'Seed' }).focus();
   for (const letter of letters) await press(page, letter);
-  await quiet('a field');
+  await expectNoEffect('a field');
   await page.getByRole('textbox', { name: 'Seed' }).fill('3');
-  await conclave.strip.focus();
+  await conclave.leaderBar.focus();
   for (const letter of letters) await press(page, letter);
-  await quiet('the slider');
+  await expectNoEffect('the slider');
   await page.getByRole('heading', { level: 1 }).click();
   await press(page, '3');
   await press(page, 'm');
   await expect(page.getByRole('menu')).toBeVisible();
   for (const letter of ['2', 'h']) await press(page, letter);
-  await quiet('a menu');
+  await expectNoEffect('a menu');
 });

@@ -4,11 +4,11 @@
  */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
+import { ConclavePage } from './support/conclave';
 
-const STEP_BACK = /^See why n\d won\.$/;
+const SEE_WHY = /^See why n\d won\.$/;
 
-async function standing(page: Page): Promise<readonly string[]> {
+async function getVisibleSuggestions(page: Page): Promise<readonly string[]> {
   const all = page.getByRole('button', {
     name: /^(Start here|Crash the leader|Crash n\d|See why|Isolate n\d|Restart n\d|Share this run)/,
   });
@@ -16,23 +16,23 @@ async function standing(page: Page): Promise<readonly string[]> {
 }
 
 /** `press` activates a button by click, key or tap. */
-async function climb(page: Page, press: (name: RegExp) => Promise<void>): Promise<void> {
-  const conclave = new Conclave(page);
+async function followAllSuggestions(page: Page, press: (name: RegExp) => Promise<void>): Promise<void> {
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const first = await conclave.leader();
-  expect(await standing(page)).toEqual(['Start here']);
+  expect(await getVisibleSuggestions(page)).toEqual(['Start here']);
   await press(/^Not now$/);
-  expect(await standing(page)).toEqual(['Crash the leader.']);
+  expect(await getVisibleSuggestions(page)).toEqual(['Crash the leader.']);
 
   await press(/^Crash the leader\.$/);
   await expect(conclave.node(first)).toHaveAccessibleName(`${first}: crashed`);
   // The "See why" suggestion appears only after playback has elected a new leader.
   await expect(conclave.leaders).toHaveCount(1, { timeout: 20_000 });
-  await expect(page.getByRole('button', { name: STEP_BACK })).toBeVisible();
+  await expect(page.getByRole('button', { name: SEE_WHY })).toBeVisible();
   const second = await conclave.leader();
-  expect(await standing(page)).toEqual([`See why ${second} won.`]);
+  expect(await getVisibleSuggestions(page)).toEqual([`See why ${second} won.`]);
 
-  await press(STEP_BACK);
+  await press(SEE_WHY);
   await conclave.expectPlaying(false);
   await expect(conclave.details).toBeVisible();
   await expect(page.getByRole('tab', { name: 'Why', selected: true })).toBeVisible();
@@ -42,42 +42,42 @@ async function climb(page: Page, press: (name: RegExp) => Promise<void>): Promis
   // If the playhead is before the election, "Skip to the next leader" is offered first.
   const next = page.locator('.next').getByRole('button', { name: 'Skip to the next leader' });
   if (await next.isVisible()) await press(/^Skip to the next leader$/);
-  expect(await standing(page)).toEqual([`Isolate ${second} from the other nodes.`]);
+  expect(await getVisibleSuggestions(page)).toEqual([`Isolate ${second} from the other nodes.`]);
 
   await press(/^Isolate n\d from the other nodes\.$/);
   await expect(conclave.node(first), 'nothing is taken back').toHaveAccessibleName(
     `${first}: crashed`,
   );
-  await expect.poll(() => conclave.acts().map((act) => act['do'])).toEqual(['crash', 'partition']);
+  await expect.poll(() => conclave.getUserCommands().map((act) => act['do'])).toEqual(['crash', 'partition']);
   await expect
     .poll(async () => (await conclave.leaders.count()) === 1 && conclave.leader(), {
       message: 'the others choose another',
       timeout: 20_000,
     })
     .not.toBe(second);
-  expect(await standing(page)).toEqual(['Share this run as a link.']);
+  expect(await getVisibleSuggestions(page)).toEqual(['Share this run as a link.']);
 
   await press(/^Share this run as a link\.$/);
   await expect(conclave.dialog.getByRole('textbox', { name: 'Link' })).toHaveValue(/#s=/);
   await page.keyboard.press('Escape');
-  expect(await standing(page)).toEqual([]);
+  expect(await getVisibleSuggestions(page)).toEqual([]);
 }
 
 // Each test plays two elections at Auto speed.
 test.describe.configure({ timeout: 90_000 });
 
 test("follows all suggestions by mouse", SLOW, async ({ page }) => {
-  await climb(page, (name) => page.getByRole('button', { name }).first().click());
+  await followAllSuggestions(page, (name) => page.getByRole('button', { name }).first().click());
 });
 
 test("follows all suggestions by keyboard", SLOW, async ({ page }) => {
-  await climb(page, async (name) => {
-    const rung = page.getByRole('button', { name }).first();
+  await followAllSuggestions(page, async (name) => {
+    const button = page.getByRole('button', { name }).first();
     for (let presses = 0; presses < 80; presses += 1) {
-      if (await rung.evaluate((element) => element === document.activeElement)) break;
+      if (await button.evaluate((element) => element === document.activeElement)) break;
       await page.keyboard.press('Tab');
     }
-    await expect(rung).toBeFocused();
+    await expect(button).toBeFocused();
     await page.keyboard.press('Enter');
   });
 });
@@ -86,7 +86,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
   test("follows all suggestions by touch", SLOW, async ({ page }) => {
-    await climb(page, (name) => page.getByRole('button', { name }).first().tap());
+    await followAllSuggestions(page, (name) => page.getByRole('button', { name }).first().tap());
   });
 });
 
@@ -94,26 +94,26 @@ test(
   "dismissing a suggestion shows the next one, and a reload resets them",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
     await conclave.button('Not now').click();
-    expect(await standing(page)).toEqual(['Crash the leader.']);
+    expect(await getVisibleSuggestions(page)).toEqual(['Crash the leader.']);
     await conclave.button('Not now').click();
-    expect(await standing(page)).toHaveLength(1);
-    expect((await standing(page))[0]).toMatch(STEP_BACK);
+    expect(await getVisibleSuggestions(page)).toHaveLength(1);
+    expect((await getVisibleSuggestions(page))[0]).toMatch(SEE_WHY);
     await conclave.button('Not now').click();
-    expect((await standing(page))[0]).toMatch(/^Isolate n\d/);
+    expect((await getVisibleSuggestions(page))[0]).toMatch(/^Isolate n\d/);
     await conclave.button('Not now').click();
-    expect(await standing(page)).toEqual(['Share this run as a link.']);
+    expect(await getVisibleSuggestions(page)).toEqual(['Share this run as a link.']);
     await conclave.button('Not now').click();
-    expect(await standing(page)).toEqual([]);
+    expect(await getVisibleSuggestions(page)).toEqual([]);
     await page.reload();
     await expect(conclave.button('Start here')).toBeVisible();
   },
 );
 
 test("a suggestion disappears when the user performs its action directly", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Not now').click();
   await page.keyboard.press('c');
@@ -124,7 +124,7 @@ test(
   "when all nodes are down, the caption says so and a button restarts one",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
     await conclave.pause();
     for (const digit of ['1', '2', '3', '4', '5']) {
@@ -132,8 +132,8 @@ test(
       await page.keyboard.press('c');
     }
     await expect(conclave.caption).toContainText('All nodes are down');
-    const way = page.getByRole('button', { name: /^Restart n\d$/ });
-    await way.click();
+    const restartButton = page.getByRole('button', { name: /^Restart n\d$/ });
+    await restartButton.click();
     await expect(conclave.caption).not.toContainText('All nodes are down');
   },
 );

@@ -3,12 +3,12 @@
  * and the speaker notes window stays in sync across reloads of either window.
  */
 import {
-  answerOf,
-  LESSON_END,
-  nextPress,
+  getAnswerLabel,
+  LESSON_END_HEADING,
+  readUpNext,
   openLesson,
-  openNotes,
-  PRESSES_MAX,
+  openSpeakerNotes,
+  MAX_KEY_PRESSES,
   presentToEnd,
 } from './support/lecture';
 import { expect, LONG, SLOW, test } from './support/test';
@@ -18,30 +18,30 @@ test(
   LONG,
   async ({ page, context }) => {
     await openLesson(page, 'ring');
-    const notes = await openNotes(page, context);
+    const notes = await openSpeakerNotes(page, context);
     await page.keyboard.press('f');
-    const room = page.getByRole('complementary', { name: 'Lesson' });
-    const answer = room.getByRole('listitem').filter({ hasText: 'Correct.' });
+    const lesson = page.getByRole('complementary', { name: 'Lesson' });
+    const answer = lesson.getByRole('listitem').filter({ hasText: 'Correct.' });
     const seen = await presentToEnd(page, notes);
-    expect(seen.filter((one) => seen.includes(answerOf(one)))).toHaveLength(3);
-    await expect(room).toContainText(LESSON_END);
+    expect(seen.filter((one) => seen.includes(getAnswerLabel(one)))).toHaveLength(3);
+    await expect(lesson).toContainText(LESSON_END_HEADING);
 
     // Go back from the notes window. Each earlier scene reopens at its end.
     const isFirst = notes.getByText('Scene 1 of 4');
-    for (let presses = 0; presses < PRESSES_MAX; presses++) {
-      await nextPress(notes);
+    for (let presses = 0; presses < MAX_KEY_PRESSES; presses++) {
+      await readUpNext(notes);
       if ((await isFirst.count()) > 0) break;
       await notes.keyboard.press('PageUp');
     }
     await expect(answer, 'as it was left').toHaveCount(1);
 
     await notes.getByRole('navigation', { name: 'Scenes' }).getByRole('button').nth(1).click();
-    await expect(room).toContainText('2 of 4');
+    await expect(lesson).toContainText('2 of 4');
     await expect(answer).toHaveCount(0);
     await notes.reload();
     await expect(notes.getByText('Scene 2 of 4')).toBeVisible();
     await page.reload();
-    await expect(room).toContainText('2 of 4');
+    await expect(lesson).toContainText('2 of 4');
     await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
     await notes.keyboard.press('b');
     await expect(page.getByRole('status', { name: /^The screen is blacked out/ })).toBeVisible();
@@ -50,10 +50,10 @@ test(
     await expect(page.getByRole('status', { name: /^The screen is blacked out/ })).toHaveCount(0);
     await page.keyboard.press('Escape');
     await expect(
-      room.getByRole('button', { name: 'Retry' }),
+      lesson.getByRole('button', { name: 'Retry' }),
       'the lesson, where it stood',
     ).toBeVisible();
-    await expect(room).toContainText('2 of 4');
+    await expect(lesson).toContainText('2 of 4');
   },
 );
 
@@ -67,10 +67,10 @@ for (const [width, height, colorScheme] of [
     await page.setViewportSize({ width, height });
     await page.emulateMedia({ colorScheme });
     await openLesson(page, 'start here');
-    const notes = await openNotes(page, context);
+    const notes = await openSpeakerNotes(page, context);
     await page.bringToFront();
     await page.keyboard.press('f');
-    const cut = (): Promise<readonly string[]> =>
+    const getClippedTexts = (): Promise<readonly string[]> =>
       page.evaluate(() =>
         [...document.querySelectorAll('.room__text, .caption__text')]
           .filter((one) => one.scrollHeight > one.clientHeight + 1)
@@ -79,11 +79,11 @@ for (const [width, height, colorScheme] of [
     let next = '';
     for (
       let presses = 0;
-      presses < PRESSES_MAX && !next.includes('the end of the lesson');
+      presses < MAX_KEY_PRESSES && !next.includes('the end of the lesson');
       presses++
     ) {
-      next = await nextPress(notes);
-      expect.soft(await cut()).toEqual([]);
+      next = await readUpNext(notes);
+      expect.soft(await getClippedTexts()).toEqual([]);
       await page.keyboard.press('PageDown');
     }
     expect(next).toContain('the end of the lesson');

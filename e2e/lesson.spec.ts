@@ -4,7 +4,7 @@
  */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
+import { ConclavePage } from './support/conclave';
 
 /** A high speed keeps the test short. */
 const show = { pace: 1000 };
@@ -73,16 +73,16 @@ async function dropFile(page: Page, document: unknown): Promise<void> {
 }
 
 test("answers a question, solves a task and returns to the user's run by keyboard", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const crashed = await conclave.leader();
-  const ownRun = (): Promise<void> =>
+  const expectOwnRun = (): Promise<void> =>
     expect(conclave.node(crashed)).toHaveAccessibleName(`${crashed}: crashed`);
   await page.keyboard.press('c');
   await dropFile(page, { ...LESSON, scenes: [{ ...LESSON.scenes[0], until: { when: 'never' } }] });
   await expect(page.getByRole('alert')).toContainText('scenes[0].until');
   await conclave.button('Keep my work').click();
-  await ownRun();
+  await expectOwnRun();
 
   await page.keyboard.press('s');
   await openFile(page, LESSON);
@@ -118,7 +118,7 @@ test("answers a question, solves a task and returns to the user's run by keyboar
   await expect(lesson.getByRole('button', { name: 'Cut three from two' })).toBeVisible();
   await expect(conclave.button('Back to my run')).toBeFocused();
   await page.keyboard.press('Enter');
-  await ownRun();
+  await expectOwnRun();
   await page.keyboard.press('u');
   await conclave.expectLeader(crashed);
 });
@@ -130,7 +130,7 @@ test.describe('on a phone', () => {
     "the lesson sheet leaves the cluster visible, and links back to the question",
     SLOW,
     async ({ page }) => {
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       await conclave.open();
       await page.getByRole('button', { name: 'Settings and more' }).tap();
       await conclave.dialog.getByRole('button', { name: 'Share' }).tap();
@@ -158,7 +158,7 @@ test.describe('on a phone', () => {
 });
 
 test("offers to continue an unfinished built-in lesson", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Start here').click();
   const lesson = page.getByRole('complementary', { name: 'Lesson' });

@@ -4,13 +4,13 @@
  */
 import type { Scenario } from '../src/scenario/types';
 import { expect, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { linkTo } from './support/moments';
+import { ConclavePage } from './support/conclave';
+import { createShareLink } from './support/moments';
 
 test("finds a scenario by category, search and command palette, and shows its name in the header and tab", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   const { dialog } = conclave;
   const cards = dialog.getByRole('listitem');
   const name = page.getByRole('heading', { level: 1 });
@@ -45,7 +45,7 @@ test("finds a scenario by category, search and command palette, and shows its na
 });
 
 test("shortcuts work again after choosing from a dialog or a dropdown", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Scenarios').click();
   await conclave.dialog.getByRole('searchbox').fill('charged twice');
@@ -71,7 +71,7 @@ test("shortcuts work again after choosing from a dialog or a dropdown", async ({
 });
 
 test("a scenario shows its description and its notes for key events", async ({ page }) => {
-  const told: Scenario = {
+  const scenario: Scenario = {
     v: 2,
     algorithm: 'raft',
     nodes: 3,
@@ -80,10 +80,10 @@ test("a scenario shows its description and its notes for key events", async ({ p
     about: 'Three nodes, one leader.',
     watch: [{ beat: 2, say: 'Look who asks first.' }],
   };
-  const conclave = new Conclave(page);
-  await conclave.open(await linkTo(told));
+  const conclave = new ConclavePage(page);
+  await conclave.open(await createShareLink(scenario));
   await expect(conclave.notices).toContainText('Three nodes, one leader.');
-  await page.getByRole('heading', { level: 1 }).getByRole('button', { name: told.name! }).click();
+  await page.getByRole('heading', { level: 1 }).getByRole('button', { name: scenario.name! }).click();
   await expect(conclave.dialog).toContainText('Look who asks first.');
   await conclave.dialog.getByRole('button', { name: 'Key event 2' }).click();
   await conclave.expectPlaying(false);

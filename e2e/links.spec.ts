@@ -9,17 +9,17 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { loadAlgorithm } from '../src/algorithms/registry';
-import { versionsNow } from '../src/scenario/versions';
+import { getCurrentVersions } from '../src/scenario/versions';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { linkTo, momentOf } from './support/moments';
-import { stateOf } from './support/states';
+import { ConclavePage } from './support/conclave';
+import { createShareLink, findFirstMoment } from './support/moments';
+import { findStateMoment } from './support/states';
 
-const start = promisify(execFile);
+const execFileAsync = promisify(execFile);
 
 /** Runs the CLI and parses its JSON output. */
-async function sim(...args: readonly string[]): Promise<Readonly<Record<string, unknown>>> {
-  const { stdout } = await start(process.execPath, ['scripts/sim.mjs', ...args], {
+async function runCli(...args: readonly string[]): Promise<Readonly<Record<string, unknown>>> {
+  const { stdout } = await execFileAsync(process.execPath, ['scripts/sim.mjs', ...args], {
     maxBuffer: 1 << 26,
   });
   return JSON.parse(stdout) as Readonly<Record<string, unknown>>;
@@ -30,16 +30,16 @@ test("a copied link opens at the same event with the same hash, and confirms it"
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('c');
-  await conclave.expectNobody();
+  await conclave.expectNoLeader();
   await page.keyboard.press('n');
   await conclave.leader();
   const event = await conclave.event();
   await page.keyboard.press('.');
   await expect.poll(() => conclave.event()).toBe(event + 1);
-  const said = await conclave.said();
+  const nodeLabels = await conclave.getNodeLabels();
   const ms = await conclave.ms();
   await page.keyboard.press('s');
   await conclave.dialog.getByRole('button', { name: 'Copy link' }).click();
@@ -47,44 +47,44 @@ test("a copied link opens at the same event with the same hash, and confirms it"
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   await page.keyboard.press('Escape');
   await expect(conclave.dialog).toHaveCount(0);
-  const place = await conclave.expectPlace();
+  const position = await conclave.waitForUrlPosition();
 
   const other = await context.newPage();
-  const theirs = new Conclave(other);
+  const recipient = new ConclavePage(other);
   await other.goto(copied);
-  await expect(theirs.nodes.first()).toBeVisible();
-  await theirs.expectPlaying(false);
-  await expect(theirs.notices).toContainText(/reproduced exactly, up to event \d+/);
-  expect(await theirs.ms()).toBe(ms);
-  expect(await theirs.said()).toEqual(said);
-  await expect.poll(() => theirs.address()?.at).toEqual(place);
+  await expect(recipient.nodes.first()).toBeVisible();
+  await recipient.expectPlaying(false);
+  await expect(recipient.notices).toContainText(/reproduced exactly, up to event \d+/);
+  expect(await recipient.ms()).toBe(ms);
+  expect(await recipient.getNodeLabels()).toEqual(nodeLabels);
+  await expect.poll(() => recipient.getLinkInUrl()?.at).toEqual(position);
 });
 
 test("the Share dialog pauses the run at the linked time, and closing it resumes playback", async ({
   page,
   context,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.expectPlaying(true);
   await page.keyboard.press('s');
-  const place = await conclave.dialog.getByText(/^Event [\d,]+, /).innerText();
-  await expect(conclave.dialog.getByText(/^Event [\d,]+, /)).toHaveText(place);
-  const address = await conclave.dialog.getByRole('textbox', { name: 'Link' }).inputValue();
+  const position = await conclave.dialog.getByText(/^Event [\d,]+, /).innerText();
+  await expect(conclave.dialog.getByText(/^Event [\d,]+, /)).toHaveText(position);
+  const url = await conclave.dialog.getByRole('textbox', { name: 'Link' }).inputValue();
   await page.keyboard.press('Escape');
   await conclave.expectPlaying(true);
 
-  const theirs = new Conclave(await context.newPage());
-  await theirs.page.goto(address);
-  await theirs.expectPlaying(false);
-  const ms = Number(/, ([\d,.]+) ms$/.exec(place)?.[1]?.replaceAll(',', ''));
-  await theirs.expectMs(ms * 1000);
+  const recipient = new ConclavePage(await context.newPage());
+  await recipient.page.goto(url);
+  await recipient.expectPlaying(false);
+  const ms = Number(/, ([\d,.]+) ms$/.exec(position)?.[1]?.replaceAll(',', ''));
+  await recipient.expectMs(ms * 1000);
 });
 
 test("a link whose run diverges shows a warning and stays usable", async ({ page }) => {
-  const conclave = new Conclave(page);
-  const { scenario, event } = await stateOf('rest', 'raft', 5);
-  await conclave.open(await linkTo(scenario, { event, hash: '0'.repeat(32) }));
+  const conclave = new ConclavePage(page);
+  const { scenario, event } = await findStateMoment('rest', 'raft', 5);
+  await conclave.open(await createShareLink(scenario, { event, hash: '0'.repeat(32) }));
   await expect(conclave.notices).toContainText(
     /differs from the shared run .*although the version is the same/,
   );
@@ -96,14 +96,14 @@ test(
   "a link from another version reports whether the run was reproduced",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    const { scenario, event, hash } = await stateOf('rest', 'raft', 5);
+    const conclave = new ConclavePage(page);
+    const { scenario, event, hash } = await findStateMoment('rest', 'raft', 5);
     const older = { engine: 999, algorithm: 1 };
-    await conclave.open(await linkTo(scenario, { event, hash }, older));
+    await conclave.open(await createShareLink(scenario, { event, hash }, older));
     await expect(conclave.notices).toContainText(
       `This link was created by a different version of Conclave. The run was reproduced exactly, up to event ${event}.`,
     );
-    await conclave.open(await linkTo(scenario, { event, hash: '0'.repeat(32) }, older));
+    await conclave.open(await createShareLink(scenario, { event, hash: '0'.repeat(32) }, older));
     await expect(conclave.notices).toContainText(
       `differs from the shared run at event ${event} because the link was created by a different version`,
     );
@@ -117,7 +117,7 @@ test(
   'older links and files warn, and a saved file records the versions',
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     const scenario = { v: 2, algorithm: 'raft', nodes: 3 } as const;
     const openFile = async (document: object): Promise<void> => {
       await conclave.button('Share').click();
@@ -125,7 +125,7 @@ test(
       const file = { name: 'scenario.json', mimeType: 'application/json', buffer };
       await conclave.dialog.locator('input[type=file]').setInputFiles(file);
     };
-    const link = await linkTo({ ...scenario, view: { select: 'n1' } }, undefined, {
+    const link = await createShareLink({ ...scenario, view: { select: 'n1' } }, undefined, {
       engine: 1,
       algorithm: 1,
     });
@@ -139,7 +139,7 @@ test(
     const download = page.waitForEvent('download');
     await conclave.dialog.getByRole('button', { name: 'Save as a file' }).click();
     const saved = JSON.parse(await readFile(await (await download).path(), 'utf8')) as object;
-    expect(saved).toMatchObject({ v: 2, made: versionsNow(raft) });
+    expect(saved).toMatchObject({ v: 2, made: getCurrentVersions(raft) });
     await page.keyboard.press('Escape');
     await openFile({ ...saved, nodes: 5 });
     await expect(conclave.nodes).toHaveCount(5);
@@ -169,18 +169,18 @@ for (const algorithm of ['raft', 'bully', 'ring']) {
     try {
       const file = join(folder, 'scenario.json');
       await writeFile(file, JSON.stringify(scenario));
-      const { link } = await sim('link', file);
-      expect(link).toBe(await linkTo(scenario));
-      const { traceHash, events } = await sim('run', String(link));
-      expect(await sim('run', file)).toMatchObject({ traceHash, events });
-      const made = versionsNow((await loadAlgorithm(algorithm))!);
-      expect(await sim('open', String(link))).toEqual({ ...scenario, made });
+      const { link } = await runCli('link', file);
+      expect(link).toBe(await createShareLink(scenario));
+      const { traceHash, events } = await runCli('run', String(link));
+      expect(await runCli('run', file)).toMatchObject({ traceHash, events });
+      const made = getCurrentVersions((await loadAlgorithm(algorithm))!);
+      expect(await runCli('open', String(link))).toEqual({ ...scenario, made });
 
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       const at = { event: Number(events), hash: String(traceHash) };
-      await conclave.open(await linkTo(scenario, at));
+      await conclave.open(await createShareLink(scenario, at));
       await expect(conclave.notices).toContainText(`reproduced exactly, up to event ${at.event}`);
-      await expect.poll(() => conclave.address()?.at).toEqual(at);
+      await expect.poll(() => conclave.getLinkInUrl()?.at).toEqual(at);
     } finally {
       await rm(folder, { recursive: true });
     }
@@ -188,27 +188,27 @@ for (const algorithm of ['raft', 'bully', 'ring']) {
 }
 
 test("the URL contains the run, and a reload restores it", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('c');
-  await conclave.expectNobody();
+  await conclave.expectNoLeader();
   await page.keyboard.press('n');
   await conclave.leader();
-  const place = await conclave.expectPlace();
-  const said = await conclave.said();
-  expect(conclave.deeds()).toMatchObject([{ do: 'crash', origin: 'hand' }]);
+  const position = await conclave.waitForUrlPosition();
+  const nodeLabels = await conclave.getNodeLabels();
+  expect(conclave.getCommands()).toMatchObject([{ do: 'crash', origin: 'hand' }]);
   await page.reload();
   await expect(conclave.nodes.first()).toBeVisible();
   await conclave.expectPlaying(false);
-  await expect.poll(() => conclave.said()).toEqual(said);
-  await expect.poll(() => conclave.address()?.at).toEqual(place);
+  await expect.poll(() => conclave.getNodeLabels()).toEqual(nodeLabels);
+  await expect.poll(() => conclave.getLinkInUrl()?.at).toEqual(position);
 });
 
 test("a reload during playback restores the position, paused", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('c');
-  await conclave.expectNobody();
+  await conclave.expectNoLeader();
   await page.keyboard.press('n');
   await conclave.leader();
   await page.keyboard.press(' ');
@@ -226,16 +226,16 @@ test("a reload during playback restores the position, paused", async ({ page }) 
 test("changing the scenario adds a history entry, and Back restores the previous run", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
-  const rest = await stateOf('rest', 'raft', 5);
+  const conclave = new ConclavePage(page);
+  const rest = await findStateMoment('rest', 'raft', 5);
   await conclave.open(rest.fragment);
-  const before = await conclave.said();
+  const before = await conclave.getNodeLabels();
   await page.getByRole('combobox', { name: 'Nodes' }).selectOption({ label: '7 nodes' });
   await expect(conclave.nodes).toHaveCount(7);
-  await expect.poll(() => conclave.address()?.document['nodes']).toBe(7);
+  await expect.poll(() => conclave.getLinkInUrl()?.document['nodes']).toBe(7);
   await page.goBack();
   await expect(conclave.nodes).toHaveCount(5);
-  await expect.poll(() => conclave.said()).toEqual(before);
+  await expect.poll(() => conclave.getNodeLabels()).toEqual(before);
   await page.goForward();
   await expect(conclave.nodes).toHaveCount(7);
 });
@@ -243,16 +243,16 @@ test("changing the scenario adds a history entry, and Back restores the previous
 test("a link opens from the URL, a file or pasted text, despite trailing characters", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
-  const { fragment, us } = await stateOf('election', 'raft', 9);
+  const { fragment, us } = await findStateMoment('election', 'raft', 9);
   await page.evaluate((hash) => {
     window.location.hash = hash;
   }, `${fragment}).&amp;utm_source=mail`);
   await expect(conclave.nodes).toHaveCount(9);
   await conclave.expectMs(us);
 
-  const crashed = await stateOf('crashed', 'raft', 5);
+  const crashed = await findStateMoment('crashed', 'raft', 5);
   const buffer = Buffer.from(`Hello Ada,\n> look: <http://127.0.0.1/${crashed.fragment}>.\n`);
   await page.keyboard.press('s');
   await page
@@ -272,8 +272,8 @@ test("a link opens from the URL, a file or pasted text, despite trailing charact
 });
 
 test('a run saved as a file opens again from the file', async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('crashed', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('crashed', 'raft', 5)).fragment);
   await page.keyboard.press('s');
   const download = page.waitForEvent('download');
   await conclave.dialog.getByRole('button', { name: 'Save as a file' }).click();
@@ -284,19 +284,19 @@ test('a run saved as a file opens again from the file', async ({ page }) => {
   const chooser = page.waitForEvent('filechooser');
   await conclave.dialog.getByRole('button', { name: 'Open a file' }).click();
   await (await chooser).setFiles(saved);
-  await expect.poll(() => conclave.address()?.document['seed']).toBe('3');
-  expect(conclave.deeds()).toMatchObject([{ do: 'crash', node: 'leader' }]);
+  await expect.poll(() => conclave.getLinkInUrl()?.document['seed']).toBe('3');
+  expect(conclave.getCommands()).toMatchObject([{ do: 'crash', node: 'leader' }]);
 });
 
 test("node states in the browser match the simulation in Node", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   for (const state of ['election', 'two-leaders'] as const) {
-    const { fragment, us, event, scenario } = await stateOf(state, 'bully', 5);
-    await conclave.openAfresh(fragment);
+    const { fragment, us, event, scenario } = await findStateMoment(state, 'bully', 5);
+    await conclave.openWithFullLoad(fragment);
     await conclave.expectMs(us);
     await expect(conclave.notices).toContainText(`reproduced exactly, up to event ${event}.`);
     const world: Record<string, string | null> = {};
-    await momentOf(scenario, (instant) => {
+    await findFirstMoment(scenario, (instant) => {
       if (instant.events !== event) return false;
       for (const id of instant.world.candidates) {
         const { up, belief } = instant.world.node(id);
@@ -305,7 +305,7 @@ test("node states in the browser match the simulation in Node", SLOW, async ({ p
       return true;
     });
     for (const [id, leader] of Object.entries(world)) {
-      const words =
+      const expectedLabel =
         leader === 'crashed'
           ? /: crashed$/
           : leader === null
@@ -313,7 +313,7 @@ test("node states in the browser match the simulation in Node", SLOW, async ({ p
             : leader === id
               ? /is the leader|claims leadership/
               : new RegExp(`follows ${leader}`);
-      await expect(conclave.node(id)).toHaveAccessibleName(words);
+      await expect(conclave.node(id)).toHaveAccessibleName(expectedLabel);
     }
   }
 });
@@ -322,8 +322,8 @@ test(
   "a run too large for a share link survives a reload and Back",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    const { fragment } = await stateOf('rest', 'raft', 9);
+    const conclave = new ConclavePage(page);
+    const { fragment } = await findStateMoment('rest', 'raft', 9);
     await conclave.open(fragment);
     const commands = Array.from({ length: 3000 }, (_, at) => ({
       atMs: 5000 + ((at * 7919) % 9973) + at / 1000,
@@ -342,10 +342,10 @@ test(
     await expect(conclave.notices).toContainText('too large for a share link');
 
     await page.keyboard.press('c');
-    await conclave.expectNobody();
+    await conclave.expectNoLeader();
     await page.reload();
     await expect(conclave.nodes).toHaveCount(7);
-    await conclave.expectNobody();
+    await conclave.expectNoLeader();
     expect(new URL(page.url()).hash).toMatch(/^#kept=/);
     await page.goBack();
     await expect(conclave.nodes).toHaveCount(9);
@@ -358,9 +358,9 @@ test(
   "reads UTF-16, code fences and lenient JSON, and explains an invalid encoding",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('rest', 'raft', 9)).fragment);
-    const give = async (buffer: Buffer): Promise<void> => {
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 9)).fragment);
+    const uploadFile = async (buffer: Buffer): Promise<void> => {
       await page.keyboard.press('s');
       await page
         .locator('input[type=file]')
@@ -368,16 +368,16 @@ test(
     };
     const text = (name: string, nodes: number): string =>
       `\`\`\`json\n{ "v": 2, "algorithm": "Raft", "nodes": ${nodes}, "name": "${name}", } // so\n\`\`\``;
-    await give(Buffer.from(`\ufeff${text('É', 7)}`, 'utf16le'));
+    await uploadFile(Buffer.from(`\ufeff${text('É', 7)}`, 'utf16le'));
     await expect(conclave.nodes).toHaveCount(7);
-    await expect.poll(() => conclave.address()?.document['name']).toBe('É');
-    await give(Buffer.from(text('É', 3), 'latin1'));
+    await expect.poll(() => conclave.getLinkInUrl()?.document['name']).toBe('É');
+    await uploadFile(Buffer.from(text('É', 3), 'latin1'));
     await expect(page.getByRole('alert')).toContainText(/not valid UTF-8 \(byte 0xC9\)\..*line 2/s);
     await page.getByRole('button', { name: 'Keep my work' }).click();
     await expect(conclave.nodes).toHaveCount(7);
 
     const scene = { title: 'One', scenario: { v: 2, algorithm: 'raft', nodes: 5 }, sya: 'x' };
-    await give(
+    await uploadFile(
       Buffer.from(`${JSON.stringify({ v: 1, title: 'A lesson', scenes: [scene] })} // end`),
     );
     await expect(conclave.nodes).toHaveCount(5);

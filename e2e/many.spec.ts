@@ -3,13 +3,13 @@ import { readFile } from 'node:fs/promises';
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { linkTo } from './support/moments';
-import { stateOf } from './support/states';
+import { ConclavePage } from './support/conclave';
+import { createShareLink } from './support/moments';
+import { findStateMoment } from './support/states';
 
-async function openMany(page: Page): Promise<Conclave> {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('crashed', 'raft', 5)).fragment);
+async function openBatchRunDialog(page: Page): Promise<ConclavePage> {
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('crashed', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');
   await conclave.dialog.getByRole('combobox').fill('many runs');
   await conclave.dialog.getByRole('option', { name: /^Run many times/ }).click();
@@ -18,16 +18,16 @@ async function openMany(page: Page): Promise<Conclave> {
 }
 
 test("100 runs plot 100 dots, and the slowest run opens by keyboard", async ({ page }) => {
-  const conclave = await openMany(page);
+  const conclave = await openBatchRunDialog(page);
   const { dialog } = conclave;
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
   const dots = dialog.getByRole('slider', { name: /^Time without a leader, one dot per run/ });
   await expect(dots).toHaveAttribute('aria-valuemax', '100');
   await dots.focus();
   await page.keyboard.press('End');
-  const told = /^([\d,.]+ m?s): run 100 of 100, seed (\d+)$/;
-  await expect(dots).toHaveAttribute('aria-valuetext', told);
-  const [, , seed = ''] = told.exec((await dots.getAttribute('aria-valuetext')) ?? '') ?? [];
+  const valuePattern = /^([\d,.]+ m?s): run 100 of 100, seed (\d+)$/;
+  await expect(dots).toHaveAttribute('aria-valuetext', valuePattern);
+  const [, , seed = ''] = valuePattern.exec((await dots.getAttribute('aria-valuetext')) ?? '') ?? [];
   await page.keyboard.press('Enter');
   await expect(dialog).toHaveCount(0);
   await expect(page.getByRole('textbox', { name: 'Seed' })).toHaveValue(seed);
@@ -38,7 +38,7 @@ test("100 runs plot 100 dots, and the slowest run opens by keyboard", async ({ p
 
 test("a parameter sweep is plotted next to the published curve", SLOW, async ({ page }) => {
   test.slow();
-  const { dialog } = await openMany(page);
+  const { dialog } = await openBatchRunDialog(page);
   await dialog.getByLabel('Parameter sweep').selectOption('electionTimeoutMs');
   await dialog.getByLabel('Values').fill('[150,200], [150,300]');
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
@@ -58,12 +58,12 @@ test("a parameter sweep is plotted next to the published curve", SLOW, async ({ 
 });
 
 test("stopping early keeps the results so far, which can be saved as CSV", SLOW, async ({ page }) => {
-  const { dialog } = await openMany(page);
+  const { dialog } = await openBatchRunDialog(page);
   await dialog.getByLabel('Runs').selectOption('10000');
   await dialog.getByRole('button', { name: 'Run', exact: true }).click();
-  const share = dialog.getByRole('progressbar');
+  const progress = dialog.getByRole('progressbar');
   await expect
-    .poll(() => share.evaluate((one: HTMLProgressElement) => one.value))
+    .poll(() => progress.evaluate((one: HTMLProgressElement) => one.value))
     .toBeGreaterThan(0);
   await dialog.getByRole('button', { name: 'Stop' }).click();
   await expect(dialog.getByRole('status')).toContainText(/^Stopped after [\d,]+ runs/);
@@ -75,10 +75,10 @@ test("stopping early keeps the results so far, which can be saved as CSV", SLOW,
 });
 
 test('split brain that never ends is shown as never recovered', SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   const { dialog } = conclave;
   await conclave.open(
-    await linkTo({
+    await createShareLink({
       v: 2,
       algorithm: 'raft',
       nodes: 5,

@@ -2,8 +2,8 @@
  * Tests node animation with and without reduced motion, and which regions screen readers announce.
  */
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { stateOf } from './support/states';
+import { ConclavePage } from './support/conclave';
+import { findStateMoment } from './support/states';
 
 test.describe('with reduced motion', () => {
   test.use({ reducedMotion: 'reduce' });
@@ -12,13 +12,13 @@ test.describe('with reduced motion', () => {
     "the page starts paused with a leader, and shortcuts still work",
     SLOW,
     async ({ page }) => {
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       await conclave.open();
       await conclave.expectPlaying(false);
       const old = await conclave.leader();
       const at = await conclave.ms();
       await page.keyboard.press('c');
-      await conclave.expectNobody();
+      await conclave.expectNoLeader();
       await page.keyboard.press('n');
       expect(await conclave.leader()).not.toBe(old);
       expect(await conclave.ms()).toBeGreaterThan(at);
@@ -26,15 +26,15 @@ test.describe('with reduced motion', () => {
   );
 
   test("a partition moves nodes without animation", SLOW, async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-    const before = await conclave.middleOf('n2');
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    const before = await conclave.getNodeCenter('n2');
     await page.keyboard.press('Shift+Digit1');
     await page.keyboard.press('Shift+Digit3');
     await page.keyboard.press('k');
     await page.keyboard.press('Enter');
     await expect(conclave.button('Heal')).toBeVisible();
-    const seats = await page.evaluate(async () => {
+    const distinctLayouts = await page.evaluate(async () => {
       const read = () =>
         [...document.querySelectorAll('[data-node]')].map((node) => node.getAttribute('transform'));
       const places = new Set<string>();
@@ -44,17 +44,17 @@ test.describe('with reduced motion', () => {
       }
       return places.size;
     });
-    expect(seats, 'places over twelve frames').toBe(1);
-    expect(await conclave.middleOf('n2')).not.toEqual(before);
+    expect(distinctLayouts, 'places over twelve frames').toBe(1);
+    expect(await conclave.getNodeCenter('n2')).not.toEqual(before);
   });
 });
 
 test.describe("without reduced motion", () => {
-  test.use({ hurry: 1 });
+  test.use({ speedFactor: 1 });
 
   test("a partition animates nodes to their new positions", async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
     await page.keyboard.press('Shift+Digit1');
     await page.keyboard.press('Shift+Digit3');
     await page.keyboard.press('k');
@@ -78,7 +78,7 @@ test.describe("without reduced motion", () => {
 test("only the caption and notifications are live regions", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await expect(conclave.notices).toBeAttached();
   const live = await page.evaluate(() =>
@@ -88,6 +88,6 @@ test("only the caption and notifications are live regions", async ({
   );
   expect(live.sort()).toEqual(['Caption', 'Notifications']);
   await expect(page.getByRole('img')).toHaveCount(0);
-  await expect(conclave.twin.getByRole('listitem')).toHaveCount(5);
-  await expect(conclave.twin).toContainText('is the leader');
+  await expect(conclave.nodeStates.getByRole('listitem')).toHaveCount(5);
+  await expect(conclave.nodeStates).toContainText('is the leader');
 });

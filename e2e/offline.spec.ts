@@ -5,9 +5,9 @@
 import { readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright/test';
-import { Conclave } from './support/conclave';
-import type { Site } from './support/site';
-import { siteOfPage } from './support/site';
+import { ConclavePage } from './support/conclave';
+import type { TestSite } from './support/site';
+import { serveBuiltApp } from './support/site';
 import { expect, LONG, SLOW, test } from './support/test';
 
 /** These tests use their own origin, and update checks fail once its server has stopped. */
@@ -16,30 +16,30 @@ const TOLERATED = [
 ];
 
 // Caches belong to the browser context, so each test needs its own.
-test.use({ alone: true, tolerated: TOLERATED, hurry: 6 });
+test.use({ isolatedContext: true, tolerated: TOLERATED, speedFactor: 6 });
 
 /** Uses a subdomain, because the page does not cache itself on plain localhost. */
-const addressOf = ({ port }: Site): string => `http://site.localhost:${port}/`;
+const getSiteUrl = ({ port }: TestSite): string => `http://site.localhost:${port}/`;
 
 /** Caching starts once the page is idle and fetches every file, which is slow on a busy machine. */
-const KEEPING_MS = 40_000;
+const CACHING_TIMEOUT_MS = 40_000;
 test.beforeEach(() => test.slow());
 
 /** Opens the page and waits until the service worker has cached it. */
-async function visit(page: Page, site: Site, query = ''): Promise<Conclave> {
-  const conclave = new Conclave(page);
-  await page.goto(addressOf(site) + query);
+async function visit(page: Page, site: TestSite, query = ''): Promise<ConclavePage> {
+  const conclave = new ConclavePage(page);
+  await page.goto(getSiteUrl(site) + query);
   await expect(conclave.nodes.first()).toBeVisible();
   await expect
     .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state), {
-      timeout: KEEPING_MS,
+      timeout: CACHING_TIMEOUT_MS,
     })
     .toBe('activated');
   return conclave;
 }
 
 /** Simulates a new build by renaming every asset and all references to it. */
-function deploy({ folder }: Site): void {
+function deployNewVersion({ folder }: TestSite): void {
   const assets = readdirSync(join(folder, 'assets'));
   const renamed = (name: string): string => name.replace(/\.(?=\w+$)/, '-new.');
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
@@ -59,37 +59,37 @@ function deploy({ folder }: Site): void {
 }
 
 /** Fetches a hosted lesson in the same way as the page does. */
-const courseOf = (page: Page): Promise<string> =>
+const fetchCourse = (page: Page): Promise<string> =>
   page.evaluate(async () => (await fetch('course.json', { mode: 'same-origin' })).text());
 
 test(
   "an update waits until accepted, and both versions keep working offline",
   LONG,
   async ({ page, context }) => {
-    const site = await siteOfPage();
+    const site = await serveBuiltApp();
     writeFileSync(join(site.folder, 'course.json'), '"a lesson"');
     const isNew = async (one: Page): Promise<boolean> =>
       (await one.locator('script[type=module]').getAttribute('src'))?.endsWith('-new.js') === true;
     const old = await visit(page, site);
     await old.pause();
-    expect(await courseOf(page)).toBe('"a lesson"');
-    deploy(site);
+    expect(await fetchCourse(page)).toBe('"a lesson"');
+    deployNewVersion(site);
 
     const second = await context.newPage();
-    const conclave = new Conclave(second);
-    await second.goto(addressOf(site));
+    const conclave = new ConclavePage(second);
+    await second.goto(getSiteUrl(site));
     await conclave.leader();
     await second.keyboard.press('c');
-    await conclave.expectNobody();
+    await conclave.expectNoLeader();
     await expect(conclave.notices).toContainText('A new version of Conclave is available', {
-      timeout: KEEPING_MS,
+      timeout: CACHING_TIMEOUT_MS,
     });
     expect(await isNew(second)).toBe(false);
-    await expect.poll(() => conclave.acts().length).toBe(1);
+    await expect.poll(() => conclave.getUserCommands().length).toBe(1);
     await conclave.notices.getByRole('button', { name: 'Update now' }).click();
     await expect.poll(() => isNew(second)).toBe(true);
     await expect(conclave.nodes.first()).toBeVisible();
-    expect(conclave.acts()).toHaveLength(1);
+    expect(conclave.getUserCommands()).toHaveLength(1);
     await site.close();
 
     // The first tab did not update, and can still load chunks of the old version.
@@ -100,9 +100,9 @@ test(
     await page.close();
 
     await second.goto('about:blank');
-    await second.goto(addressOf(site));
+    await second.goto(getSiteUrl(site));
     await conclave.leader();
-    expect(await courseOf(second)).toBe('"a lesson"');
+    expect(await fetchCourse(second)).toBe('"a lesson"');
     await second.getByRole('combobox', { name: 'Algorithm' }).selectOption('chubby');
     await expect(conclave.node('c1')).toBeVisible();
     await conclave.button('Start here').click();
@@ -127,14 +127,14 @@ for (const [status, what, paths] of [
     `the offline copy is deleted when the host returns ${status} for ${what}`,
     SLOW,
     async ({ page }) => {
-      const site = await siteOfPage();
+      const site = await serveBuiltApp();
       const conclave = await visit(page, site);
       const isRedirect = status >= 300 && status < 400;
       writeFileSync(join(site.folder, 'moved.html'), 'New home');
       site.override(paths, status, isRedirect ? '/moved.html' : undefined);
       await page.reload();
       await expect(conclave.notices).toContainText('This is an offline copy', {
-        timeout: KEEPING_MS,
+        timeout: CACHING_TIMEOUT_MS,
       });
       expect(await countCaches(page)).toBe(0);
       await conclave.notices.getByRole('button', { name: 'Reload' }).click();
@@ -148,7 +148,7 @@ test(
   'a hosted lesson survives outages after one visit, until the host removes it',
   LONG,
   async ({ page }) => {
-    const site = await siteOfPage();
+    const site = await serveBuiltApp();
     const writeLesson = (name: string, say: string): void => {
       const scenario = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 500 };
       const lesson = { v: 1, title: 'Week 1', scenes: [{ title: 'Election', scenario, say }] };
@@ -156,7 +156,7 @@ test(
     };
     const expectText = async (name: string, text: string): Promise<void> => {
       await page.goto('about:blank');
-      await page.goto(`${addressOf(site)}?lesson=${name}`);
+      await page.goto(`${getSiteUrl(site)}?lesson=${name}`);
       await expect(page.locator('body')).toContainText(text);
     };
     writeLesson('week1.json', 'First edition');
@@ -165,7 +165,7 @@ test(
 
     site.override(/^/, 503);
     const probed = page.waitForResponse(
-      (response) => response.request().method() === 'HEAD' && response.url() === addressOf(site),
+      (response) => response.request().method() === 'HEAD' && response.url() === getSiteUrl(site),
     );
     await expectText('week1.json', 'First edition');
     await probed;

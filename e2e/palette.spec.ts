@@ -1,31 +1,31 @@
 /** Tests the command palette by keyboard and by mouse. */
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
+import { ConclavePage } from './support/conclave';
 import { expectReplay } from './support/replay';
-import { stateOf } from './support/states';
+import { findStateMoment } from './support/states';
 
-function fieldOf({ dialog }: Conclave): Locator {
+function getSearchField({ dialog }: ConclavePage): Locator {
   return dialog.getByRole('combobox', { name: 'Command' });
 }
 
 test("runs typed commands by keyboard", async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const leader = await conclave.leader();
-  const says = async (text: string, first: RegExp): Promise<void> => {
+  const runCommand = async (text: string, first: RegExp): Promise<void> => {
     await page.keyboard.press('Control+k');
-    await expect(fieldOf(conclave)).toBeFocused();
+    await expect(getSearchField(conclave)).toBeFocused();
     await page.keyboard.type(text);
     await expect(conclave.dialog.getByRole('option', { selected: true })).toHaveText(first);
     await page.keyboard.press('Enter');
     await expect(conclave.dialog).toHaveCount(0);
   };
-  await says('pause n2', /^Pause n2/);
+  await runCommand('pause n2', /^Pause n2/);
   await expect(conclave.node('n2')).toHaveAccessibleName(/, paused$/);
-  await says('loss 35%', /^All links: Message loss: 35%/);
+  await runCommand('loss 35%', /^All links: Message loss: 35%/);
   await expect(conclave.caption).toContainText('are lost 35% of the time');
-  await says('crash leader', /^Crash the leader/);
+  await runCommand('crash leader', /^Crash the leader/);
   await expect(conclave.node(leader)).toHaveAccessibleName(`${leader}: crashed`);
   await expectReplay(conclave, [
     { do: 'pause', node: 'n2' },
@@ -35,11 +35,11 @@ test("runs typed commands by keyboard", async ({ page }) => {
 });
 
 test("runs commands by mouse and finds page actions", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const open = async (text: string): Promise<void> => {
     await conclave.button('Search commands').click();
-    await fieldOf(conclave).fill(text);
+    await getSearchField(conclave).fill(text);
   };
   await open('n1 n4 cut');
   await conclave.dialog
@@ -51,7 +51,7 @@ test("runs commands by mouse and finds page actions", SLOW, async ({ page }) => 
   await expect(conclave.button('Heal')).toHaveCount(0);
   await open('xyzzy');
   await expect(conclave.dialog.getByText(/^No matching commands/)).toBeVisible();
-  await fieldOf(conclave).fill('next leader');
+  await getSearchField(conclave).fill('next leader');
   await expect(conclave.dialog.getByRole('option').first()).toContainText('next leader');
   await page.keyboard.press('Escape');
   await expect(conclave.dialog).toHaveCount(0);
@@ -59,8 +59,8 @@ test("runs commands by mouse and finds page actions", SLOW, async ({ page }) => 
 });
 
 test('commands are found by common synonyms', async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');
   for (const [typed, first] of [
     ['kill n2', /^Crash n2/],
@@ -70,34 +70,34 @@ test('commands are found by common synonyms', async ({ page }) => {
     ['slides', /^Export/],
     ['shortcuts', /^Show keyboard shortcuts/],
   ] as const) {
-    await fieldOf(conclave).fill(typed);
+    await getSearchField(conclave).fill(typed);
     await expect(conclave.dialog.getByRole('option').first()).toHaveText(first);
   }
 });
 
 test("arrow keys move the selection, and Escape closes without running anything", async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');
-  await expect(fieldOf(conclave)).toBeFocused();
-  const marked = conclave.dialog.getByRole('option', { selected: true });
-  const first = await marked.textContent();
+  await expect(getSearchField(conclave)).toBeFocused();
+  const selected = conclave.dialog.getByRole('option', { selected: true });
+  const first = await selected.textContent();
   await page.keyboard.press('ArrowDown');
-  await expect(marked).not.toHaveText(first ?? '');
+  await expect(selected).not.toHaveText(first ?? '');
   await page.keyboard.press('ArrowUp');
-  await expect(marked).toHaveText(first ?? '');
+  await expect(selected).toHaveText(first ?? '');
   await page.keyboard.press('Escape');
   await expect(conclave.dialog).toHaveCount(0);
-  expect(conclave.deeds()).toEqual([]);
+  expect(conclave.getCommands()).toEqual([]);
 });
 
 test('the best match stays highlighted after deleting text or moving the caret', async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await page.keyboard.press('Control+k');
-  const field = fieldOf(conclave);
+  const field = getSearchField(conclave);
   await expect(field).toBeFocused();
   await page.keyboard.type('ause n2x');
   for (const key of ['ArrowDown', 'Backspace', 'Home', 'p', 'ArrowRight'])

@@ -3,45 +3,45 @@
  * two leaders.
  */
 import type { Page } from 'playwright/test';
-import { presets } from '../src/algorithms/bully/scenarios';
+import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
-import { Conclave } from './support/conclave';
-import { stateOf } from './support/states';
-import { stepAt } from './support/steps';
+import { ConclavePage } from './support/conclave';
+import { findStateMoment } from './support/states';
+import { findFirstStep } from './support/steps';
 import { expect, SLOW, test } from './support/test';
 
-async function openChecks(page: Page, fragment: string): Promise<Conclave> {
-  const conclave = new Conclave(page);
+async function openChecks(page: Page, fragment: string): Promise<ConclavePage> {
+  const conclave = new ConclavePage(page);
   await conclave.open(fragment);
   await conclave.button('Why').click();
   await page.getByRole('tab', { name: 'Checks' }).click();
   return conclave;
 }
 
-function section(page: Page, title: string | RegExp) {
+function getSection(page: Page, title: string | RegExp) {
   return page.getByRole('tabpanel').locator('section', {
     has: page.getByRole('heading', { name: title, exact: true }),
   });
 }
 
 test("lists every property as holding, with its assumptions, in a steady run", SLOW, async ({ page }) => {
-  await openChecks(page, (await stateOf('rest', 'raft', 5)).fragment);
-  const holds = section(page, 'Safety');
+  await openChecks(page, (await findStateMoment('rest', 'raft', 5)).fragment);
+  const holds = getSection(page, 'Safety');
   await expect(holds).toContainText('Election Safety: at most one leader is elected in each term.');
   await expect(holds).toContainText(/Assumptions: No disk is/);
-  await expect(section(page, 'Liveness')).toContainText('R11');
-  await expect(section(page, 'Message complexity')).toContainText('R13');
+  await expect(getSection(page, 'Liveness')).toContainText('R11');
+  await expect(getSection(page, 'Message complexity')).toContainText('R13');
   await expect(page.getByRole('tabpanel').getByText(/^E\d+$/), 'self-checks').toHaveCount(0);
-  await expect(section(page, /violation/)).toHaveCount(0);
+  await expect(getSection(page, /violation/)).toHaveCount(0);
   await expect(page.getByRole('tabpanel')).toContainText('Checked after every event up to');
 });
 
 test("mentions a stale leader even though no property is violated", async ({ page }) => {
-  await openChecks(page, (await stateOf('two-leaders', 'raft', 5)).fragment);
+  await openChecks(page, (await findStateMoment('two-leaders', 'raft', 5)).fragment);
   const body = page.getByRole('tabpanel');
   await expect(body).toContainText(/n\d believes it is still the leader/);
   await expect(body).toContainText('The checks below show whether the algorithm allows this.');
-  await expect(section(page, 'Safety')).toContainText(
+  await expect(getSection(page, 'Safety')).toContainText(
     'Election Safety: at most one leader is elected in each term.',
   );
 });
@@ -49,17 +49,17 @@ test("mentions a stale leader even though no property is violated", async ({ pag
 test("lists violations first, with the reason and a link to the event", async ({
   page,
 }) => {
-  const preset = presets.find(({ id }) => id === 'two-leaders');
-  const torn = preset?.scenario as unknown as Scenario;
-  const late = await stepAt(torn, ({ event }) => event.us > 4_500_000);
+  const preset = scenarios.find(({ id }) => id === 'two-leaders');
+  const scenario = preset?.scenario as unknown as Scenario;
+  const late = await findFirstStep(scenario, ({ event }) => event.us > 4_500_000);
   const conclave = await openChecks(page, late.fragment);
   const body = page.getByRole('tabpanel');
-  const broken = section(page, /^Safety: \d+ expected violation/);
-  await expect(broken).toBeVisible();
-  await expect(broken).toContainText('neither is aware of the other');
+  const violations = getSection(page, /^Safety: \d+ expected violation/);
+  await expect(violations).toBeVisible();
+  await expect(violations).toContainText('neither is aware of the other');
   await expect(body.getByRole('heading').first()).toHaveText(/^Safety: \d+ expected violation/);
-  await expect(broken).toContainText('the network was partitioned');
-  const go = broken.getByRole('button', { name: /^Go to the violation at / }).first();
+  await expect(violations).toContainText('the network was partitioned');
+  const go = violations.getByRole('button', { name: /^Go to the violation at / }).first();
   const ms = Number(/([\d,.]+) ms/.exec((await go.textContent()) ?? '')?.[1]?.replaceAll(',', ''));
   await go.focus();
   await page.keyboard.press('Enter');
@@ -78,8 +78,8 @@ test('a difference from the real system is announced and listed', SLOW, async ({
     ],
     untilMs: 40_000,
   };
-  const { fragment } = await stepAt(scenario, ({ event }) => event.us > 25_000_000);
-  const conclave = new Conclave(page);
+  const { fragment } = await findFirstStep(scenario, ({ event }) => event.us > 25_000_000);
+  const conclave = new ConclavePage(page);
   await conclave.open(fragment);
   await expect(conclave.notices).toContainText(
     'a Raft leader with a stalled disk keeps its leadership',

@@ -1,8 +1,8 @@
 /** Tests the Node panel: variables and their changes, timers, the inbox and what happens next. */
 import type { Locator, Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
-import { Conclave } from './support/conclave';
-import { applied, stepAt } from './support/steps';
+import { ConclavePage } from './support/conclave';
+import { hasAppliedRule, findFirstStep } from './support/steps';
 import { expect, SLOW, test } from './support/test';
 
 const CRASH: Scenario = {
@@ -13,15 +13,15 @@ const CRASH: Scenario = {
   commands: [{ atMs: 1200, do: 'crash', node: 'leader' }],
 };
 
-async function openNode(page: Page, fragment: string): Promise<Conclave> {
-  const conclave = new Conclave(page);
+async function openNode(page: Page, fragment: string): Promise<ConclavePage> {
+  const conclave = new ConclavePage(page);
   await conclave.open(fragment);
   await conclave.button('Why').click();
   await page.getByRole('tab', { name: 'Node' }).click();
   return conclave;
 }
 
-function variable(page: Page, name: string): Locator {
+function getVariableRow(page: Page, name: string): Locator {
   return page
     .getByRole('table', { name: 'Variables' })
     .getByRole('row')
@@ -29,18 +29,18 @@ function variable(page: Page, name: string): Locator {
 }
 
 test("shows and announces the old and new values that an event changed", async ({ page }) => {
-  const asks = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'E1'));
-  const node = asks.step.node ?? '';
-  await openNode(page, asks.fragment);
+  const candidacy = await findFirstStep(CRASH, (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'E1'));
+  const node = candidacy.step.node ?? '';
+  await openNode(page, candidacy.fragment);
   // With no selection and no leader, the panel shows the node that handled the event.
   await expect(page.getByRole('combobox', { name: 'Node', exact: true })).toHaveValue(node);
   const body = page.getByRole('tabpanel', { name: 'Node' });
   await expect(body).toContainText(
     'Changed in this event: currentTerm, votedFor, role, leaderHint, votes.',
   );
-  await expect(variable(page, 'currentTerm')).toContainText('was 1');
-  await expect(variable(page, 'currentTerm')).toContainText('is now 2');
-  await expect(variable(page, 'commitIndex')).not.toContainText('was');
+  await expect(getVariableRow(page, 'currentTerm')).toContainText('was 1');
+  await expect(getVariableRow(page, 'currentTerm')).toContainText('is now 2');
+  await expect(getVariableRow(page, 'commitIndex')).not.toContainText('was');
   await expect(page.getByRole('status').filter({ hasText: 'changed:' })).toContainText(
     `${node} changed: currentTerm from 1 to 2; votedFor from n3 to ${node}; role from follower to candidate`,
   );
@@ -58,9 +58,9 @@ test("shows and announces the old and new values that an event changed", async (
 });
 
 test("a variable's description toggles by keyboard", SLOW, async ({ page }) => {
-  const asks = await stepAt(CRASH, (step) => applied(step, 'E1'));
-  await openNode(page, asks.fragment);
-  const name = variable(page, 'votedFor').getByRole('button');
+  const candidacy = await findFirstStep(CRASH, (step) => hasAppliedRule(step, 'E1'));
+  await openNode(page, candidacy.fragment);
+  const name = getVariableRow(page, 'votedFor').getByRole('button');
   await name.focus();
   await page.keyboard.press('Enter');
   await expect(name).toHaveAttribute('aria-expanded', 'true');
@@ -70,9 +70,9 @@ test("a variable's description toggles by keyboard", SLOW, async ({ page }) => {
 });
 
 test("correctly predicts the node's next step", async ({ page }) => {
-  const asks = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'E1'));
-  const node = asks.step.node ?? '';
-  const conclave = await openNode(page, asks.fragment);
+  const candidacy = await findFirstStep(CRASH, (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'E1'));
+  const node = candidacy.step.node ?? '';
+  const conclave = await openNode(page, candidacy.fragment);
   await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption(node);
   await conclave.button('Previous event').click();
   const next = page.getByRole('tabpanel').locator('section', {
@@ -85,7 +85,7 @@ test("correctly predicts the node's next step", async ({ page }) => {
   await expect(next).toContainText('E1');
   await expect(next).toContainText('become candidate');
   await conclave.button('Next event').click();
-  await expect(variable(page, 'role')).toContainText('candidate');
+  await expect(getVariableRow(page, 'role')).toContainText('candidate');
 });
 
 test(
@@ -99,7 +99,7 @@ test(
         { atMs: 1000, do: 'pause', node: 'n2', forMs: 1000 },
       ],
     };
-    const later = await stepAt(slow, ({ event }) => event.us > 1_400_000);
+    const later = await findFirstStep(slow, ({ event }) => event.us > 1_400_000);
     await openNode(page, later.fragment);
     const body = page.getByRole('tabpanel');
     await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n1');
@@ -118,11 +118,11 @@ test(
 );
 
 test("a crashed node shows its persistent state", SLOW, async ({ page }) => {
-  const down = await stepAt(CRASH, ({ event }) => event.us > 1_300_000);
+  const down = await findFirstStep(CRASH, ({ event }) => event.us > 1_300_000);
   await openNode(page, down.fragment);
   await page.getByRole('combobox', { name: 'Node', exact: true }).selectOption('n3');
   const body = page.getByRole('tabpanel');
   await expect(body).toContainText('This node is down. Only its persistent state remains.');
-  await expect(variable(page, 'currentTerm')).toContainText('1');
+  await expect(getVariableRow(page, 'currentTerm')).toContainText('1');
   await expect(body).toContainText('The node does nothing until it is restarted.');
 });

@@ -4,8 +4,8 @@
  */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
-import { Conclave } from './support/conclave';
-import { applied, stepAt } from './support/steps';
+import { ConclavePage } from './support/conclave';
+import { hasAppliedRule, findFirstStep } from './support/steps';
 import { expect, SLOW, test } from './support/test';
 
 const CRASH: Scenario = {
@@ -24,59 +24,59 @@ const SPLIT: Scenario = {
   ],
 };
 
-async function openWhy(page: Page, fragment: string): Promise<Conclave> {
-  const conclave = new Conclave(page);
+async function openWhy(page: Page, fragment: string): Promise<ConclavePage> {
+  const conclave = new ConclavePage(page);
   await conclave.open(fragment);
   await conclave.button('Why').click();
   await expect(page.getByRole('tabpanel', { name: 'Why' })).toBeVisible();
   return conclave;
 }
 
-function shown(page: Page) {
+function getCurrentRule(page: Page) {
   return page.getByRole('tabpanel').locator('[aria-current=step]');
 }
 
-function conditions(page: Page, rule: string) {
+function getConditions(page: Page, rule: string) {
   return page.getByRole('list', { name: `Conditions for ${rule}` });
 }
 
 test("highlights the rule that granted a vote, and shows which other conditions were false", async ({
   page,
 }) => {
-  const vote = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'RV4'));
+  const vote = await findFirstStep(CRASH, (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'));
   await openWhy(page, vote.fragment);
-  await expect(shown(page)).toContainText('RV4');
-  await expect(shown(page)).toBeInViewport();
+  await expect(getCurrentRule(page)).toContainText('RV4');
+  await expect(getCurrentRule(page)).toBeInViewport();
   // RV4 is the "else" branch, so it has no conditions of its own.
-  await expect(conditions(page, 'RV4')).toHaveCount(0);
-  await expect(conditions(page, 'RV2')).toHaveText(/^false: .* < .*: \(0, 0\) = \(0, 0\)$/);
-  await expect(conditions(page, 'T1')).toHaveText('true: message.term > currentTerm: 2 > 1');
-  await expect(conditions(page, 'RV1')).toHaveText('false: message.term < currentTerm: 2 = 2');
-  await expect(conditions(page, 'RV3')).toHaveText('false: votedFor is another server: none');
+  await expect(getConditions(page, 'RV4')).toHaveCount(0);
+  await expect(getConditions(page, 'RV2')).toHaveText(/^false: .* < .*: \(0, 0\) = \(0, 0\)$/);
+  await expect(getConditions(page, 'T1')).toHaveText('true: message.term > currentTerm: 2 > 1');
+  await expect(getConditions(page, 'RV1')).toHaveText('false: message.term < currentTerm: 2 = 2');
+  await expect(getConditions(page, 'RV3')).toHaveText('false: votedFor is another server: none');
   // Rules that were never evaluated show no conditions.
-  await expect(conditions(page, 'AE1')).toHaveCount(0);
-  expect(await fontSizes(page)).toBeLessThanOrEqual(3);
+  await expect(getConditions(page, 'AE1')).toHaveCount(0);
+  expect(await countFontSizes(page)).toBeLessThanOrEqual(3);
 });
 
 test("a rejected vote shows which node already has the vote", SLOW, async ({ page }) => {
-  const refused = await stepAt(SPLIT, (step) => applied(step, 'RV3') && step.node !== 'n1');
-  await openWhy(page, refused.fragment);
-  await expect(shown(page)).toContainText('RV3');
-  await expect(conditions(page, 'RV3')).toContainText(/true: votedFor is another server: n\d/);
+  const rejection = await findFirstStep(SPLIT, (step) => hasAppliedRule(step, 'RV3') && step.node !== 'n1');
+  await openWhy(page, rejection.fragment);
+  await expect(getCurrentRule(page)).toContainText('RV3');
+  await expect(getConditions(page, 'RV3')).toContainText(/true: votedFor is another server: n\d/);
   // The remaining rules were never evaluated.
-  await expect(conditions(page, 'RV2')).toHaveCount(0);
+  await expect(getConditions(page, 'RV2')).toHaveCount(0);
   await expect(page.getByRole('tabpanel')).toContainText(/voted|vote/);
 });
 
 test("steps through rules and across events by keyboard", async ({ page }) => {
-  const vote = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'RV4'));
+  const vote = await findFirstStep(CRASH, (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'));
   const conclave = await openWhy(page, vote.fragment);
   const steps = page.getByRole('group', { name: 'Step through the rules' });
   await expect(steps).toContainText('Rule RV4 (2 of 2)');
   await steps.getByRole('button', { name: 'Previous rule' }).focus();
   await page.keyboard.press('Enter');
   await expect(steps).toContainText('Rule T1 (1 of 2)');
-  await expect(shown(page)).toContainText('T1');
+  await expect(getCurrentRule(page)).toContainText('T1');
   await expect(steps).toContainText(`Event ${vote.number} at`);
 
   await page.keyboard.press('Enter');
@@ -88,23 +88,23 @@ test("steps through rules and across events by keyboard", async ({ page }) => {
     await expect(steps).toContainText(`Rule ${rule}`);
   }
   await expect(steps).toContainText(`Event ${vote.number} at`);
-  await expect.poll(() => conclave.address()?.at?.event).toBe(vote.number + 1);
+  await expect.poll(() => conclave.getLinkInUrl()?.at?.event).toBe(vote.number + 1);
 });
 
 test(
   "links from a message to its send, and from a timer to where it was set",
   SLOW,
   async ({ page }) => {
-    const vote = await stepAt(CRASH, (step) => step.event.us > 1_200_000 && applied(step, 'RV4'));
+    const vote = await findFirstStep(CRASH, (step) => step.event.us > 1_200_000 && hasAppliedRule(step, 'RV4'));
     await openWhy(page, vote.fragment);
     const body = page.getByRole('tabpanel');
     await expect(body).toContainText(`Triggered by RequestVote from ${vote.step.from}, sent at`);
     await body.getByRole('button', { name: /^sent at / }).click();
-    await expect(shown(page)).toContainText('E1');
+    await expect(getCurrentRule(page)).toContainText('E1');
     await expect(body).toContainText('Triggered by a timer (election timer), set at');
     await body.getByRole('button', { name: /^set at / }).click();
     // The timer was set when the node last heard from its leader.
-    await expect(shown(page)).toContainText('AE3');
+    await expect(getCurrentRule(page)).toContainText('AE3');
   },
 );
 
@@ -129,16 +129,16 @@ test("says that nothing has happened before the first event", SLOW, async ({ pag
   await conclave.pause();
   const back = conclave.button('Previous event');
   while ((await back.getAttribute('aria-disabled')) !== 'true') {
-    await conclave.strip.focus();
+    await conclave.leaderBar.focus();
     await page.keyboard.press('Home');
     for (let event = 0; event < 5; event++) await back.click();
   }
   await expect(page.getByRole('tabpanel')).toContainText('Nothing has happened yet.');
-  await expect(shown(page)).toHaveCount(0);
+  await expect(getCurrentRule(page)).toHaveCount(0);
 });
 
 /** Counts the distinct font sizes in the panel. */
-async function fontSizes(page: Page): Promise<number> {
+async function countFontSizes(page: Page): Promise<number> {
   return page.getByRole('tabpanel').evaluate((body) => {
     const sizes = new Set<string>();
     for (const element of body.querySelectorAll('*')) {

@@ -1,14 +1,14 @@
 /** Tests the parameter form: applying changes live or with a restart, validation and undo. */
 import type { Page } from 'playwright/test';
-import { registry } from '../src/algorithms/registry';
-import { Conclave } from './support/conclave';
-import { stateOf } from './support/states';
+import { algorithmRegistry } from '../src/algorithms/registry';
+import { ConclavePage } from './support/conclave';
+import { findStateMoment } from './support/states';
 import { expect, SLOW, test } from './support/test';
 
-async function openSetup(page: Page, state: 'rest' | 'election' = 'rest'): Promise<Conclave> {
+async function openSettings(page: Page, state: 'rest' | 'election' = 'rest'): Promise<ConclavePage> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf(state, 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment(state, 'raft', 5)).fragment);
   await conclave.button('Settings').click();
   await expect(conclave.dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
   return conclave;
@@ -17,32 +17,32 @@ async function openSetup(page: Page, state: 'rest' | 'election' = 'rest'): Promi
 test("a live parameter applies at the playhead and can be undone", async ({
   page,
 }) => {
-  const conclave = await openSetup(page);
+  const conclave = await openSettings(page);
   const { dialog } = conclave;
   const at = await conclave.ms();
-  const beat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
-  await expect(beat).toHaveValue('50');
-  await expect(beat).toHaveAccessibleDescription(/Default: 50 ms.*Source: Raft section 5\.2/s);
-  await beat.fill('80');
+  const heartbeat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
+  await expect(heartbeat).toHaveValue('50');
+  await expect(heartbeat).toHaveAccessibleDescription(/Default: 50 ms.*Source: Raft section 5\.2/s);
+  await heartbeat.fill('80');
   await dialog.getByRole('textbox', { name: 'electionTimeoutMs, maximum' }).fill('400');
   await dialog.getByRole('button', { name: 'Apply', exact: true }).click();
   await expect(dialog).toHaveCount(0);
   const params = { heartbeatMs: 80, electionTimeoutMs: [150, 400] };
-  await expect.poll(() => conclave.acts()).toMatchObject([{ do: 'set', params }]);
+  await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'set', params }]);
   expect(await conclave.ms()).toBe(at);
   await conclave.button('Settings').click();
   await expect(dialog.getByRole('textbox', { name: 'heartbeatMs' })).toHaveValue('80');
   await page.keyboard.press('Escape');
   await page.keyboard.press('u');
-  await expect.poll(() => conclave.acts()).toMatchObject([]);
+  await expect.poll(() => conclave.getUserCommands()).toMatchObject([]);
 });
 
 test("a fixed parameter restarts the run, and undo or Back restores the old run", async ({
   page,
 }) => {
-  const conclave = await openSetup(page);
+  const conclave = await openSettings(page);
   const { dialog } = conclave;
-  const params = (): unknown => conclave.address()?.document['params'];
+  const params = (): unknown => conclave.getLinkInUrl()?.document['params'];
   await expect(dialog.getByRole('button', { name: 'Apply and restart' })).toBeDisabled();
   await dialog.getByRole('checkbox', { name: 'noop' }).check();
   await expect(dialog.getByRole('button', { name: 'Apply', exact: true })).toHaveCount(0);
@@ -61,32 +61,32 @@ test("a fixed parameter restarts the run, and undo or Back restores the old run"
 test("an invalid value shows an error at its field and can be reset", async ({
   page,
 }) => {
-  const { dialog } = await openSetup(page);
-  const beat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
-  await beat.fill('soon');
-  await expect(beat).toHaveAttribute('aria-invalid', 'true');
-  await expect(beat).toHaveAccessibleDescription(
+  const { dialog } = await openSettings(page);
+  const heartbeat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
+  await heartbeat.fill('soon');
+  await expect(heartbeat).toHaveAttribute('aria-invalid', 'true');
+  await expect(heartbeat).toHaveAccessibleDescription(
     /Expected a number of milliseconds, but found "soon"/,
   );
-  await beat.fill('1,5');
-  await expect(beat).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
+  await heartbeat.fill('1,5');
+  await expect(heartbeat).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
   const start = dialog.getByRole('button', { name: 'Apply and restart' });
   await expect(start).toHaveAttribute('aria-description', 'Fix this first: heartbeatMs');
   await dialog.getByRole('textbox', { name: 'electionTimeoutMs, minimum' }).fill('500');
   await expect(dialog.getByText('The range [500, 300] is empty.')).toBeVisible();
   await dialog.getByRole('button', { name: /^Reset heartbeatMs to its default \(50 ms\)/ }).click();
-  await expect(beat).toHaveValue('50');
+  await expect(heartbeat).toHaveValue('50');
   await dialog.getByRole('button', { name: 'Reset all to defaults' }).click();
   await expect(dialog.getByText('No changes yet.')).toBeVisible();
 });
 
-for (const { id, name } of registry) {
+for (const { id, name } of algorithmRegistry) {
   test(`${name}: every variant has a form and can be started`, SLOW, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
     await page.getByRole('combobox', { name: 'Algorithm' }).selectOption({ label: name });
-    await expect.poll(() => conclave.address()?.algorithm).toBe(id);
+    await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe(id);
     const { dialog } = conclave;
     const open = async (): Promise<readonly string[]> => {
       await conclave.button('Settings').click();
@@ -105,7 +105,7 @@ for (const { id, name } of registry) {
       expect(await dialog.innerText()).not.toMatch(/\b(param|variant)\.\w|undefined|NaN/);
       await dialog.getByRole('button', { name: 'Apply and restart' }).click();
       await expect(dialog).toHaveCount(0);
-      await expect.poll(() => conclave.address()?.document['params']).toEqual({ variant });
+      await expect.poll(() => conclave.getLinkInUrl()?.document['params']).toEqual({ variant });
     }
   });
 }
@@ -115,15 +115,15 @@ test(
   SLOW,
   async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
     const { dialog } = conclave;
     for (const width of [390, 320]) {
       await page.setViewportSize({ width, height: 640 });
       await conclave.button('Settings and more').click();
       await dialog.getByRole('button', { name: 'Settings', exact: true }).click();
       await expect(dialog.getByRole('textbox', { name: 'heartbeatMs' })).toBeVisible();
-      const cut = await dialog.evaluate((all) =>
+      const problems = await dialog.evaluate((all) =>
         [...all.querySelectorAll('input, select, button, p')].flatMap((one) => {
           const { left, right, height } = one.getBoundingClientRect();
           const small = one.tagName !== 'P' && height < 24;
@@ -132,7 +132,7 @@ test(
             : [];
         }),
       );
-      expect(cut, `${width}`).toEqual([]);
+      expect(problems, `${width}`).toEqual([]);
       await expect(dialog.getByRole('button', { name: 'Apply and restart' })).toBeInViewport();
       await page.keyboard.press('Escape');
     }
@@ -141,29 +141,29 @@ test(
 
 test("an invalid field gets an outline in forced colors", SLOW, async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
-  const { dialog } = await openSetup(page);
-  const beat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
-  const outline = (): Promise<string> => beat.evaluate((one) => getComputedStyle(one).outlineStyle);
+  const { dialog } = await openSettings(page);
+  const heartbeat = dialog.getByRole('textbox', { name: 'heartbeatMs' });
+  const outline = (): Promise<string> => heartbeat.evaluate((one) => getComputedStyle(one).outlineStyle);
   expect(await outline()).toBe('none');
-  await beat.fill('soon');
+  await heartbeat.fill('soon');
   await dialog.getByRole('textbox', { name: 'electionTimeoutMs, minimum' }).focus();
   expect(await outline()).toBe('solid');
-  await expect(beat).toHaveCSS('border-style', 'solid');
+  await expect(heartbeat).toHaveCSS('border-style', 'solid');
 });
 
 test(
   "delay fields accept thousands separators and report an ambiguous comma",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('election', 'raft', 5)).fragment);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
     await page.keyboard.press('a');
     const longest = conclave.dialog.getByRole('textbox', { name: 'Maximum delay in ms' });
     await longest.fill('1,5');
     await expect(conclave.dialog.getByText('“1,5” could mean 1.5 or 15.')).toBeVisible();
     await longest.fill('1,500');
     await conclave.dialog.getByRole('button', { name: 'Apply', exact: true }).click();
-    await expect.poll(() => conclave.acts()).toMatchObject([{ network: { delayMs: [5, 1500] } }]);
+    await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ network: { delayMs: [5, 1500] } }]);
 
     await page.keyboard.press('e');
     const delay = page.getByRole('textbox', { name: 'Delay in ms' });
@@ -171,6 +171,6 @@ test(
     await expect(delay).toHaveAccessibleDescription(/“1,5” could mean 1\.5 or 15\./);
     await delay.fill('1,500');
     await page.keyboard.press('Enter');
-    await expect.poll(() => conclave.acts().at(-1)).toMatchObject({ do: 'delay', byMs: 1500 });
+    await expect.poll(() => conclave.getUserCommands().at(-1)).toMatchObject({ do: 'delay', byMs: 1500 });
   },
 );

@@ -1,12 +1,12 @@
 /** Tests the main workflows on a phone, using only touch. */
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { stateOf } from './support/states';
+import { ConclavePage } from './support/conclave';
+import { findStateMoment } from './support/states';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
 test("crashes the leader and skips to the next one by touch", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const old = await conclave.leader();
   await conclave.node(old).tap();
@@ -17,16 +17,16 @@ test("crashes the leader and skips to the next one by touch", async ({ page }) =
 });
 
 test("partitions the network by touch", async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   const old = await conclave.leader();
-  const node = await conclave.middleOf(old);
+  const node = await conclave.getNodeCenter(old);
   await conclave.button('Partition').tap();
   const stage = await conclave.stage.boundingBox();
   if (stage === null) throw new Error('no stage');
-  const centre = { x: stage.x + stage.width / 2, y: stage.y + stage.height / 2 };
-  const half = { x: (node.x + centre.x) / 2, y: (node.y + centre.y) / 2 };
-  const away = { x: -(node.y - centre.y) * 1.2, y: (node.x - centre.x) * 1.2 };
+  const center = { x: stage.x + stage.width / 2, y: stage.y + stage.height / 2 };
+  const half = { x: (node.x + center.x) / 2, y: (node.y + center.y) / 2 };
+  const away = { x: -(node.y - center.y) * 1.2, y: (node.x - center.x) * 1.2 };
   const touch = await page.context().newCDPSession(page);
   const at = (share: number) => ({ x: half.x + away.x * share, y: half.y + away.y * share });
   const send = (type: 'touchStart' | 'touchMove' | 'touchEnd', share: number) =>
@@ -42,10 +42,10 @@ test("partitions the network by touch", async ({ page }) => {
 });
 
 test("scrubs the leader bar by touch", async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
   const at = await conclave.ms();
-  const box = await conclave.strip.boundingBox();
+  const box = await conclave.leaderBar.boundingBox();
   if (box === null) throw new Error('no strip');
   await page.touchscreen.tap(box.x + box.width * 0.1, box.y + 14);
   await expect.poll(() => conclave.ms()).toBeLessThan(at / 2);
@@ -54,16 +54,16 @@ test("scrubs the leader bar by touch", async ({ page }) => {
 test("the half-open panel leaves the cluster visible, with no horizontal scrolling", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Why').tap();
   await expect(page.getByRole('tabpanel')).not.toBeEmpty();
   for (let index = 0; index < 5; index += 1) {
-    const { y } = await conclave.middleOf(`n${index + 1}`);
-    const sheet = await conclave.details.boundingBox();
-    expect(y).toBeLessThan(sheet?.y ?? 0);
+    const { y } = await conclave.getNodeCenter(`n${index + 1}`);
+    const panelBox = await conclave.details.boundingBox();
+    expect(y).toBeLessThan(panelBox?.y ?? 0);
   }
-  await expect(conclave.strip).toBeInViewport();
+  await expect(conclave.leaderBar).toBeInViewport();
   const scrolls = await page.evaluate(
     () => document.documentElement.scrollWidth > document.documentElement.clientWidth,
   );
@@ -71,7 +71,7 @@ test("the half-open panel leaves the cluster visible, with no horizontal scrolli
 });
 
 test("the More button gives access to settings and scenarios", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Settings and more').tap();
   await expect(conclave.dialog.getByRole('combobox', { name: 'Nodes' })).toBeVisible();
@@ -82,12 +82,12 @@ test("the More button gives access to settings and scenarios", async ({ page }) 
 });
 
 test("the legend is never clipped, and a tap shows the hidden entries", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('election', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
   const more = legend.getByRole('button', { name: 'more' });
   await expect(more).toBeVisible();
-  const cutOff = (): Promise<readonly string[]> =>
+  const getClippedEntries = (): Promise<readonly string[]> =>
     legend.evaluate((list) => {
       const box = list.getBoundingClientRect();
       const entries = [...list.querySelectorAll('[data-entry]')];
@@ -97,13 +97,13 @@ test("the legend is never clipped, and a tap shows the hidden entries", SLOW, as
         return right > box.right + 1 || bottom > box.bottom + 1 ? [entry.textContent ?? ''] : [];
       });
     });
-  expect(await cutOff()).toEqual([]);
+  expect(await getClippedEntries()).toEqual([]);
   await expect(legend.getByText('election timeout')).toBeHidden();
   const stage = page.locator('svg[role=group]');
   const before = await stage.boundingBox();
   await more.tap();
   await expect(legend.getByText('election timeout')).toBeVisible();
-  expect(await cutOff()).toEqual([]);
+  expect(await getClippedEntries()).toEqual([]);
   expect(await stage.boundingBox(), 'nothing moves').toEqual(before);
   await legend.getByRole('button', { name: 'less' }).tap();
   await expect(legend.getByText('election timeout')).toBeHidden();
@@ -113,8 +113,8 @@ test(
   "the header, cluster view, caption, leader bar and playback row have the expected sizes",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('election', 'raft', 5)).fragment);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('election', 'raft', 5)).fragment);
     const box = async (of: ReturnType<typeof page.locator>) => {
       const found = await of.boundingBox();
       if (found === null) throw new Error('not drawn');
@@ -125,7 +125,7 @@ test(
     expect(stage.width).toBe(390);
     expect(stage.height).toBeGreaterThanOrEqual(380);
     expect((await box(page.locator('[data-caption]').locator('xpath=..'))).height).toBe(72);
-    expect((await box(conclave.strip)).height).toBe(48);
+    expect((await box(conclave.leaderBar)).height).toBe(48);
     const time = await box(page.getByRole('group', { name: 'Playback', exact: true }));
     expect(time.height).toBeGreaterThanOrEqual(48);
     expect(time.y + time.height, 'at the bottom').toBeGreaterThan(840);
@@ -133,26 +133,26 @@ test(
 );
 
 test("a longer caption does not shift the layout", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-  const before = await conclave.middleOf('n1');
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  const before = await conclave.getNodeCenter('n1');
   for (let presses = 0; presses < 12; presses += 1) {
     await conclave.button('Next event').tap();
-    const { x, y } = await conclave.middleOf('n1');
+    const { x, y } = await conclave.getNodeCenter('n1');
     expect([Math.round(x), Math.round(y)]).toEqual([Math.round(before.x), Math.round(before.y)]);
   }
 });
 
 test("the panel has three heights, and leaves 240 px for the cluster view when half open", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await conclave.button('Why').tap();
   await expect(page.getByRole('tabpanel')).not.toBeEmpty();
   const height = async (): Promise<number> => (await conclave.details.boundingBox())?.height ?? 0;
   const half = await height();
   expect(Math.round((await conclave.stage.boundingBox())?.height ?? 0)).toBe(240);
   await expect(page.locator('[data-caption]')).toBeInViewport();
-  await expect(conclave.strip).toBeInViewport();
+  await expect(conclave.leaderBar).toBeInViewport();
   await conclave.button('Shrink panel').tap();
   expect(await height()).toBeLessThan(half);
   await conclave.button('Expand panel').tap();
@@ -163,8 +163,8 @@ test("the panel has three heights, and leaves 240 px for the cluster view when h
 });
 
 test("the cluster stays readable while choosing the next event", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await conclave.button('Settings and more').tap();
   await conclave.dialog.getByRole('button', { name: 'Choose what happens next' }).tap();
   await expect(page.getByRole('heading', { name: 'What happens next?' })).toBeVisible();
@@ -180,16 +180,16 @@ test("the cluster stays readable while choosing the next event", SLOW, async ({ 
   );
   expect(Math.min(...radii), 'nodes are no specks').toBeGreaterThanOrEqual(14);
   for (const width of pills) expect(width).toBeLessThan(3 * Math.min(...radii));
-  const sheet = await conclave.details.boundingBox();
+  const panelBox = await conclave.details.boundingBox();
   for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-    const { y } = await conclave.middleOf(id);
-    expect(y).toBeLessThan(sheet?.y ?? 0);
+    const { y } = await conclave.getNodeCenter(id);
+    expect(y).toBeLessThan(panelBox?.y ?? 0);
   }
 });
 
 test("a notification covers no label, tab or button", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   // Healing an intact network shows a notification.
   await page.keyboard.press('h');
   const notice = conclave.notices.getByText('All network links are already up.');
@@ -215,14 +215,14 @@ test.describe("in landscape", () => {
     "the panel is on the right and covers neither the cluster nor the playback controls",
     SLOW,
     async ({ page }) => {
-      const conclave = new Conclave(page);
-      await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+      const conclave = new ConclavePage(page);
+      await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
       await conclave.button('Why').tap();
       await expect(page.getByRole('tabpanel')).not.toBeEmpty();
       const panel = await conclave.details.boundingBox();
       expect((panel?.x ?? 0) + (panel?.width ?? 0)).toBe(844);
       for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-        expect((await conclave.middleOf(id)).x).toBeLessThan(panel?.x ?? 0);
+        expect((await conclave.getNodeCenter(id)).x).toBeLessThan(panel?.x ?? 0);
       }
       const play = await conclave.button('Play').boundingBox();
       expect((play?.x ?? 0) + (play?.width ?? 0)).toBeLessThan(panel?.x ?? 0);

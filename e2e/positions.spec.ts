@@ -3,38 +3,38 @@
  */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { stateOf } from './support/states';
+import { ConclavePage } from './support/conclave';
+import { findStateMoment } from './support/states';
 
-interface At {
+interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-async function expectAt(conclave: Conclave, id: string, { x, y }: At): Promise<void> {
+async function expectAt(conclave: ConclavePage, id: string, { x, y }: Point): Promise<void> {
   await expect
     .poll(async () => {
-      const at = await conclave.middleOf(id);
+      const at = await conclave.getNodeCenter(id);
       return Math.hypot(at.x - x, at.y - y);
     })
     .toBeLessThan(2);
 }
 
-async function drag(page: Page, from: At, dx: number, dy: number): Promise<void> {
+async function drag(page: Page, from: Point, dx: number, dy: number): Promise<void> {
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(from.x + dx, from.y + dy, { steps: 6 });
 }
 
-async function opened(page: Page): Promise<Conclave> {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+async function openSteadyRun(page: Page): Promise<ConclavePage> {
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   return conclave;
 }
 
 test("a dragged node keeps its position, and the move can be undone and redone", async ({ page }) => {
-  const conclave = await opened(page);
-  const home = await conclave.middleOf('n1');
+  const conclave = await openSteadyRun(page);
+  const home = await conclave.getNodeCenter('n1');
   const there = { x: home.x - 60, y: home.y + 90 };
   await drag(page, home, -60, 90);
   await page.mouse.up();
@@ -50,8 +50,8 @@ test(
   "undo reverts actions and moves in reverse order, and restores the playhead",
   SLOW,
   async ({ page }) => {
-    const conclave = await opened(page);
-    const home = await conclave.middleOf('n2');
+    const conclave = await openSteadyRun(page);
+    const home = await conclave.getNodeCenter('n2');
     const at = await conclave.ms();
     await drag(page, home, 30, 60);
     await page.mouse.up();
@@ -76,10 +76,10 @@ test(
   "Esc cancels a drag and leaves nothing to undo",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
     await conclave.pause();
-    const home = await conclave.middleOf('n3');
+    const home = await conclave.getNodeCenter('n3');
     await drag(page, home, 50, -70);
     await page.keyboard.press('Escape');
     await page.mouse.up();
@@ -92,8 +92,8 @@ test(
   "moves a node by keyboard, cancels with Esc and resets its position",
   SLOW,
   async ({ page }) => {
-    const conclave = await opened(page);
-    const home = await conclave.middleOf('n3');
+    const conclave = await openSteadyRun(page);
+    const home = await conclave.getNodeCenter('n3');
     const startMove = async (): Promise<void> => {
       await page.keyboard.press('3');
       await expect(conclave.node('n3')).toHaveAttribute('aria-pressed', 'true');
@@ -133,14 +133,14 @@ test(
 );
 
 test("the share link keeps node positions", SLOW, async ({ page }) => {
-  const conclave = await opened(page);
-  const home = await conclave.middleOf('n5');
+  const conclave = await openSteadyRun(page);
+  const home = await conclave.getNodeCenter('n5');
   await drag(page, home, 40, 50);
   await page.mouse.up();
   await expect
-    .poll(() => JSON.stringify(conclave.address()?.document['view'] ?? {}))
+    .poll(() => JSON.stringify(conclave.getLinkInUrl()?.document['view'] ?? {}))
     .toContain('"n5"');
   const { hash } = new URL(page.url());
-  await conclave.openAfresh(hash);
+  await conclave.openWithFullLoad(hash);
   await expectAt(conclave, 'n5', { x: home.x + 40, y: home.y + 50 });
 });

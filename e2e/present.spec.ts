@@ -3,16 +3,16 @@
  */
 import type { Page } from 'playwright/test';
 import { expect, SLOW, slowUnless, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { DESK, readGeometry } from './support/geometry';
-import { stateOf } from './support/states';
+import { ConclavePage } from './support/conclave';
+import { DESKTOP_MIN_SIZES, checkLayout } from './support/geometry';
+import { findStateMoment } from './support/states';
 
-const ROOM = { ...DESK, names: 28, pills: 22, caption: 36 };
+const PRESENTATION_SIZES = { ...DESKTOP_MIN_SIZES, names: 28, pills: 22, caption: 36 };
 
 /** The picker is in the header, which presentation mode hides. */
-const algorithm = (page: Page) => page.getByRole('combobox', { name: 'Algorithm' });
+const getAlgorithmPicker = (page: Page) => page.getByRole('combobox', { name: 'Algorithm' });
 
-async function present(page: Page): Promise<void> {
+async function enterPresentationMode(page: Page): Promise<void> {
   await page.keyboard.press('f');
   await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
 }
@@ -25,18 +25,18 @@ for (const [width, height] of [
     test(`text is large enough for a classroom at ${width}x${height}, ${colorScheme}`, SLOW, async ({ page }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-      const conclave = new Conclave(page);
+      const conclave = new ConclavePage(page);
       for (const [nodes, state] of [
         [5, 'election'],
         [5, 'partitioned'],
         [9, 'rest'],
         [25, 'rest'],
       ] as const) {
-        await conclave.openAfresh((await stateOf(state, 'raft', nodes)).fragment);
-        await present(page);
-        const { faults, names, pills } = await readGeometry(
+        await conclave.openWithFullLoad((await findStateMoment(state, 'raft', nodes)).fragment);
+        await enterPresentationMode(page);
+        const { faults, names, pills } = await checkLayout(
           page,
-          nodes > 9 ? { ...ROOM, names: 20 } : ROOM,
+          nodes > 9 ? { ...PRESENTATION_SIZES, names: 20 } : PRESENTATION_SIZES,
         );
         expect.soft(faults, `${nodes} nodes, ${state}`).toEqual([]);
         if (nodes <= 9) expect(names).toBeGreaterThanOrEqual(nodes);
@@ -47,12 +47,12 @@ for (const [width, height] of [
   }
 }
 
-const written = (page: Page) => page.locator('[data-mark="pill"]:visible text').allTextContents();
+const getMessageLabels = (page: Page) => page.locator('[data-mark="pill"]:visible text').allTextContents();
 
 /** Abbreviations such as RVR have at most three letters. */
-const isWord = (text: string): boolean => text.length > 3;
+const isFullLabel = (text: string): boolean => text.length > 3;
 
-for (const [width, height, nodes, least] of [
+for (const [width, height, nodes, minShare] of [
   [1280, 800, 5, 1],
   [1920, 1080, 5, 1],
 ] as const) {
@@ -62,14 +62,14 @@ for (const [width, height, nodes, least] of [
     async ({ page }) => {
       await page.setViewportSize({ width, height });
       await page.emulateMedia({ reducedMotion: 'reduce' });
-      const conclave = new Conclave(page);
-      await conclave.openAfresh((await stateOf('election', 'raft', nodes)).fragment);
-      await present(page);
-      await expect.poll(async () => (await written(page)).some(isWord)).toBe(true);
-      const texts = await written(page);
+      const conclave = new ConclavePage(page);
+      await conclave.openWithFullLoad((await findStateMoment('election', 'raft', nodes)).fragment);
+      await enterPresentationMode(page);
+      await expect.poll(async () => (await getMessageLabels(page)).some(isFullLabel)).toBe(true);
+      const texts = await getMessageLabels(page);
       expect(texts.length, 'pills, not dots').toBeGreaterThan(3);
-      const share = texts.filter(isWord).length / texts.length;
-      expect(share, texts.join(', ')).toBeGreaterThanOrEqual(least);
+      const share = texts.filter(isFullLabel).length / texts.length;
+      expect(share, texts.join(', ')).toBeGreaterThanOrEqual(minShare);
     },
   );
 }
@@ -80,26 +80,26 @@ test(
   async ({ page }) => {
     await page.setViewportSize({ width: 1920, height: 1080 });
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    const conclave = new Conclave(page);
-    await conclave.openAfresh((await stateOf('election', 'raft', 9)).fragment);
-    await present(page);
-    await expect.poll(async () => (await written(page)).length).toBeGreaterThan(3);
-    const texts = await written(page);
-    expect(new Set(texts.map(isWord)).size, texts.join(', ')).toBe(1);
+    const conclave = new ConclavePage(page);
+    await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 9)).fragment);
+    await enterPresentationMode(page);
+    await expect.poll(async () => (await getMessageLabels(page)).length).toBeGreaterThan(3);
+    const texts = await getMessageLabels(page);
+    expect(new Set(texts.map(isFullLabel)).size, texts.join(', ')).toBe(1);
   },
 );
 
 test("shows only the cluster view, legend, caption and leader bar until Esc or F exits", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
   await conclave.button('Present').click();
   await expect(page.getByRole('toolbar', { name: 'Presentation mode' })).toBeVisible();
-  await expect(algorithm(page)).toBeHidden();
+  await expect(getAlgorithmPicker(page)).toBeHidden();
   await expect(conclave.button('Partition')).toBeHidden();
   await expect(conclave.nodes).toHaveCount(5);
-  await expect(conclave.strip).toBeVisible();
+  await expect(conclave.leaderBar).toBeVisible();
   await expect(page.getByRole('list', { name: 'Legend', exact: true })).toBeVisible();
   await expect(page.locator('[data-caption]')).toBeVisible();
   await expect(conclave.details).toHaveCount(0);
@@ -107,41 +107,41 @@ test("shows only the cluster view, legend, caption and leader bar until Esc or F
   await expect(conclave.details, 'put before the room without leaving the mode').toBeVisible();
   await conclave.button('Timeline').click();
   await expect(conclave.details).toHaveCount(0);
-  await expect(algorithm(page)).toBeHidden();
+  await expect(getAlgorithmPicker(page)).toBeHidden();
   await page.keyboard.press('Escape');
-  await expect(algorithm(page)).toBeVisible();
+  await expect(getAlgorithmPicker(page)).toBeVisible();
   await page.keyboard.press('f');
-  await expect(algorithm(page)).toBeHidden();
+  await expect(getAlgorithmPicker(page)).toBeHidden();
   await page.keyboard.press('f');
-  await expect(algorithm(page)).toBeVisible();
-  expect(conclave.acts(), 'the run knows nothing of it').toEqual([]);
+  await expect(getAlgorithmPicker(page)).toBeVisible();
+  expect(conclave.getUserCommands(), 'the run knows nothing of it').toEqual([]);
 });
 
 test(
   "uses fullscreen if available, and works without it",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-    await present(page);
-    const fills = (): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null);
-    await expect.poll(fills).toBe(true);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await enterPresentationMode(page);
+    const isFullscreen = (): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null);
+    await expect.poll(isFullscreen).toBe(true);
     await page.evaluate(() => document.exitFullscreen());
-    await expect(algorithm(page), 'its own way out').toBeVisible();
+    await expect(getAlgorithmPicker(page), 'its own way out').toBeVisible();
     await page.evaluate(() => {
       Element.prototype.requestFullscreen = () => Promise.reject(new TypeError('not allowed'));
     });
-    await present(page);
-    expect(await fills()).toBe(false);
+    await enterPresentationMode(page);
+    expect(await isFullscreen()).toBe(false);
     await conclave.button('Exit presentation mode').click();
-    await expect(algorithm(page)).toBeVisible();
+    await expect(getAlgorithmPicker(page)).toBeVisible();
   },
 );
 
 test("works with a presentation remote, and keeps the other shortcuts", async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-  await present(page);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+  await enterPresentationMode(page);
   const old = await conclave.leader();
   await page.keyboard.press('c');
   await expect(conclave.node(old)).toHaveAccessibleName(`${old}: crashed`);
@@ -163,7 +163,7 @@ test("works with a presentation remote, and keeps the other shortcuts", async ({
   await conclave.button('Heal the network').click();
   await conclave.button('Crash the leader').click();
   await expect
-    .poll(() => conclave.acts().map((act) => act['do']))
+    .poll(() => conclave.getUserCommands().map((act) => act['do']))
     .toEqual(['partition', 'heal', 'crash']);
 });
 
@@ -171,9 +171,9 @@ test(
   "hides the cursor and toolbar when idle, and shows them on pointer movement",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-    await present(page);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await enterPresentationMode(page);
     await page.mouse.move(300, 300);
     const bar = page.getByRole('toolbar', { name: 'Presentation mode' }).locator('xpath=..');
     await expect(bar).toHaveCSS('opacity', '1');
@@ -188,11 +188,11 @@ test(
   "a node is clickable where it is drawn, and its toolbar opens next to it",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('rest', 'raft', 5)).fragment);
-    await present(page);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await enterPresentationMode(page);
     for (const id of ['n1', 'n3', 'n4']) {
-      const at = await conclave.middleOf(id);
+      const at = await conclave.getNodeCenter(id);
       await page.mouse.click(at.x, at.y);
       await expect(conclave.node(id)).toHaveAttribute('aria-pressed', 'true');
       const bar = await conclave.toolbar(id).boundingBox();

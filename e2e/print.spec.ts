@@ -1,17 +1,17 @@
 /** Tests printing: the cluster, caption, title and link fit on one page in the light theme. */
 import { decodeLink } from '../src/scenario/link';
-import { Conclave } from './support/conclave';
+import { ConclavePage } from './support/conclave';
 import { expect, test } from './support/test';
 
-test.use({ colorScheme: 'dark', rests: true });
+test.use({ colorScheme: 'dark', runsIdleCallbacks: true });
 
 test("prints the cluster, caption and link on one page", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.pause();
-  const { hash } = await conclave.expectPlace();
+  const { hash } = await conclave.waitForUrlPosition();
   const print = (when: 'before' | 'after') =>
     page.evaluate((name) => window.dispatchEvent(new Event(`${name}print`)), when);
   const link = page.getByRole('contentinfo').getByRole('link');

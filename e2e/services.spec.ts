@@ -4,20 +4,20 @@
  */
 import type { Locator } from 'playwright/test';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { momentOf } from './support/moments';
-import { moreOf } from './support/services';
+import { ConclavePage } from './support/conclave';
+import { findFirstMoment } from './support/moments';
+import { getServiceSettings } from './support/services';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-function label(conclave: Conclave, id: string): Locator {
+function getNodeLabel(conclave: ConclavePage, id: string): Locator {
   return conclave.stage.locator('[data-mark=label]').filter({ hasText: id });
 }
 
 test("an invoice is charged twice without fencing, and once with fencing at the bank", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   const { dialog } = conclave;
   await conclave.open();
   await conclave.button('Scenarios').click();
@@ -25,10 +25,10 @@ test("an invoice is charged twice without fencing, and once with fencing at the 
   await dialog.getByRole('button', { name: /^Double charge after a pause/ }).click();
   await expect(dialog).toHaveCount(0);
   for (const id of ['u1', 'b1', 'd1']) await expect(conclave.node(id)).toBeVisible();
-  const workload = (): unknown => conclave.address()?.document['workload'];
+  const workload = (): unknown => conclave.getLinkInUrl()?.document['workload'];
   await expect.poll(workload).toEqual({ kind: 'payments', customers: 1 });
   /** Seeks to the end and returns the bank's `doubleCharges` row in the Node panel. */
-  const atTheEnd = async (): Promise<Locator> => {
+  const getFinalDoubleChargesRow = async (): Promise<Locator> => {
     // End first seeks to the frontier, and then to the end of the run.
     await expect
       .poll(async () => {
@@ -41,28 +41,28 @@ test("an invoice is charged twice without fencing, and once with fencing at the 
     await page.getByRole('tab', { name: 'Node' }).click();
     return page.getByRole('tabpanel').getByRole('row', { name: /^doubleCharges/ });
   };
-  await expect(await atTheEnd()).toContainText('1');
-  await expect(label(conclave, 'b1')).toContainText('charges');
+  await expect(await getFinalDoubleChargesRow()).toContainText('1');
+  await expect(getNodeLabel(conclave, 'b1')).toContainText('charges');
 
   await conclave.button('Settings').click();
-  const part = dialog.getByRole('region', { name: 'What the leader does' });
-  await expect(part.getByRole('combobox', { name: 'Workload' })).toHaveValue('payments');
-  await expect(part).toContainText('u1, b1, d1');
-  const fence = part.getByRole('combobox', { name: 'fence' });
+  const section = dialog.getByRole('region', { name: 'What the leader does' });
+  await expect(section.getByRole('combobox', { name: 'Workload' })).toHaveValue('payments');
+  await expect(section).toContainText('u1, b1, d1');
+  const fence = section.getByRole('combobox', { name: 'fence' });
   await expect(fence).toHaveAccessibleDescription(/Which service checks fencing tokens/);
   await fence.selectOption({ label: 'the bank' });
-  await part.getByRole('textbox', { name: 'customers' }).fill('99');
+  await section.getByRole('textbox', { name: 'customers' }).fill('99');
   await expect(dialog.getByRole('status').last()).toHaveText('Fix this first: customers');
-  await part.getByRole('textbox', { name: 'customers' }).fill('1');
+  await section.getByRole('textbox', { name: 'customers' }).fill('1');
   await dialog.getByRole('button', { name: 'Apply and restart' }).click();
   await expect(dialog).toHaveCount(0);
   const fenced = { kind: 'payments', customers: 1, fence: 'bank' };
   await expect.poll(workload).toEqual(fenced);
-  await expect(await atTheEnd()).toContainText('0');
+  await expect(await getFinalDoubleChargesRow()).toContainText('0');
   await page.keyboard.press('Escape');
 
   await conclave.button('Settings').click();
-  await part.getByRole('combobox', { name: 'Workload' }).selectOption({ label: 'None' });
+  await section.getByRole('combobox', { name: 'Workload' }).selectOption({ label: 'None' });
   await dialog.getByRole('button', { name: 'Apply and restart' }).click();
   await expect(conclave.nodes).toHaveCount(3);
   await expect.poll(workload).toBeUndefined();
@@ -75,13 +75,13 @@ test(
   "the elected leader survives a crash of the service's leader, and is replaced when it crashes itself",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    const scenario = { v: 2, algorithm: 'etcd', nodes: 5, seed: '3', ...moreOf('etcd') } as const;
-    const calm = await momentOf(
+    const conclave = new ConclavePage(page);
+    const scenario = { v: 2, algorithm: 'etcd', nodes: 5, seed: '3', ...getServiceSettings('etcd') } as const;
+    const steady = await findFirstMoment(
       scenario,
-      ({ us, world }) => us > 4_000_000 && world.seats.length === 1,
+      ({ us, world }) => us > 4_000_000 && world.leaderships.length === 1,
     );
-    await conclave.open(calm.fragment);
+    await conclave.open(steady.fragment);
     const first = await conclave.leader();
     await page.keyboard.press('Control+k');
     await expect(conclave.dialog.getByRole('combobox')).toBeFocused();
@@ -89,19 +89,19 @@ test(
     const line = conclave.dialog.getByRole('option', { selected: true });
     await expect(line).toHaveText(/^Crash the service’s leader \(s\d\)/);
     await page.keyboard.press('Enter');
-    await expect.poll(() => conclave.acts()).toMatchObject([{ do: 'crash', node: 'store-leader' }]);
-    const stores = conclave.stage.getByRole('button', { name: /^s\d: Raft leader/ });
-    await expect(stores).toHaveCount(0);
+    await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'crash', node: 'store-leader' }]);
+    const storeLeaders = conclave.stage.getByRole('button', { name: /^s\d: Raft leader/ });
+    await expect(storeLeaders).toHaveCount(0);
     await conclave.expectLeader(first);
     // The service's own election is not a key event, so play through it.
     await page.keyboard.press('Space');
-    await expect(stores).toHaveCount(1);
+    await expect(storeLeaders).toHaveCount(1);
     await conclave.pause();
     await conclave.expectLeader(first);
 
     await page.keyboard.press('c');
     await expect(conclave.node(first)).toHaveAccessibleName(`${first}: crashed`);
-    await expect(stores).toHaveCount(1);
+    await expect(storeLeaders).toHaveCount(1);
     await page.keyboard.press('n');
     await expect(conclave.leaders).toHaveCount(1);
     expect(await conclave.leader()).not.toBe(first);

@@ -1,10 +1,10 @@
 /** Tests choosing the algorithm, node count, seed and library scenarios. */
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { stateOf } from './support/states';
+import { ConclavePage } from './support/conclave';
+import { findStateMoment } from './support/states';
 
 test("selecting Bully elects the highest-ranked node", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await page.getByRole('combobox', { name: 'Algorithm' }).selectOption({ label: 'Bully' });
   // n5 also leads the Raft run, so wait for labels without a term to be sure that Bully has loaded.
@@ -19,21 +19,21 @@ test("selecting Bully elects the highest-ranked node", async ({ page }) => {
   await expect(conclave.node('n5')).toHaveAccessibleName('n5: crashed');
   await page.keyboard.press('n');
   await conclave.expectLeader('n4');
-  await expect.poll(() => conclave.address()?.algorithm).toBe('bully');
+  await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe('bully');
 });
 
 test('resizing the worst-case ring keeps its order and says what changed', async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Scenarios').click();
   await conclave.dialog.getByRole('searchbox').fill('Worst case: n(n + 1)');
   await conclave.dialog.getByRole('button', { name: 'Worst case: n(n + 1)' }).click();
-  await expect.poll(() => conclave.address()?.algorithm).toBe('ring');
+  await expect.poll(() => conclave.getLinkInUrl()?.algorithm).toBe('ring');
   await page.getByRole('combobox', { name: 'Nodes' }).selectOption('8');
   await expect(conclave.notices).toContainText('You left the scenario “Worst case: n(n + 1)');
   await expect(conclave.notices).toContainText('FIFO channels');
   await expect
-    .poll(() => conclave.address()?.document)
+    .poll(() => conclave.getLinkInUrl()?.document)
     .toMatchObject({
       nodes: [8, 7, 6, 5, 4, 3, 2, 1].map((priority) => ({ priority })),
       network: { fifo: true },
@@ -41,7 +41,7 @@ test('resizing the worst-case ring keeps its order and says what changed', async
 });
 
 test("elects a leader with 1 to 25 nodes", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const picker = page.getByRole('combobox', { name: 'Nodes' });
   await expect(picker.getByRole('option')).toHaveCount(25);
@@ -65,7 +65,7 @@ test(
   "Bully with 25 nodes elects a leader and replaces it after a crash",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
     await page.getByRole('combobox', { name: 'Nodes' }).selectOption('25');
     await expect(conclave.nodes).toHaveCount(25);
@@ -80,7 +80,7 @@ test(
 );
 
 test("the legend never shows raw i18n keys while switching algorithms", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const legend = page.getByRole('list', { name: 'Legend', exact: true });
   await expect(legend).toBeVisible();
@@ -105,13 +105,13 @@ test("the legend never shows raw i18n keys while switching algorithms", SLOW, as
 });
 
 test("sets a custom seed, generates a new one and undoes both", async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const seed = page.getByRole('textbox', { name: 'Seed' });
   const first = await seed.inputValue();
   await seed.fill('my own seed');
   await seed.press('Enter');
-  await expect.poll(() => conclave.address()?.document['seed']).toBe('my own seed');
+  await expect.poll(() => conclave.getLinkInUrl()?.document['seed']).toBe('my own seed');
   await conclave.button('New seed').click();
   await expect(seed).not.toHaveValue('my own seed');
   await page.getByRole('heading', { level: 1 }).click();
@@ -123,7 +123,7 @@ test("sets a custom seed, generates a new one and undoes both", async ({ page })
 
 test("library scenarios open, run and show their description", SLOW, async ({ page }) => {
   test.setTimeout(600_000);
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   const lessons = page.getByRole('heading', { name: 'Lessons' });
   const entries = conclave.dialog
@@ -131,23 +131,23 @@ test("library scenarios open, run and show their description", SLOW, async ({ pa
     .filter({ hasNot: lessons })
     .getByRole('listitem')
     .getByRole('button');
-  const library = async () => {
+  const openLibrary = async () => {
     await conclave.button('Scenarios').click();
     await expect(conclave.dialog.getByRole('listitem').first()).toBeVisible();
     const more = conclave.dialog.getByRole('button', { name: /^\d+ more$/ });
     while ((await more.count()) > 0) await more.first().click();
     return entries;
   };
-  const count = await (await library()).count();
+  const count = await (await openLibrary()).count();
   expect(count).toBeGreaterThanOrEqual(8);
   // Sample every fifth scenario, because each takes two seconds. The Node tests run all of them.
   for (let index = 0; index < count; index += 5) {
-    if ((await conclave.dialog.count()) === 0) await library();
+    if ((await conclave.dialog.count()) === 0) await openLibrary();
     const entry = entries.nth(index);
-    const words = await entry.innerText();
-    expect(words.split('\n').filter(Boolean).length, words).toBeGreaterThanOrEqual(2);
-    expect(words, 'no key is left untranslated').not.toMatch(/preset\./);
-    const title = words.split('\n').find(Boolean) ?? '';
+    const text = await entry.innerText();
+    expect(text.split('\n').filter(Boolean).length, text).toBeGreaterThanOrEqual(2);
+    expect(text, 'no key is left untranslated').not.toMatch(/preset\./);
+    const title = text.split('\n').find(Boolean) ?? '';
     await entry.click();
     await expect(conclave.dialog).toHaveCount(0);
     // The title and description appear once the run has opened.
@@ -167,23 +167,23 @@ test("library scenarios open, run and show their description", SLOW, async ({ pa
 
 test('the theme follows the system, can be chosen and is remembered', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
-  const ground = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
-  const night = await ground();
+  const getBackground = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+  const night = await getBackground();
   await conclave.button('Light mode').click();
-  const paper = await ground();
+  const paper = await getBackground();
   expect(paper).not.toBe(night);
   await page.reload();
   await expect(conclave.nodes.first()).toBeVisible();
-  expect(await ground()).toBe(paper);
+  expect(await getBackground()).toBe(paper);
   await expect(conclave.button('Dark mode')).toBeVisible();
 });
 
 test("opening the details panel neither moves nor covers any node", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
-  const places = () =>
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+  const getPositions = () =>
     conclave.nodes.evaluateAll((all) =>
       all.map((node) => {
         const { x, y, width } = node.getBoundingClientRect();
@@ -192,22 +192,22 @@ test("opening the details panel neither moves nor covers any node", SLOW, async 
     );
   await conclave.node('n1').click();
   await page.keyboard.press('Escape');
-  const before = await places();
+  const before = await getPositions();
   await conclave.button('Why').click();
   await expect(page.getByRole('tabpanel')).not.toBeEmpty();
-  expect(await places()).toEqual(before);
+  expect(await getPositions()).toEqual(before);
   const panel = await conclave.details.boundingBox();
   for (const place of before) {
     const [x = 0, , width = 0] = place.split(' ').map(Number);
     expect(x + width).toBeLessThanOrEqual(panel?.x ?? 0);
   }
   await conclave.button('Close details').click();
-  expect(await places()).toEqual(before);
+  expect(await getPositions()).toEqual(before);
 });
 
 test("the details panel describes the current event", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  const election = await stateOf('election', 'raft', 5);
+  const conclave = new ConclavePage(page);
+  const election = await findStateMoment('election', 'raft', 5);
   await conclave.open(election.fragment);
   await conclave.button('Why').click();
   const body = page.getByRole('tabpanel');

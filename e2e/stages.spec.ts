@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
 import { build } from 'vite';
-import { idOf } from './support/conclave';
+import { parseNodeId } from './support/conclave';
 import { expect, SLOW, test } from './support/test';
 
 const ROOT = join(import.meta.dirname, '..');
@@ -36,25 +36,25 @@ async function open(page: Page): Promise<void> {
 }
 
 /** Each side's region is named after its algorithm. */
-const sideOf = (page: Page, name: string): Locator => page.getByRole('region', { name });
+const getSide = (page: Page, name: string): Locator => page.getByRole('region', { name });
 
-const nodesOf = (side: Locator): Locator =>
+const getNodes = (side: Locator): Locator =>
   side.getByRole('group', { name: 'Cluster view' }).getByRole('button');
 
-const nodeOf = (side: Locator, id: string): Locator =>
+const getNode = (side: Locator, id: string): Locator =>
   side.getByRole('button', { name: new RegExp(`^${id}:`) });
 
-const toolbarOf = (side: Locator, id: string): Locator =>
+const getToolbar = (side: Locator, id: string): Locator =>
   side.getByRole('toolbar', { name: `Actions for ${id}` });
 
-async function middleOf(node: Locator): Promise<{ readonly x: number; readonly y: number }> {
+async function getCenter(node: Locator): Promise<{ readonly x: number; readonly y: number }> {
   const box = await node.boundingBox();
   if (box === null) throw new Error('the node is not drawn');
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
 /** Returns a side's markup once it has stopped changing. */
-async function shownBy(side: Locator): Promise<string> {
+async function getStableMarkup(side: Locator): Promise<string> {
   let last = '';
   const isStill = async (): Promise<boolean> => {
     const before = last;
@@ -66,29 +66,29 @@ async function shownBy(side: Locator): Promise<string> {
 }
 
 /** Each interaction waits until its own side shows the effect. */
-const DEEDS: { readonly [name: string]: (page: Page, side: Locator) => Promise<void> } = {
+const INTERACTIONS: { readonly [name: string]: (page: Page, side: Locator) => Promise<void> } = {
   'a click': async (_, side) => {
-    await nodeOf(side, 'n2').click();
-    await expect(toolbarOf(side, 'n2')).toBeVisible();
+    await getNode(side, 'n2').click();
+    await expect(getToolbar(side, 'n2')).toBeVisible();
   },
   'a drag': async (page, side) => {
-    const { x, y } = await middleOf(nodeOf(side, 'n1'));
+    const { x, y } = await getCenter(getNode(side, 'n1'));
     await page.mouse.move(x, y);
     await page.mouse.down();
     await page.mouse.move(x + 60, y + 20, { steps: 4 });
     await page.mouse.up();
-    await expect.poll(async () => (await middleOf(nodeOf(side, 'n1'))).x).toBeCloseTo(x + 60, 0);
+    await expect.poll(async () => (await getCenter(getNode(side, 'n1'))).x).toBeCloseTo(x + 60, 0);
   },
   'a move by key': async (page, side) => {
-    const { x } = await middleOf(nodeOf(side, 'n3'));
-    await nodeOf(side, 'n3').click({ button: 'right' });
+    const { x } = await getCenter(getNode(side, 'n3'));
+    await getNode(side, 'n3').click({ button: 'right' });
     await side.getByRole('menuitem', { name: /^Move with arrow keys/ }).press('Enter');
-    await expect(nodeOf(side, 'n3')).toBeFocused();
+    await expect(getNode(side, 'n3')).toBeFocused();
     await page.keyboard.press('Shift+ArrowRight');
     await page.keyboard.press('Enter');
     // The node's ring and labels can shift its bounding box by a pixel.
     await expect
-      .poll(async () => Math.abs((await middleOf(nodeOf(side, 'n3'))).x - x - 48))
+      .poll(async () => Math.abs((await getCenter(getNode(side, 'n3'))).x - x - 48))
       .toBeLessThan(2);
   },
   play: async (_, side) => {
@@ -99,12 +99,12 @@ const DEEDS: { readonly [name: string]: (page: Page, side: Locator) => Promise<v
     await side.getByRole('button', { name: 'Pause', exact: true }).click();
   },
   'a fault': async (_, side) => {
-    await nodeOf(side, 'n2').click();
-    await toolbarOf(side, 'n2').getByRole('button', { name: 'Crash' }).click();
-    await expect(nodeOf(side, 'n2')).toHaveAccessibleName(/crashed/);
+    await getNode(side, 'n2').click();
+    await getToolbar(side, 'n2').getByRole('button', { name: 'Crash' }).click();
+    await expect(getNode(side, 'n2')).toHaveAccessibleName(/crashed/);
   },
   'a closer look': async (page, side) => {
-    const { x, y } = await middleOf(nodeOf(side, 'n3'));
+    const { x, y } = await getCenter(getNode(side, 'n3'));
     await page.mouse.move(x, y);
     await page.mouse.wheel(0, -400);
     await expect(side.getByRole('button', { name: 'Reset zoom' })).toBeVisible();
@@ -114,29 +114,29 @@ const DEEDS: { readonly [name: string]: (page: Page, side: Locator) => Promise<v
 /** Checks that each side draws the leader of its own run. */
 async function expectOwnLeaders(page: Page): Promise<void> {
   const drawn = async (name: string): Promise<string> => {
-    const leaders = sideOf(page, name).getByRole('button', { name: /is the leader/ });
+    const leaders = getSide(page, name).getByRole('button', { name: /is the leader/ });
     const names = await leaders.evaluateAll((all) => all.map((one) => one.ariaLabel));
-    return names.map(idOf).join(' ');
+    return names.map(parseNodeId).join(' ');
   };
   await expect(async () => {
-    const led: unknown = await page.evaluate(() => Reflect.get(window, 'leaders')());
-    expect([await drawn('raft'), await drawn('bully')]).toEqual(led);
+    const expected: unknown = await page.evaluate(() => Reflect.get(window, 'leaders')());
+    expect([await drawn('raft'), await drawn('bully')]).toEqual(expected);
   }).toPass();
 }
 
 test("interacting with one cluster view does not affect the other", SLOW, async ({ page }) => {
   await open(page);
-  await expect(nodesOf(sideOf(page, 'raft'))).toHaveCount(5);
-  await expect(nodesOf(sideOf(page, 'bully'))).toHaveCount(4);
+  await expect(getNodes(getSide(page, 'raft'))).toHaveCount(5);
+  await expect(getNodes(getSide(page, 'bully'))).toHaveCount(4);
   await expectOwnLeaders(page);
   for (const [name, other] of [
     ['raft', 'bully'],
     ['bully', 'raft'],
   ] as const) {
-    for (const [deed, does] of Object.entries(DEEDS)) {
-      const before = await shownBy(sideOf(page, other));
-      await does(page, sideOf(page, name));
-      expect(await shownBy(sideOf(page, other)), `${deed} in ${name}`).toBe(before);
+    for (const [interaction, perform] of Object.entries(INTERACTIONS)) {
+      const before = await getStableMarkup(getSide(page, other));
+      await perform(page, getSide(page, name));
+      expect(await getStableMarkup(getSide(page, other)), `${interaction} in ${name}`).toBe(before);
     }
     await expectOwnLeaders(page);
   }

@@ -4,33 +4,33 @@
  */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { DESK, PHONE, readGeometry } from './support/geometry';
-import { stateOf } from './support/states';
-import { Timeline } from './support/timeline';
+import { ConclavePage } from './support/conclave';
+import { DESKTOP_MIN_SIZES, PHONE_MIN_SIZES, checkLayout } from './support/geometry';
+import { findStateMoment } from './support/states';
+import { TimelinePage } from './support/timeline';
 
 /** Extracts the time from a text such as "n1. 1,086.1 ms: n1 receives AppendEntries from n3". */
-function msIn(words: string): number {
-  const figure = /([\d,.]+) ms/.exec(words)?.[1];
-  if (figure === undefined) throw new Error(`no instant in "${words}"`);
-  return Number(figure.replaceAll(',', ''));
+function parseTimeMs(text: string): number {
+  const digits = /([\d,.]+) ms/.exec(text)?.[1];
+  if (digits === undefined) throw new Error(`no instant in "${text}"`);
+  return Number(digits.replaceAll(',', ''));
 }
 
 /** Returns the view hints in the URL. */
-function viewOf(conclave: Conclave): Readonly<Record<string, unknown>> | undefined {
-  return conclave.address()?.document['view'] as Readonly<Record<string, unknown>> | undefined;
+function getViewHints(conclave: ConclavePage): Readonly<Record<string, unknown>> | undefined {
+  return conclave.getLinkInUrl()?.document['view'] as Readonly<Record<string, unknown>> | undefined;
 }
 
 test("opens from its tab, changes its time range and closes", async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
-  const timeline = new Timeline(conclave);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+  const timeline = new TimelinePage(conclave);
   await timeline.open();
   await expect(timeline.button('Election')).toHaveAttribute('aria-pressed', 'true');
   await expect.poll(() => timeline.lines()).toBeGreaterThan(20);
   const close = conclave.notices.getByRole('button', { name: 'Close' });
   if (await close.isVisible()) await close.click();
-  expect((await readGeometry(page, DESK)).faults).toEqual([]);
+  expect((await checkLayout(page, DESKTOP_MIN_SIZES)).faults).toEqual([]);
   const election = await timeline.window();
   await timeline.button('Run').click();
   await expect.poll(async () => (await timeline.window()).fromMs).toBe(0);
@@ -55,9 +55,9 @@ test(
   "the bracket on the leader bar moves and resizes the range, and the link keeps it",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
-    const timeline = new Timeline(conclave);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+    const timeline = new TimelinePage(conclave);
     await timeline.open();
     const bracket = page.locator('.timeline-bracket');
     const drag = async (part: string, px: number): Promise<void> => {
@@ -69,26 +69,26 @@ test(
       await page.mouse.move(x + px, y, { steps: 4 });
       await page.mouse.up();
     };
-    const strip = await conclave.strip.boundingBox();
-    const spanMs = Number(await conclave.strip.getAttribute('aria-valuemax'));
-    const msOf = (px: number): number => (px / (strip?.width ?? 1)) * spanMs;
+    const strip = await conclave.leaderBar.boundingBox();
+    const spanMs = Number(await conclave.leaderBar.getAttribute('aria-valuemax'));
+    const pxToMs = (px: number): number => (px / (strip?.width ?? 1)) * spanMs;
     const at = await conclave.ms();
     const before = await timeline.window();
     /** The range label updates only four times per second, so callers poll this. */
-    const off = async (end: 'fromMs' | 'toMs', wanted: number): Promise<number> =>
-      Math.abs((await timeline.window())[end] - wanted);
+    const getErrorMs = async (end: 'fromMs' | 'toMs', targetMs: number): Promise<number> =>
+      Math.abs((await timeline.window())[end] - targetMs);
     await drag('whole', -200);
-    await expect.poll(() => off('fromMs', before.fromMs - msOf(200))).toBeLessThan(3);
-    expect(await off('toMs', before.toMs - msOf(200))).toBeLessThan(3);
+    await expect.poll(() => getErrorMs('fromMs', before.fromMs - pxToMs(200))).toBeLessThan(3);
+    expect(await getErrorMs('toMs', before.toMs - pxToMs(200))).toBeLessThan(3);
     await drag('to', 120);
-    await expect.poll(() => off('toMs', before.toMs - msOf(80))).toBeLessThan(3);
-    expect(await off('fromMs', before.fromMs - msOf(200))).toBeLessThan(3);
+    await expect.poll(() => getErrorMs('toMs', before.toMs - pxToMs(80))).toBeLessThan(3);
+    expect(await getErrorMs('fromMs', before.fromMs - pxToMs(200))).toBeLessThan(3);
     expect(await conclave.ms(), 'the playhead stays').toBe(at);
 
     await page.keyboard.press(',');
-    await expect.poll(() => viewOf(conclave)?.['windowMs']).toBeDefined();
+    await expect.poll(() => getViewHints(conclave)?.['windowMs']).toBeDefined();
     const shown = await timeline.window();
-    await conclave.openAfresh(new URL(page.url()).hash);
+    await conclave.openWithFullLoad(new URL(page.url()).hash);
     await expect(timeline.region).toBeVisible();
     await expect.poll(async () => (await timeline.window()).fromMs).toBeCloseTo(shown.fromMs, 0);
     expect((await timeline.window()).toMs).toBeCloseTo(shown.toMs, 0);
@@ -98,9 +98,9 @@ test(
 test("navigates events and nodes, selects a message and filters by keyboard", async ({
   page,
 }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
-  const timeline = new Timeline(conclave);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+  const timeline = new TimelinePage(conclave);
   await timeline.open();
   await timeline.grid.focus();
   await page.keyboard.press('ArrowLeft');
@@ -112,14 +112,14 @@ test("navigates events and nodes, selects a message and filters by keyboard", as
   await page.keyboard.press('ArrowUp');
   await expect.poll(() => timeline.here()).toMatch(/^n1\. /);
   await page.keyboard.press('ArrowLeft');
-  await expect.poll(async () => msIn(await timeline.here())).toBeLessThan(msIn(first));
+  await expect.poll(async () => parseTimeMs(await timeline.here())).toBeLessThan(parseTimeMs(first));
   await expect(async () => {
     await page.keyboard.press('ArrowLeft');
     expect(await timeline.here()).toContain('n1 receives');
   }).toPass({ timeout: 5000, intervals: [0] });
   const chosen = await timeline.here();
   await page.keyboard.press('Enter');
-  await conclave.expectMs(msIn(chosen) * 1000);
+  await conclave.expectMs(parseTimeMs(chosen) * 1000);
   await expect(timeline.region.getByText('Causes and effects are highlighted.')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(timeline.region.getByText('Causes and effects are highlighted.')).toHaveCount(0);
@@ -127,10 +127,10 @@ test("navigates events and nodes, selects a message and filters by keyboard", as
   const message = timeline.region.getByRole('group', { name: /^n\d>n\d#\d+/ });
   await expect(message).toContainText('term');
   await timeline.button('Go to send').click();
-  await expect.poll(() => conclave.ms()).toBeLessThan(msIn(chosen));
+  await expect.poll(() => conclave.ms()).toBeLessThan(parseTimeMs(chosen));
   await timeline.button('Follow').click();
   await conclave.expectPlaying(false);
-  await conclave.expectMs(msIn(chosen) * 1000);
+  await conclave.expectMs(parseTimeMs(chosen) * 1000);
 
   const before = await timeline.lines();
   await timeline.button('Filter and legend').focus();
@@ -149,30 +149,30 @@ test(
   "selects an event, pans, zooms and resizes by mouse",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
-    const timeline = new Timeline(conclave);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+    const timeline = new TimelinePage(conclave);
     await timeline.open();
     await timeline.grid.focus();
     for (const key of ['ArrowLeft', 'ArrowDown', 'ArrowDown', 'ArrowLeft', 'ArrowLeft']) {
       await page.keyboard.press(key);
     }
     await expect.poll(() => timeline.here()).toMatch(/^n3\. /);
-    const wanted = msIn(await timeline.here());
+    const targetMs = parseTimeMs(await timeline.here());
     await page.keyboard.press('Escape');
     await expect.poll(() => timeline.here()).toBe('');
-    const place = await timeline.placeOf(wanted, 2, 5);
-    await page.mouse.click(place.x, place.y);
-    await conclave.expectMs(wanted * 1000);
+    const point = await timeline.placeOf(targetMs, 2, 5);
+    await page.mouse.click(point.x, point.y);
+    await conclave.expectMs(targetMs * 1000);
     await expect.poll(() => timeline.here()).toMatch(/^n3\. /);
 
     const before = await timeline.window();
-    await page.mouse.move(place.x, place.y + 14);
+    await page.mouse.move(point.x, point.y + 14);
     await page.mouse.down();
-    await page.mouse.move(place.x + 120, place.y + 14, { steps: 4 });
+    await page.mouse.move(point.x + 120, point.y + 14, { steps: 4 });
     await page.mouse.up();
     await expect.poll(async () => (await timeline.window()).fromMs).toBeLessThan(before.fromMs);
-    await conclave.expectMs(wanted * 1000);
+    await conclave.expectMs(targetMs * 1000);
     await page.mouse.wheel(0, -400);
     await expect
       .poll(async () => {
@@ -193,17 +193,17 @@ test(
     await expect.poll(height).toBeGreaterThan(was + 40);
     await timeline.divider.focus();
     await page.keyboard.press('End');
-    const most = Number(await timeline.divider.getAttribute('aria-valuemax'));
-    await expect.poll(height).toBe(most);
+    const maxHeight = Number(await timeline.divider.getAttribute('aria-valuemax'));
+    await expect.poll(height).toBe(maxHeight);
     await page.keyboard.press('Home');
     await expect.poll(height).toBeLessThan(was);
   },
 );
 
 test("clears the selection when an action in the past removes the event", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open((await stateOf('crashed', 'raft', 5)).fragment);
-  const timeline = new Timeline(conclave);
+  const conclave = new ConclavePage(page);
+  await conclave.open((await findStateMoment('crashed', 'raft', 5)).fragment);
+  const timeline = new TimelinePage(conclave);
   await conclave.button('Timeline').focus();
   await page.keyboard.press('Enter');
   await expect(timeline.grid).toBeFocused();
@@ -223,9 +223,9 @@ test(
   "lists the events in the range, and follows the playhead during playback",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('rest', 'bully', 5)).fragment);
-    const timeline = new Timeline(conclave);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('rest', 'bully', 5)).fragment);
+    const timeline = new TimelinePage(conclave);
     await timeline.open();
     await timeline.button('Detail').click();
     await timeline.button('Event list').click();
@@ -233,11 +233,11 @@ test(
     await expect(async () => {
       const { fromMs, toMs } = await timeline.window();
       expect(Math.round(toMs - fromMs)).toBe(400);
-      expect(msIn((await line.textContent()) ?? '')).toBeGreaterThanOrEqual(fromMs);
+      expect(parseTimeMs((await line.textContent()) ?? '')).toBeGreaterThanOrEqual(fromMs);
     }).toPass({ timeout: 5000, intervals: [50] });
-    const words = (await line.textContent()) ?? '';
+    const text = (await line.textContent()) ?? '';
     await line.click();
-    await conclave.expectMs(msIn(words) * 1000);
+    await conclave.expectMs(parseTimeMs(text) * 1000);
     await expect(line).toHaveAttribute('aria-current', 'true');
     await timeline.button('Detail').click();
     await conclave.button('Play').click();
@@ -256,9 +256,9 @@ test(
 for (const theme of ['light', 'dark'] as const) {
   test(`has no axe violations in the ${theme} theme, and draws in forced colors`, SLOW, async ({ page }) => {
     await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' });
-    const conclave = new Conclave(page);
-    await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
-    const timeline = new Timeline(conclave);
+    const conclave = new ConclavePage(page);
+    await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+    const timeline = new TimelinePage(conclave);
     await timeline.open();
     await timeline.grid.focus();
     await page.keyboard.press('ArrowLeft');
@@ -279,12 +279,12 @@ test.describe('a phone', () => {
     "opens by touch without horizontal scrolling, and only one sheet is open at a time",
     SLOW,
     async ({ page }) => {
-      const conclave = new Conclave(page);
-      await conclave.open((await stateOf('two-leaders', 'raft', 5)).fragment);
-      const timeline = new Timeline(conclave);
+      const conclave = new ConclavePage(page);
+      await conclave.open((await findStateMoment('two-leaders', 'raft', 5)).fragment);
+      const timeline = new TimelinePage(conclave);
       await conclave.button('Timeline').tap();
       await expect.poll(() => timeline.lines()).toBeGreaterThan(20);
-      await expect(conclave.strip).toBeInViewport();
+      await expect(conclave.leaderBar).toBeInViewport();
       for (const name of ['Detail', 'Election', 'Run', 'Zoom in', 'Event list']) {
         const box = await timeline.button(name).boundingBox();
         expect(box?.x ?? -1, name).toBeGreaterThanOrEqual(0);
@@ -293,13 +293,13 @@ test.describe('a phone', () => {
       }
       const close = conclave.notices.getByRole('button', { name: 'Close' });
       if (await close.isVisible()) await close.tap();
-      const { faults } = await readGeometry(page, { ...PHONE, caption: 15 });
+      const { faults } = await checkLayout(page, { ...PHONE_MIN_SIZES, caption: 15 });
       expect(faults.filter((fault) => !fault.startsWith('over'))).toEqual([]);
       const scrolls = await page.evaluate(
         () => document.documentElement.scrollWidth > document.documentElement.clientWidth,
       );
       expect(scrolls).toBe(false);
-      const { y } = await conclave.middleOf('n1');
+      const { y } = await conclave.getNodeCenter('n1');
       expect(y).toBeLessThan((await timeline.region.boundingBox())?.y ?? 0);
       await timeline.button('Close the timeline').tap();
       await conclave.button('Why').tap();

@@ -2,30 +2,30 @@
  * Tests Bully with an answer timeout shorter than a round trip. The page must show that two nodes
  * announce themselves, and explain why.
  */
-import { presets } from '../src/algorithms/bully/scenarios';
+import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
 import { expect, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { momentOf } from './support/moments';
+import { ConclavePage } from './support/conclave';
+import { findFirstMoment } from './support/moments';
 
-const PRESET = presets.find(({ id }) => id === 'short-wait');
+const PRESET = scenarios.find(({ id }) => id === 'short-wait');
 const scenario = PRESET?.scenario as unknown as Scenario;
 const TITLE = 'Timeout shorter than a round trip';
 
 test("the scenario is in the library and shows its description", SLOW, async ({ page }) => {
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.button('Scenarios').click();
   await conclave.dialog.getByRole('searchbox').fill(TITLE);
   await conclave.dialog.getByRole('button', { name: TITLE }).click();
   await expect(conclave.notices).toContainText('The result is two coordinators');
-  await expect.poll(() => conclave.address()?.document['name']).toBe(TITLE);
+  await expect.poll(() => conclave.getLinkInUrl()?.document['name']).toBe(TITLE);
 });
 
 test("two nodes lead briefly, and the Checks panel blames the short timeout", async ({ page }) => {
-  const conclave = new Conclave(page);
-  const over = await momentOf(scenario, ({ us, world }) => {
-    return us >= 600_000 && world.seats.some(({ node }) => node === 'n4');
+  const conclave = new ConclavePage(page);
+  const over = await findFirstMoment(scenario, ({ us, world }) => {
+    return us >= 600_000 && world.leaderships.some(({ node }) => node === 'n4');
   });
   await conclave.open(over.fragment);
   await conclave.expectLeader('n4');
@@ -43,8 +43,8 @@ test(
   "the caption says how late the reply was and why two nodes announce themselves",
   SLOW,
   async ({ page }) => {
-    const conclave = new Conclave(page);
-    const first = await momentOf(scenario, ({ us, world }) => {
+    const conclave = new ConclavePage(page);
+    const first = await findFirstMoment(scenario, ({ us, world }) => {
       return us > 500_000 && world.node('n3').role === 'leader';
     });
     await conclave.open(first.fragment);
@@ -53,11 +53,11 @@ test(
       'n3 receives no OK within 40 ms, so it declares itself coordinator',
     );
 
-    const late = await momentOf(scenario, ({ us, flights }) => {
-      const isOnItsWay = flights().some(({ name }) => name.startsWith('n4>n3'));
-      return us >= 560_000 && !isOnItsWay;
+    const late = await findFirstMoment(scenario, ({ us, flights }) => {
+      const isInFlight = flights().some(({ name }) => name.startsWith('n4>n3'));
+      return us >= 560_000 && !isInFlight;
     });
-    await conclave.openAfresh(late.fragment);
+    await conclave.openWithFullLoad(late.fragment);
     await conclave.expectMs(560_000);
     await expect(conclave.caption).toContainText(
       'The OK from n4 arrives 20 ms after n3 declared itself coordinator.',
@@ -65,10 +65,10 @@ test(
     await conclave.button('Why').click();
     await expect(conclave.details).toContainText('it will do the same');
 
-    const second = await momentOf(scenario, ({ us, world }) => {
+    const second = await findFirstMoment(scenario, ({ us, world }) => {
       return us > 560_000 && world.node('n4').role === 'leader';
     });
-    await conclave.openAfresh(second.fragment);
+    await conclave.openWithFullLoad(second.fragment);
     await conclave.expectMs(570_000);
     await expect(conclave.caption).toContainText('n4 receives no OK within 40 ms');
     for (const id of ['n3', 'n4']) {

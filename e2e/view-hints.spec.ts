@@ -3,10 +3,10 @@
  * range and node positions.
  */
 import { expect, test } from './support/test';
-import { Conclave } from './support/conclave';
-import { linkTo } from './support/moments';
+import { ConclavePage } from './support/conclave';
+import { createShareLink } from './support/moments';
 import type { ViewHints } from '../src/scenario/types';
-import { Timeline } from './support/timeline';
+import { TimelinePage } from './support/timeline';
 
 const VIEW: ViewHints = {
   at: 120,
@@ -18,9 +18,9 @@ const VIEW: ViewHints = {
 };
 
 test("a link restores the view settings and passes them on", async ({ page }) => {
-  const conclave = new Conclave(page);
-  const timeline = new Timeline(conclave);
-  await conclave.open(await linkTo({ v: 2, algorithm: 'raft', nodes: 5, seed: '7', view: VIEW }));
+  const conclave = new ConclavePage(page);
+  const timeline = new TimelinePage(conclave);
+  await conclave.open(await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '7', view: VIEW }));
   await conclave.expectPlaying(false);
   await expect(page.getByRole('button', { name: /event 120$/ })).toBeVisible();
   await expect(page.getByText('200 ms/s')).toBeVisible();
@@ -30,15 +30,15 @@ test("a link restores the view settings and passes them on", async ({ page }) =>
   await expect(timeline.region).toBeVisible();
   await expect.poll(() => timeline.window()).toEqual({ fromMs: 100, toMs: 400 });
   const stage = await conclave.stage.boundingBox();
-  const seat = await conclave.middleOf('n2');
-  expect((seat.x - (stage?.x ?? 0)) / (stage?.width ?? 1)).toBeLessThan(0.3);
+  const position = await conclave.getNodeCenter('n2');
+  expect((position.x - (stage?.x ?? 0)) / (stage?.width ?? 1)).toBeLessThan(0.3);
 
   await page.keyboard.press('.');
-  const view = (): unknown => conclave.address()?.document['view'];
+  const view = (): unknown => conclave.getLinkInUrl()?.document['view'];
   await expect
     .poll(view)
     .toEqual({ pace: 200, messages: 'all', select: 'n3', windowMs: [100, 400], seats: VIEW.seats });
-  await expect.poll(() => conclave.address()?.at?.event).toBe(121);
+  await expect.poll(() => conclave.getLinkInUrl()?.at?.event).toBe(121);
   await timeline.button('Close the timeline').click();
   await conclave.button('Focus').click();
   await page.keyboard.press('.');

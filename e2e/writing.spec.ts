@@ -2,22 +2,22 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from 'playwright/test';
 import { expect, LONG, SLOW, test } from './support/test';
-import { Conclave } from './support/conclave';
+import { ConclavePage } from './support/conclave';
 
-const panelOf = (page: Page): Locator =>
+const getEditorPanel = (page: Page): Locator =>
   page.getByRole('complementary', { name: 'Write a lesson' });
 
 test(
   "a draft survives a closed tab, syncs between tabs and can be saved when storage is full",
   LONG,
   async ({ page, context }) => {
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
     await conclave.leader();
     await page.keyboard.press('c');
-    await conclave.expectNobody();
+    await conclave.expectNoLeader();
     await page.keyboard.press('Shift+L');
-    const panel = panelOf(page);
+    const panel = getEditorPanel(page);
     await panel.getByRole('button', { name: 'Which node will be the next leader?' }).click();
     await expect(panel).toContainText('The simulation determines which answer is correct.');
     await expect(panel.getByText('correct', { exact: true })).toHaveCount(1);
@@ -28,13 +28,13 @@ test(
       const tab = await context.newPage();
       await tab.goto('./');
       await tab.getByRole('button', { name: 'Write a lesson' }).click();
-      await panelOf(tab).getByRole('button', { name: 'Add scene' }).click();
-      return panelOf(tab);
+      await getEditorPanel(tab).getByRole('button', { name: 'Add scene' }).click();
+      return getEditorPanel(tab);
     };
     const one = await open();
     await one.getByRole('listitem', { name: /^1: / }).getByRole('button').last().click();
-    const said = one.getByRole('textbox', { name: 'Text for students' });
-    await expect(said).toHaveValue('Look at the arcs.');
+    const studentText = one.getByRole('textbox', { name: 'Text for students' });
+    await expect(studentText).toHaveValue('Look at the arcs.');
     const two = await open();
     await expect(one.getByRole('listitem', { name: /^3: / })).toBeVisible();
     await expect(one).toContainText('changed in another tab');
@@ -70,14 +70,14 @@ test(
   SLOW,
   async ({ page }) => {
     test.setTimeout(90_000);
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
     await conclave.button('Start here').click();
     const lesson = page.getByRole('complementary', { name: 'Lesson', exact: true });
     await expect(lesson.getByRole('list', { name: /How many times/ })).toBeVisible();
     await page.keyboard.press('Shift+L');
     await page.getByRole('button', { name: 'Show lesson' }).click();
-    const panel = panelOf(page);
+    const panel = getEditorPanel(page);
     const scenes = panel.getByRole('list', { name: 'Scenes' }).locator('> li');
     await expect(scenes).toHaveAccessibleName('1: Three servers, no leader');
     await conclave.expectLeader('n5');
@@ -137,15 +137,15 @@ test.describe("hosted lessons", () => {
       await page.reload();
       await expect(lesson, 'a reload comes back to the scene').toContainText('2 of 2');
       expect(new URL(page.url()).hash).toBe('');
-      for (const [address, problem] of [
+      for (const [url, problem] of [
         ['class/none.json', 'No lesson was found at class/none.json.'],
         ['https://example.org/a.json', 'must be hosted on the same site'],
       ]) {
-        await page.goto(`./?lesson=${address}`);
+        await page.goto(`./?lesson=${url}`);
         await expect(page.getByRole('alert')).toContainText(problem!);
       }
       await page.getByRole('button', { name: 'Open the default scenario' }).click();
-      await expect(new Conclave(page).nodes).toHaveCount(5);
+      await expect(new ConclavePage(page).nodes).toHaveCount(5);
     },
   );
 });
@@ -161,11 +161,11 @@ test(
         return Promise.resolve(true);
       };
     });
-    const conclave = new Conclave(page);
+    const conclave = new ConclavePage(page);
     await conclave.open();
     await conclave.leader();
     await page.keyboard.press('Shift+L');
-    const panel = panelOf(page);
+    const panel = getEditorPanel(page);
     const text = panel.getByRole('textbox', { name: 'Text for students' });
     await text.focus();
     await page.evaluate(() => navigator.clipboard.writeText(`${'a'.repeat(2000)}the rest`));

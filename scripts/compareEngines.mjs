@@ -52,7 +52,7 @@ async function compareEngine(engine, query) {
   const different = [];
   for (const [name, quarters] of Object.entries(golden)) {
     const result = found.find((candidate) => candidate.name === name);
-    const difference = result ? nodeEngine.differenceOf(quarters, result) : 'was not run';
+    const difference = result ? nodeEngine.describeCheckpointMismatch(quarters, result) : 'was not run';
     equal += quarters.hashes.filter((hash, quarter) => result?.hashes[quarter] === hash).length;
     if (difference !== null) different.push({ name, difference });
   }
@@ -74,14 +74,14 @@ async function compareEngine(engine, query) {
 async function describeDivergence(name, query) {
   /** @param {QueryEngine} side */
   const record = async (side) =>
-    nodeEngine.comparedRecord(/** @type {Recorded} */ (await side({ ask: 'record', name })));
-  const divergence = nodeEngine.firstDivergence(
+    nodeEngine.toComparableRecording(/** @type {Recorded} */ (await side({ ask: 'record', name })));
+  const divergence = nodeEngine.findFirstDivergence(
     await record(nodeEngine.answer),
     await record(query),
   );
   if (divergence === null)
     return `${name}: this engine agrees with Node, but the recorded hash differs.`;
-  return `${name}, Node (one) compared with this engine (other): ${nodeEngine.divergenceText(divergence)}`;
+  return `${name}, Node (one) compared with this engine (other): ${nodeEngine.formatDivergence(divergence)}`;
 }
 
 /**

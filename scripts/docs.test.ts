@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
-import { registry } from '../src/algorithms/registry';
-import { isComplete } from '../src/algorithms/testing/complete';
+import { algorithmRegistry } from '../src/algorithms/registry';
+import { isCompleteAlgorithm } from '../src/algorithms/testing/complete';
 import { ROOT } from './lib/project.mjs';
 
 const listPages = (folder: string): string[] =>
@@ -50,8 +50,8 @@ it.each(ALL_PAGES)('%s links to files and headings that exist', (page) => {
   expect([...broken.map(([link]) => link), ...missing]).toEqual([]);
 });
 
-const DOCUMENTED = registry.filter(
-  ({ id }) => isComplete(id) || ALL_PAGES.includes(`src/algorithms/${id}/README.md`),
+const DOCUMENTED = algorithmRegistry.filter(
+  ({ id }) => isCompleteAlgorithm(id) || ALL_PAGES.includes(`src/algorithms/${id}/README.md`),
 );
 
 it.each(DOCUMENTED)('the index of algorithms lists $id with its variants', async ({ id, load }) => {

@@ -35,7 +35,7 @@ createRoot(document.getElementById('root')).render(
 `;
 
 /** Returns the project root, whose `dist` folder the preview server serves. */
-export async function buildBarePage(folder: string): Promise<string> {
+export async function buildBaselinePage(folder: string): Promise<string> {
   const root = join(folder, 'bare');
   mkdirSync(root, { recursive: true });
   writeFileSync(join(root, 'index.html'), HTML);

@@ -6,7 +6,7 @@ import { appendFileSync, mkdirSync } from 'node:fs';
 import type { Page } from 'playwright/test';
 
 /** The measurements for one period of playback. */
-export interface Frames {
+export interface FrameStats {
   readonly frames: number;
   readonly fps: number;
   /** Wall-clock script time per frame. */
@@ -15,15 +15,15 @@ export interface Frames {
   readonly taskMs: number;
 }
 
-interface Counted {
+interface FrameSamples {
   readonly took: number[];
   readonly at: number[];
 }
 
 /** Times every animation frame. Call before opening the page. */
-export async function timeFrames(page: Page): Promise<void> {
+export async function installFrameTimer(page: Page): Promise<void> {
   await page.addInitScript(() => {
-    const counted: Counted = { took: [], at: [] };
+    const counted: FrameSamples = { took: [], at: [] };
     Object.assign(window, { counted });
     const request = window.requestAnimationFrame.bind(window);
     window.requestAnimationFrame = (callback) =>
@@ -36,7 +36,7 @@ export async function timeFrames(page: Page): Promise<void> {
   });
 }
 
-async function taskSeconds(page: Page): Promise<() => Promise<number>> {
+async function createTaskDurationReader(page: Page): Promise<() => Promise<number>> {
   const client = await page.context().newCDPSession(page);
   await client.send('Performance.enable');
   return async () => {
@@ -46,24 +46,24 @@ async function taskSeconds(page: Page): Promise<() => Promise<number>> {
 }
 
 /** Measures `frames` frames of playback after a warm-up. */
-export async function measureFrames(page: Page, frames: number): Promise<Frames> {
-  const task = await taskSeconds(page);
-  const passed = (): Promise<number> =>
-    page.evaluate(() => (window as unknown as { counted: Counted }).counted.took.length);
-  const until = async (count: number): Promise<void> => {
+export async function measureFrames(page: Page, frames: number): Promise<FrameStats> {
+  const task = await createTaskDurationReader(page);
+  const getFrameCount = (): Promise<number> =>
+    page.evaluate(() => (window as unknown as { counted: FrameSamples }).counted.took.length);
+  const waitForFrames = async (count: number): Promise<void> => {
     await page.waitForFunction(
-      (wanted) => (window as unknown as { counted: Counted }).counted.took.length >= wanted,
+      (wanted) => (window as unknown as { counted: FrameSamples }).counted.took.length >= wanted,
       count,
       { polling: 250, timeout: 60_000 },
     );
   };
-  await until((await passed()) + 60);
-  const first = await passed();
+  await waitForFrames((await getFrameCount()) + 60);
+  const first = await getFrameCount();
   const before = await task();
-  await until(first + frames);
+  await waitForFrames(first + frames);
   const after = await task();
   const { took, at } = await page.evaluate((from) => {
-    const { counted } = window as unknown as { counted: Counted };
+    const { counted } = window as unknown as { counted: FrameSamples };
     return { took: counted.took.slice(from), at: counted.at.slice(from) };
   }, first);
   const sorted = [...took].sort((a, b) => a - b);
@@ -79,32 +79,32 @@ export async function measureFrames(page: Page, frames: number): Promise<Frames>
   };
 }
 
-const FRAMES = 300;
+const FRAMES_PER_ROUND = 300;
 
 /**
  * Takes the best value of each metric, because other load on the machine can only make results
  * worse.
  */
-export async function best(page: Page): Promise<Frames> {
-  const rounds: Frames[] = [];
-  for (let round = 0; round < 3; round += 1) rounds.push(await measureFrames(page, FRAMES));
-  const least = (of: (one: Frames) => number): number => Math.min(...rounds.map(of));
+export async function measureBestOfThree(page: Page): Promise<FrameStats> {
+  const rounds: FrameStats[] = [];
+  for (let round = 0; round < 3; round += 1) rounds.push(await measureFrames(page, FRAMES_PER_ROUND));
+  const getMin = (of: (one: FrameStats) => number): number => Math.min(...rounds.map(of));
   return {
-    frames: FRAMES,
+    frames: FRAMES_PER_ROUND,
     fps: Math.max(...rounds.map(({ fps }) => fps)),
     scriptMs: {
-      median: least(({ scriptMs }) => scriptMs.median),
-      p95: least(({ scriptMs }) => scriptMs.p95),
+      median: getMin(({ scriptMs }) => scriptMs.median),
+      p95: getMin(({ scriptMs }) => scriptMs.p95),
     },
-    taskMs: least(({ taskMs }) => taskMs),
+    taskMs: getMin(({ taskMs }) => taskMs),
   };
 }
 
 /** The benchmark runner builds its summary table from this file. */
-const FIGURES = '.bench/page.ndjson';
+const RESULTS_FILE = '.bench/page.ndjson';
 
 /** Prints a result with its goal, and appends it to the results file. */
-export function tell(
+export function reportBenchmarkResult(
   id: string,
   value: number,
   unit: string,
@@ -113,7 +113,7 @@ export function tell(
 ): void {
   const verdict = met === null ? '' : met ? 'ok' : 'MISSED';
   mkdirSync('.bench', { recursive: true });
-  appendFileSync(FIGURES, `${JSON.stringify({ id, value, unit, goal, verdict })}\n`);
+  appendFileSync(RESULTS_FILE, `${JSON.stringify({ id, value, unit, goal, verdict })}\n`);
   console.log(
     `${id.padEnd(28)} ${value.toFixed(2).padStart(8)} ${unit.padEnd(4)} ${goal.padEnd(10)} ${verdict}`,
   );

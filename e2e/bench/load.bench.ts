@@ -6,22 +6,22 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright/test';
 import { preview } from 'vite';
-import { Conclave } from '../support/conclave';
+import { ConclavePage } from '../support/conclave';
 import { expect, test } from '../support/test';
-import { Timeline } from '../support/timeline';
-import { buildBarePage } from './bare';
-import { tell } from './frames';
+import { TimelinePage } from '../support/timeline';
+import { buildBaselinePage } from './bare';
+import { reportBenchmarkResult } from './frames';
 
 const LOADS = 9;
-const KB_MOST = 320;
+const MAX_KB = 320;
 /** A hundredth of what Web Vitals calls good. A digit that changes width scores far less; a panel that jumps, more. */
 const MAX_LAYOUT_SHIFT = 0.001;
-const TIMES_MOST = 5;
+const MAX_BASELINE_RATIO = 5;
 
 /**
  * Injected before the page's scripts. Clicks Pause until the page responds, and records the time.
  */
-function noteFirstAnswer(): void {
+function recordFirstResponse(): void {
   const press = (): void => {
     const { body } = document;
     const button = body?.querySelector<HTMLElement>('button[aria-label="Pause"]');
@@ -48,11 +48,11 @@ function noteFirstAnswer(): void {
  * Returns the time from the start of an uncached load to the first frame after the page responds to
  * a click.
  */
-async function answerMs(browser: Browser, url: string): Promise<number> {
+async function measureTimeToInteractive(browser: Browser, url: string): Promise<number> {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   try {
     const page = await context.newPage();
-    await page.addInitScript(noteFirstAnswer);
+    await page.addInitScript(recordFirstResponse);
     await page.goto(url);
     const answered = page.locator('html[data-answered-ms]');
     await answered.waitFor({ state: 'attached', timeout: 30_000 });
@@ -79,24 +79,24 @@ async function serve(root: string): Promise<{ readonly url: string; close(): Pro
 }
 
 test("time to interactive stays within budget relative to a minimal React page", async ({ browser }, info) => {
-  const bare = await serve(await buildBarePage(info.outputPath()));
+  const bare = await serve(await buildBaselinePage(info.outputPath()));
   const ours = await serve(process.cwd());
   try {
     const times = { bare: [] as number[], ours: [] as number[] };
     // The first load of each page only warms the disk cache.
     for (let load = -1; load < LOADS; load += 1) {
-      const [one, other] = [await answerMs(browser, bare.url), await answerMs(browser, ours.url)];
+      const [one, other] = [await measureTimeToInteractive(browser, bare.url), await measureTimeToInteractive(browser, ours.url)];
       if (load >= 0) {
         times.bare.push(one);
         times.ours.push(other);
       }
     }
-    const [least, own] = [median(times.bare), median(times.ours)];
-    const ratio = own / least;
-    tell('load/interactive, bare React', least, 'ms', '', null);
-    tell('load/interactive, Conclave', own, 'ms', '', null);
-    tell('load/ratio to bare React', ratio, '', `<= ${TIMES_MOST}`, ratio <= TIMES_MOST);
-    expect(ratio).toBeLessThanOrEqual(TIMES_MOST);
+    const [baselineMs, appMs] = [median(times.bare), median(times.ours)];
+    const ratio = appMs / baselineMs;
+    reportBenchmarkResult('load/interactive, bare React', baselineMs, 'ms', '', null);
+    reportBenchmarkResult('load/interactive, Conclave', appMs, 'ms', '', null);
+    reportBenchmarkResult('load/ratio to bare React', ratio, '', `<= ${MAX_BASELINE_RATIO}`, ratio <= MAX_BASELINE_RATIO);
+    expect(ratio).toBeLessThanOrEqual(MAX_BASELINE_RATIO);
   } finally {
     await Promise.all([bare.close(), ours.close()]);
   }
@@ -107,8 +107,8 @@ test("the initial download stays within the size budget", async () => {
     'scripts/checkBundleSize.mjs',
   ]).catch((failed: { stdout: string }) => failed);
   const kB = Number(/([\d.]+) kB\s+[\d.]+ kB\s+first load/.exec(stdout)?.[1]);
-  tell('load/scripts, gzip', kB, 'kB', `<= ${KB_MOST}`, kB <= KB_MOST);
-  expect(kB).toBeLessThanOrEqual(KB_MOST);
+  reportBenchmarkResult('load/scripts, gzip', kB, 'kB', `<= ${MAX_KB}`, kB <= MAX_KB);
+  expect(kB).toBeLessThanOrEqual(MAX_KB);
 });
 
 interface Shift {
@@ -119,7 +119,7 @@ interface Shift {
 }
 
 /** Records every layout shift from page load onward. */
-async function noteShifts(page: Page): Promise<() => Promise<readonly Shift[]>> {
+async function recordLayoutShifts(page: Page): Promise<() => Promise<readonly Shift[]>> {
   await page.addInitScript(() => {
     const shifts: Shift[] = [];
     Object.assign(window, { shifts });
@@ -144,12 +144,12 @@ async function noteShifts(page: Page): Promise<() => Promise<readonly Shift[]>> 
 }
 
 /** Reports the layout shifts that no input caused, and returns whether their sum is within the limit. */
-function tellShifts(id: string, shifts: readonly Shift[]): boolean {
-  const unasked = shifts.filter(({ asked }) => !asked);
-  const total = unasked.reduce((all, { value }) => all + value, 0);
-  for (const { value, what } of unasked) console.log(`  ${value.toPrecision(2)} ${what}`);
+function reportLayoutShifts(id: string, shifts: readonly Shift[]): boolean {
+  const unexpected = shifts.filter(({ asked }) => !asked);
+  const total = unexpected.reduce((all, { value }) => all + value, 0);
+  for (const { value, what } of unexpected) console.log(`  ${value.toPrecision(2)} ${what}`);
   const isStill = total <= MAX_LAYOUT_SHIFT;
-  tell(id, total, '', `<= ${MAX_LAYOUT_SHIFT}`, isStill);
+  reportBenchmarkResult(id, total, '', `<= ${MAX_LAYOUT_SHIFT}`, isStill);
   return isStill;
 }
 
@@ -162,33 +162,33 @@ async function settle(page: Page): Promise<void> {
 }
 
 test("the layout does not shift after loading", async ({ page }) => {
-  const shifts = await noteShifts(page);
-  const conclave = new Conclave(page);
+  const shifts = await recordLayoutShifts(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.expectPlaying(true);
   await settle(page);
-  const isStill = [tellShifts('layout shift/load', await shifts())];
+  const isStill = [reportLayoutShifts('layout shift/load', await shifts())];
   await conclave.pause();
   await settle(page);
   await shifts();
-  const where = (): Promise<readonly string[]> =>
+  const getNodePositions = (): Promise<readonly string[]> =>
     conclave.nodes.evaluateAll((all) =>
       all.map((node) => {
         const { x, y } = node.getBoundingClientRect();
         return `${Math.round(x)} ${Math.round(y)}`;
       }),
     );
-  const before = await where();
+  const before = await getNodePositions();
   await conclave.button('Why').click();
   await expect(conclave.details.getByRole('tabpanel')).toBeVisible();
   await settle(page);
-  isStill.push(tellShifts('layout shift/panel opens', await shifts()));
-  const after = await where();
+  isStill.push(reportLayoutShifts('layout shift/panel opens', await shifts()));
+  const after = await getNodePositions();
   const moved = after.filter((place, index) => place !== before[index]).length;
-  await new Timeline(conclave).open();
+  await new TimelinePage(conclave).open();
   await settle(page);
-  isStill.push(tellShifts('layout shift/timeline open', await shifts()));
-  tell('layout shift/nodes moved by the panel', moved, '', '<= 0', moved === 0);
+  isStill.push(reportLayoutShifts('layout shift/timeline open', await shifts()));
+  reportBenchmarkResult('layout shift/nodes moved by the panel', moved, '', '<= 0', moved === 0);
   expect(isStill).toEqual([true, true, true]);
   expect(moved).toBe(0);
 });

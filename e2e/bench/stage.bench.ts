@@ -3,28 +3,28 @@
  * 500 messages.
  */
 import type { Scenario } from '../../src/scenario/types';
-import { Conclave } from '../support/conclave';
-import { linkTo, momentOf } from '../support/moments';
-import { SERVICES, moreOf } from '../support/services';
+import { ConclavePage } from '../support/conclave';
+import { createShareLink, findFirstMoment } from '../support/moments';
+import { SERVICE_ALGORITHMS, getServiceSettings } from '../support/services';
 import { expect, test } from '../support/test';
-import type { Frames } from './frames';
-import { best, tell, timeFrames } from './frames';
+import type { FrameStats } from './frames';
+import { measureBestOfThree, reportBenchmarkResult, installFrameTimer } from './frames';
 
 /** Reports all results before asserting any of them. */
-function judge(
+function checkFrameGoals(
   name: string,
-  figures: Frames,
+  stats: FrameStats,
   goals: { scriptMs: number; taskMs?: number; fps: number | null },
 ): void {
-  const { scriptMs, taskMs, fps } = figures;
+  const { scriptMs, taskMs, fps } = stats;
   const isFast = scriptMs.median <= goals.scriptMs;
-  const isWhole = goals.taskMs === undefined ? null : taskMs <= goals.taskMs;
+  const isTaskWithinGoal = goals.taskMs === undefined ? null : taskMs <= goals.taskMs;
   const isSmooth = goals.fps === null || fps >= goals.fps;
-  tell(`${name}/script median`, scriptMs.median, 'ms', `<= ${goals.scriptMs}`, isFast);
-  tell(`${name}/script p95`, scriptMs.p95, 'ms', '', null);
-  const most = goals.taskMs === undefined ? '' : `<= ${goals.taskMs}`;
-  tell(`${name}/main-thread task`, taskMs, 'ms', most, isWhole);
-  tell(
+  reportBenchmarkResult(`${name}/script median`, scriptMs.median, 'ms', `<= ${goals.scriptMs}`, isFast);
+  reportBenchmarkResult(`${name}/script p95`, scriptMs.p95, 'ms', '', null);
+  const taskGoal = goals.taskMs === undefined ? '' : `<= ${goals.taskMs}`;
+  reportBenchmarkResult(`${name}/main-thread task`, taskMs, 'ms', taskGoal, isTaskWithinGoal);
+  reportBenchmarkResult(
     `${name}/frame rate`,
     fps,
     'fps',
@@ -32,27 +32,27 @@ function judge(
     goals.fps === null ? null : isSmooth,
   );
   expect(isFast, `${name}: script of a frame`).toBe(true);
-  expect(isWhole ?? true, `${name}: all of a frame`).toBe(true);
+  expect(isTaskWithinGoal ?? true, `${name}: all of a frame`).toBe(true);
   expect(isSmooth, `${name}: frame rate`).toBe(true);
 }
 
 test("five nodes stay within the frame budget", async ({ page }) => {
-  await timeFrames(page);
-  const conclave = new Conclave(page);
+  await installFrameTimer(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await conclave.expectPlaying(true);
-  judge('stage/raft-5', await best(page), { scriptMs: 1, fps: null });
+  checkFrameGoals('stage/raft-5', await measureBestOfThree(page), { scriptMs: 1, fps: null });
 });
 
-for (const algorithm of SERVICES) {
+for (const algorithm of SERVICE_ALGORITHMS) {
   test(`${algorithm}: three replicas and five candidates stay within the frame budget`, async ({ page }) => {
-    await timeFrames(page);
-    const conclave = new Conclave(page);
+    await installFrameTimer(page);
+    const conclave = new ConclavePage(page);
     await conclave.open(
-      await linkTo({ v: 2, algorithm, nodes: 5, seed: '3', ...moreOf(algorithm) }),
+      await createShareLink({ v: 2, algorithm, nodes: 5, seed: '3', ...getServiceSettings(algorithm) }),
     );
     await conclave.expectPlaying(true);
-    judge(`stage/${algorithm}-3-5`, await best(page), { scriptMs: 1, taskMs: 16.7, fps: null });
+    checkFrameGoals(`stage/${algorithm}-3-5`, await measureBestOfThree(page), { scriptMs: 1, taskMs: 16.7, fps: null });
   });
 }
 
@@ -68,24 +68,24 @@ test("50 nodes with 500 messages stay within the frame budget", async ({ page })
     initial: { leader: 'n1' },
     view: { messages: 'all', pace: 50 },
   };
-  const { fragment } = await momentOf(
+  const { fragment } = await findFirstMoment(
     scenario,
     ({ us, flights }) => us > 1e6 && flights().length >= 495,
   );
-  await timeFrames(page);
-  const conclave = new Conclave(page);
+  await installFrameTimer(page);
+  const conclave = new ConclavePage(page);
   await conclave.open(fragment);
   if ((await conclave.button('All').getAttribute('aria-pressed')) !== 'true') {
     await conclave.button('All').click();
   }
   await conclave.button('Play').click();
   await expect(page.getByText(/^in flight: (4[5-9]|5[0-9])\d large$/)).toBeVisible();
-  judge('stage/raft-50-messages-500', await best(page), { scriptMs: 2, fps: 57 });
+  checkFrameGoals('stage/raft-50-messages-500', await measureBestOfThree(page), { scriptMs: 2, fps: 57 });
 });
 
 test("two seconds of playback cause no React commits in the cluster view", async ({ page }) => {
-  const conclave = new Conclave(page);
-  await conclave.open(await linkTo({ v: 2, algorithm: 'raft', nodes: 5, seed: '3' }));
+  const conclave = new ConclavePage(page);
+  await conclave.open(await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '3' }));
   await conclave.expectPlaying(true);
   const commits = await conclave.stage.evaluate(async (svg) => {
     // React stores the props of the last commit on each DOM element.
@@ -104,6 +104,6 @@ test("two seconds of playback cause no React commits in the cluster view", async
     }
     return changes;
   });
-  tell('stage/React commits in 2 s', commits, '', '<= 0', commits === 0);
+  reportBenchmarkResult('stage/React commits in 2 s', commits, '', '<= 0', commits === 0);
   expect(commits).toBe(0);
 });

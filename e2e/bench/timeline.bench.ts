@@ -4,12 +4,12 @@
  */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
-import { Conclave } from '../support/conclave';
-import { momentOf } from '../support/moments';
+import { ConclavePage } from '../support/conclave';
+import { findFirstMoment } from '../support/moments';
 import { expect, test } from '../support/test';
-import { Timeline } from '../support/timeline';
-import type { Frames } from './frames';
-import { measureFrames, tell, timeFrames } from './frames';
+import { TimelinePage } from '../support/timeline';
+import type { FrameStats } from './frames';
+import { measureFrames, reportBenchmarkResult, installFrameTimer } from './frames';
 
 const FRAMES = 240;
 const EVENTS = 100_000;
@@ -28,40 +28,40 @@ const SCENARIO: Scenario = {
 };
 
 /** Takes the better result, because other load on the machine can only make results worse. */
-async function best(page: Page): Promise<Frames> {
+async function measureBestOfTwo(page: Page): Promise<FrameStats> {
   const one = await measureFrames(page, FRAMES);
   const other = await measureFrames(page, FRAMES);
   return one.fps > other.fps ? one : other;
 }
 
-function judge(name: string, { fps, scriptMs, taskMs }: Frames): boolean {
-  tell(`${name}/script median`, scriptMs.median, 'ms', '', null);
-  tell(`${name}/script p95`, scriptMs.p95, 'ms', '', null);
-  tell(`${name}/main-thread task`, taskMs, 'ms', '', null);
-  tell(`${name}/frame rate`, fps, 'fps', '>= 55', fps >= 55);
+function reportFrameRate(name: string, { fps, scriptMs, taskMs }: FrameStats): boolean {
+  reportBenchmarkResult(`${name}/script median`, scriptMs.median, 'ms', '', null);
+  reportBenchmarkResult(`${name}/script p95`, scriptMs.p95, 'ms', '', null);
+  reportBenchmarkResult(`${name}/main-thread task`, taskMs, 'ms', '', null);
+  reportBenchmarkResult(`${name}/frame rate`, fps, 'fps', '>= 55', fps >= 55);
   return fps >= 55;
 }
 
 test("the timeline keeps 55 fps with 100,000 events", async ({ page }) => {
-  await timeFrames(page);
-  const conclave = new Conclave(page);
-  const { fragment, event } = await momentOf(SCENARIO, ({ events }) => events >= EVENTS);
+  await installFrameTimer(page);
+  const conclave = new ConclavePage(page);
+  const { fragment, event } = await findFirstMoment(SCENARIO, ({ events }) => events >= EVENTS);
   await conclave.open(fragment);
   await expect(conclave.notices).toContainText('reproduced exactly', { timeout: 60_000 });
-  tell('timeline/events', event, '', `>= ${EVENTS}`, event >= EVENTS);
+  reportBenchmarkResult('timeline/events', event, '', `>= ${EVENTS}`, event >= EVENTS);
   expect(event).toBeGreaterThanOrEqual(EVENTS);
 
-  const timeline = new Timeline(conclave);
+  const timeline = new TimelinePage(conclave);
   await timeline.open();
   await timeline.button('Run').click();
   await expect.poll(() => timeline.lines()).toBe(0);
   await page.getByRole('button', { name: 'Play' }).click();
-  const run = judge('timeline/run', await best(page));
+  const run = reportFrameRate('timeline/run', await measureBestOfTwo(page));
   await timeline.button('Detail').click();
   for (let step = 0; step < 4; step++) await timeline.button('Zoom out').click();
   await expect.poll(() => timeline.lines()).toBeGreaterThan(3000);
-  tell('timeline/lines', await timeline.lines(), '', '', null);
-  const lines = judge('timeline/lines riding', await best(page));
+  reportBenchmarkResult('timeline/lines', await timeline.lines(), '', '', null);
+  const lines = reportFrameRate('timeline/lines riding', await measureBestOfTwo(page));
   expect(run, 'bands').toBe(true);
   expect(lines, 'lines').toBe(true);
 });

@@ -3,18 +3,18 @@
  * as a worker thread.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import type { Question } from './answer';
+import type { EngineRequest } from './answer';
 import { answer } from './answer';
 
 export { answer };
-export { differenceOf } from '../../src/tests/golden/quarters';
-export { comparedRecord, divergenceText, firstDivergence } from '../../src/session/divergence';
+export { describeCheckpointMismatch } from '../../src/tests/golden/quarters';
+export { toComparableRecording, formatDivergence, findFirstDivergence } from '../../src/session/divergence';
 
 /** The `workerData` value that identifies the script's worker thread. */
 const WORKER_DATA = 'conclave:engines';
 
 if (workerData === WORKER_DATA) {
-  parentPort?.on('message', (question: Question) => {
+  parentPort?.on('message', (question: EngineRequest) => {
     answer(question).then(
       (result) => parentPort?.postMessage({ answer: result }),
       (error: unknown) => parentPort?.postMessage({ failed: String(error) }),

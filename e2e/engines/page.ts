@@ -2,27 +2,27 @@
  * The browser side of the cross-engine comparison. It handles requests on the main thread and in a
  * web worker.
  */
-import type { Question } from './answer';
+import type { EngineRequest } from './answer';
 import { answer } from './answer';
 
-interface Answered {
+interface WorkerResponse {
   readonly answer?: unknown;
   readonly failed?: string;
 }
 
-function inWorker(question: Question): Promise<unknown> {
+function runInWorker(question: EngineRequest): Promise<unknown> {
   const worker = new Worker(new URL('./pageWorker.ts', import.meta.url), { type: 'module' });
-  const answered = new Promise<unknown>((done, fail) => {
-    worker.onmessage = ({ data }: MessageEvent<Answered>) => {
+  const response = new Promise<unknown>((done, fail) => {
+    worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) => {
       if (data.failed === undefined) done(data.answer);
       else fail(new Error(data.failed));
     };
     worker.onerror = ({ message }) => fail(new Error(`The worker failed: ${message}`));
     worker.postMessage(question);
   });
-  return answered.finally(() => worker.terminate());
+  return response.finally(() => worker.terminate());
 }
 
 /** `scripts/engines.mjs` calls these through `window.engines`. */
-const engines = { page: answer, worker: inWorker };
+const engines = { page: answer, worker: runInWorker };
 Object.assign(window, { engines });

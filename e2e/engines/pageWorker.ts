@@ -1,8 +1,8 @@
 /** The web worker for the cross-engine comparison. */
-import type { Question } from './answer';
+import type { EngineRequest } from './answer';
 import { answer } from './answer';
 
-self.onmessage = ({ data }: MessageEvent<Question>) => {
+self.onmessage = ({ data }: MessageEvent<EngineRequest>) => {
   answer(data).then(
     (result) => self.postMessage({ answer: result }),
     (error: unknown) => self.postMessage({ failed: String(error) }),

@@ -1,8 +1,8 @@
 /** The images in docs/images: the README's animation, made by the page's own exporter, and the tutorial's screenshots. */
 import type { Locator, Page } from 'playwright/test';
-import { Conclave } from '../support/conclave';
+import { ConclavePage } from '../support/conclave';
 import { expect, test } from '../support/test';
-import { showState, wear } from './picture';
+import { showState, emulateTheme } from './picture';
 
 const FOLDER = 'docs/images';
 
@@ -33,25 +33,25 @@ async function saveAnnotated(page: Page, name: string, targets: readonly Locator
 
 test.beforeEach(async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
-  await wear(page, 'paper');
+  await emulateTheme(page, 'paper');
 });
 
 test('overview', async ({ page }) => {
   await showState(page, 'raft', 'rest', 5);
-  const { stage, strip } = new Conclave(page);
+  const { stage, leaderBar } = new ConclavePage(page);
   const [caption, playback] = [page.locator('.caption'), page.locator('.transport')];
   await saveAnnotated(page, 'overview', [
     page.getByRole('banner'),
     stage,
     caption,
-    strip,
+    leaderBar,
     playback,
   ]);
 });
 
 test('election', async ({ page }) => {
   await showState(page, 'raft', 'crashed', 5);
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   const candidate = conclave.stage.getByRole('button', { name: /: candidate/ });
   await page.keyboard.press('PageDown');
   await expect(candidate).toBeVisible();
@@ -62,14 +62,14 @@ test('election', async ({ page }) => {
 
 test('partition', async ({ page }) => {
   await showState(page, 'raft', 'two-leaders', 5);
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   const stale = conclave.stage.getByRole('button', { name: /claims leadership/ });
   await saveAnnotated(page, 'partition', [stale, conclave.leaders, conclave.button('Heal').last()]);
 });
 
 test('share', async ({ page }) => {
   await showState(page, 'raft', 'election', 5);
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.button('Share').click();
   await expect(conclave.dialog.getByText(/\d+ characters/)).toBeVisible();
   const buttons = ['Copy link', 'Save as a file', 'Export'].map((name) => conclave.button(name));
@@ -79,7 +79,7 @@ test('share', async ({ page }) => {
 test('export', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 1000 });
   await showState(page, 'raft', 'two-leaders', 5);
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.button('Share').click();
   await conclave.button('Export').click();
   const content = conclave.dialog.getByLabel('Content');
@@ -90,7 +90,7 @@ test('export', async ({ page }) => {
 
 test('animation', async ({ page }) => {
   await showState(page, 'raft', 'crashed', 5);
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.button('Share').click();
   await conclave.button('Export').click();
   await conclave.dialog.getByLabel('Format').selectOption('gif');

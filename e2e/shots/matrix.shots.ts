@@ -2,27 +2,27 @@
 import { test } from '../support/test';
 import {
   ALGORITHMS,
-  fileOf,
-  NODES,
-  showIfAny,
-  SIZES,
-  sizeName,
+  getScreenshotPath,
+  NODE_COUNTS,
+  showStateIfReachable,
+  VIEWPORTS,
+  formatViewport,
   STATES,
   THEMES,
-  wear,
+  emulateTheme,
 } from './picture';
 
 for (const algorithm of ALGORITHMS) {
   for (const state of STATES) {
-    for (const nodes of NODES) {
-      for (const size of SIZES) {
-        test(`${algorithm}, ${state}, ${nodes} nodes, ${sizeName(size)}`, async ({ page }) => {
+    for (const nodes of NODE_COUNTS) {
+      for (const size of VIEWPORTS) {
+        test(`${algorithm}, ${state}, ${nodes} nodes, ${formatViewport(size)}`, async ({ page }) => {
           await page.setViewportSize(size);
-          await wear(page, 'paper');
-          if (!(await showIfAny(page, algorithm, state, nodes))) return;
+          await emulateTheme(page, 'paper');
+          if (!(await showStateIfReachable(page, algorithm, state, nodes))) return;
           for (const theme of THEMES) {
-            await wear(page, theme);
-            await page.screenshot({ path: fileOf(algorithm, state, nodes, size, theme) });
+            await emulateTheme(page, theme);
+            await page.screenshot({ path: getScreenshotPath(algorithm, state, nodes, size, theme) });
           }
         });
       }

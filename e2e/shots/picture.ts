@@ -4,47 +4,47 @@
  */
 import type { Page } from 'playwright/test';
 import { expect } from '../support/test';
-import { Conclave } from '../support/conclave';
-import type { State } from '../support/states';
-import type { Moment } from '../support/moments';
-import { stateIfAny, stateOf } from '../support/states';
-import { registry } from '../../src/algorithms/registry';
+import { ConclavePage } from '../support/conclave';
+import type { ClusterState } from '../support/states';
+import type { RunMoment } from '../support/moments';
+import { findStateIfReachable, findStateMoment } from '../support/states';
+import { algorithmRegistry } from '../../src/algorithms/registry';
 
-export const FOLDER = 'shots';
+export const SCREENSHOT_FOLDER = 'shots';
 
 /** Every algorithm, in its default variant. */
-export const ALGORITHMS: readonly string[] = registry.map(({ id }) => id);
+export const ALGORITHMS: readonly string[] = algorithmRegistry.map(({ id }) => id);
 export const STATES = ['rest', 'election', 'partitioned', 'two-leaders'] as const;
-export const NODES = [5, 9, 25] as const;
+export const NODE_COUNTS = [5, 9, 25] as const;
 export const THEMES = ['paper', 'night'] as const;
-export const SIZES = [
+export const VIEWPORTS = [
   { width: 1280, height: 800 },
   { width: 1366, height: 768 },
   { width: 1920, height: 1080 },
   { width: 390, height: 844 },
 ] as const;
 
-export type Size = (typeof SIZES)[number];
+export type Viewport = (typeof VIEWPORTS)[number];
 export type Theme = (typeof THEMES)[number];
 
-export function sizeName({ width, height }: Size): string {
+export function formatViewport({ width, height }: Viewport): string {
   return `${width}x${height}`;
 }
 
-export function fileOf(
+export function getScreenshotPath(
   algorithm: string,
-  state: State,
+  state: ClusterState,
   nodes: number,
-  size: Size,
+  size: Viewport,
   theme: Theme,
 ): string {
-  return `${FOLDER}/${algorithm}/${state}-${nodes}-${sizeName(size)}-${theme}.png`;
+  return `${SCREENSHOT_FOLDER}/${algorithm}/${state}-${nodes}-${formatViewport(size)}-${theme}.png`;
 }
 
 /** Opens the page paused at the given moment and closes its notification. */
-export async function showMoment(page: Page, { fragment, us }: Moment): Promise<void> {
-  const conclave = new Conclave(page);
-  await conclave.openAfresh(fragment);
+export async function showMoment(page: Page, { fragment, us }: RunMoment): Promise<void> {
+  const conclave = new ConclavePage(page);
+  await conclave.openWithFullLoad(fragment);
   await conclave.expectMs(us);
   await expect(conclave.notices).toContainText('reproduced exactly');
   await conclave.notices.getByRole('button', { name: 'Close' }).click();
@@ -55,28 +55,28 @@ export async function showMoment(page: Page, { fragment, us }: Moment): Promise<
 export async function showState(
   page: Page,
   algorithm: string,
-  state: State,
+  state: ClusterState,
   nodes: number,
 ): Promise<void> {
-  await showMoment(page, await stateOf(state, algorithm, nodes));
+  await showMoment(page, await findStateMoment(state, algorithm, nodes));
 }
 
 /**
  * Returns false if the algorithm never reaches the state. For example, not every algorithm can have
  * two leaders.
  */
-export async function showIfAny(
+export async function showStateIfReachable(
   page: Page,
   algorithm: string,
-  state: State,
+  state: ClusterState,
   nodes: number,
 ): Promise<boolean> {
-  const moment = await stateIfAny(state, algorithm, nodes);
+  const moment = await findStateIfReachable(state, algorithm, nodes);
   if (moment !== null) await showMoment(page, moment);
   return moment !== null;
 }
 
-export async function wear(page: Page, theme: Theme): Promise<void> {
+export async function emulateTheme(page: Page, theme: Theme): Promise<void> {
   await page.emulateMedia({
     colorScheme: theme === 'night' ? 'dark' : 'light',
     reducedMotion: 'reduce',

@@ -5,8 +5,8 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'playwright/test';
-import type { Size, Theme } from './picture';
-import { ALGORITHMS, fileOf, FOLDER, NODES, SIZES, sizeName, STATES, THEMES } from './picture';
+import type { Viewport, Theme } from './picture';
+import { ALGORITHMS, getScreenshotPath, SCREENSHOT_FOLDER, NODE_COUNTS, VIEWPORTS, formatViewport, STATES, THEMES } from './picture';
 
 interface Cell {
   readonly title: string;
@@ -14,13 +14,13 @@ interface Cell {
   readonly source: string;
 }
 
-const NOTHING = 'data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7';
+const TRANSPARENT_PIXEL = 'data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7';
 
-async function cellsOf(algorithm: string, size: Size, theme: Theme): Promise<readonly Cell[]> {
+async function loadCells(algorithm: string, size: Viewport, theme: Theme): Promise<readonly Cell[]> {
   const cells = STATES.flatMap((state) =>
-    NODES.map((nodes) => ({
-      title: `${algorithm} · ${state} · ${nodes} nodes · ${sizeName(size)} · ${theme}`,
-      file: fileOf(algorithm, state, nodes, size, theme),
+    NODE_COUNTS.map((nodes) => ({
+      title: `${algorithm} · ${state} · ${nodes} nodes · ${formatViewport(size)} · ${theme}`,
+      file: getScreenshotPath(algorithm, state, nodes, size, theme),
     })),
   );
   return Promise.all(
@@ -28,7 +28,7 @@ async function cellsOf(algorithm: string, size: Size, theme: Theme): Promise<rea
       // An unreachable state has no screenshot. Every algorithm must reach an election.
       if (!existsSync(file)) {
         expect(title, `${file} was made before`).not.toContain('election');
-        return { title: `${title}: does not happen`, source: NOTHING };
+        return { title: `${title}: does not happen`, source: TRANSPARENT_PIXEL };
       }
       return { title, source: `data:image/png;base64,${await readFile(file, 'base64')}` };
     }),
@@ -36,12 +36,12 @@ async function cellsOf(algorithm: string, size: Size, theme: Theme): Promise<rea
 }
 
 for (const algorithm of ALGORITHMS) {
-  for (const size of SIZES) {
+  for (const size of VIEWPORTS) {
     for (const theme of THEMES) {
-      test(`contact sheet for ${algorithm}, ${sizeName(size)}, ${theme}`, async ({ page }) => {
-        const cells = await cellsOf(algorithm, size, theme);
+      test(`contact sheet for ${algorithm}, ${formatViewport(size)}, ${theme}`, async ({ page }) => {
+        const cells = await loadCells(algorithm, size, theme);
         const wide = size.width < 600 ? 390 : 860;
-        await page.setViewportSize({ width: NODES.length * (wide + 16) + 16, height: 1000 });
+        await page.setViewportSize({ width: NODE_COUNTS.length * (wide + 16) + 16, height: 1000 });
         await page.evaluate(
           async ({ all, columns, width }) => {
             document.body.style.cssText = `margin:16px;display:grid;gap:16px;grid-template-columns:repeat(${columns},${width}px);font:14px sans-serif;background:#888;color:#000`;
@@ -59,9 +59,9 @@ for (const algorithm of ALGORITHMS) {
               }),
             );
           },
-          { all: cells, columns: NODES.length, width: wide },
+          { all: cells, columns: NODE_COUNTS.length, width: wide },
         );
-        const name = `${FOLDER}/sheet-${algorithm}-${sizeName(size)}-${theme}`;
+        const name = `${SCREENSHOT_FOLDER}/sheet-${algorithm}-${formatViewport(size)}-${theme}`;
         await page.screenshot({ path: `${name}.png`, fullPage: true });
         await page.evaluate(() => {
           document.documentElement.style.filter = 'grayscale(1)';

@@ -3,12 +3,12 @@
  * different.
  */
 import { loadAlgorithm } from '../../src/algorithms/registry';
-import { stateOf } from '../support/states';
+import { findStateMoment } from '../support/states';
 import { test } from '../support/test';
-import type { Size } from './picture';
-import { ALGORITHMS, fileOf, showMoment, sizeName, THEMES, wear } from './picture';
+import type { Viewport } from './picture';
+import { ALGORITHMS, getScreenshotPath, showMoment, formatViewport, THEMES, emulateTheme } from './picture';
 
-const PICTURES: readonly (readonly [number, Size])[] = [
+const CASES: readonly (readonly [number, Viewport])[] = [
   [5, { width: 1280, height: 800 }],
   [9, { width: 1280, height: 800 }],
   [5, { width: 390, height: 844 }],
@@ -24,14 +24,14 @@ const VARIANTS = (
 ).flat();
 
 for (const { id, variant } of VARIANTS) {
-  for (const [nodes, size] of PICTURES) {
-    test(`${id}, ${variant}, ${nodes} nodes, ${sizeName(size)}`, async ({ page }) => {
+  for (const [nodes, size] of CASES) {
+    test(`${id}, ${variant}, ${nodes} nodes, ${formatViewport(size)}`, async ({ page }) => {
       await page.setViewportSize(size);
-      await wear(page, 'paper');
-      await showMoment(page, await stateOf('election', id, nodes, { params: { variant } }));
+      await emulateTheme(page, 'paper');
+      await showMoment(page, await findStateMoment('election', id, nodes, { params: { variant } }));
       for (const theme of THEMES) {
-        await wear(page, theme);
-        await page.screenshot({ path: fileOf(`${id}-${variant}`, 'election', nodes, size, theme) });
+        await emulateTheme(page, theme);
+        await page.screenshot({ path: getScreenshotPath(`${id}-${variant}`, 'election', nodes, size, theme) });
       }
     });
   }

@@ -2,21 +2,21 @@
  * Takes screenshots of every workload, with its extra nodes and messages, in a steady state and
  * during an election.
  */
-import { WORKLOADS } from '../support/services';
-import { stateOf } from '../support/states';
+import { WORKLOAD_ALGORITHM_PAIRS } from '../support/services';
+import { findStateMoment } from '../support/states';
 import { test } from '../support/test';
-import { fileOf, showMoment, SIZES, sizeName, THEMES, wear } from './picture';
+import { getScreenshotPath, showMoment, VIEWPORTS, formatViewport, THEMES, emulateTheme } from './picture';
 
-for (const [kind, algorithm] of WORKLOADS) {
+for (const [kind, algorithm] of WORKLOAD_ALGORITHM_PAIRS) {
   for (const state of ['rest', 'election'] as const) {
-    for (const size of SIZES) {
-      test(`${kind} on ${algorithm}, ${state}, ${sizeName(size)}`, async ({ page }) => {
+    for (const size of VIEWPORTS) {
+      test(`${kind} on ${algorithm}, ${state}, ${formatViewport(size)}`, async ({ page }) => {
         await page.setViewportSize(size);
-        await wear(page, 'paper');
-        await showMoment(page, await stateOf(state, algorithm, 5, { workload: { kind } }));
+        await emulateTheme(page, 'paper');
+        await showMoment(page, await findStateMoment(state, algorithm, 5, { workload: { kind } }));
         for (const theme of THEMES) {
-          await wear(page, theme);
-          await page.screenshot({ path: fileOf(kind, state, 5, size, theme) });
+          await emulateTheme(page, theme);
+          await page.screenshot({ path: getScreenshotPath(kind, state, 5, size, theme) });
         }
       });
     }

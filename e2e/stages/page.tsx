@@ -4,18 +4,18 @@ import '../../src/ui/app/chrome.css';
 import '../../src/styles/strip.css';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { texts } from '../../src/narration/texts';
+import { narrationTexts } from '../../src/narration/texts';
 import type { Scenario } from '../../src/scenario/types';
 import { createSession } from '../../src/session/createSession';
 import type { App } from '../../src/ui/state/context/app';
 import { AppContext } from '../../src/ui/state/context/app';
-import { Transport } from '../../src/ui/features/playback/Transport';
+import { PlaybackBar } from '../../src/ui/features/playback/Transport';
 import { composeApp } from '../../src/ui/app/compose';
-import { loadWhole } from '../../src/ui/state/persistence/loadAlgorithm';
-import { startI18n } from '../../src/ui/app/setup';
-import { seekFirstReign } from '../../src/ui/state/persistence/opening';
+import { loadAlgorithmWithProperties } from '../../src/ui/state/persistence/loadAlgorithm';
+import { initPageTranslations } from '../../src/ui/app/setup';
+import { seekToFirstLeader } from '../../src/ui/state/persistence/opening';
 import { Stage } from '../../src/ui/features/stage/Stage';
-import { Strip } from '../../src/ui/features/leader-bar/Strip';
+import { LeaderBar } from '../../src/ui/features/leader-bar/Strip';
 
 const SCENARIOS: readonly Scenario[] = [
   { v: 2, algorithm: 'raft', nodes: 5, seed: '7' },
@@ -23,11 +23,11 @@ const SCENARIOS: readonly Scenario[] = [
 ];
 
 /** Creates an app for the scenario, positioned at its first leader. */
-async function opened(scenario: Scenario): Promise<App> {
-  const algorithm = await loadWhole(scenario.algorithm);
+async function createApp(scenario: Scenario): Promise<App> {
+  const algorithm = await loadAlgorithmWithProperties(scenario.algorithm);
   if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
   const session = createSession(scenario, algorithm);
-  seekFirstReign(session);
+  seekToFirstLeader(session);
   return composeApp(session).app;
 }
 
@@ -37,23 +37,23 @@ function Side({ app }: { readonly app: App }): ReactNode {
       <section className="side" aria-label={app.session.algorithm.id}>
         <Stage />
         <div>
-          <Strip />
-          <Transport />
+          <LeaderBar />
+          <PlaybackBar />
         </div>
       </section>
     </AppContext>
   );
 }
 
-async function show(): Promise<void> {
-  startI18n(texts);
-  const apps = await Promise.all(SCENARIOS.map(opened));
+async function renderPage(): Promise<void> {
+  initPageTranslations(narrationTexts);
+  const apps = await Promise.all(SCENARIOS.map(createApp));
   const sides = apps.map((app) => <Side key={app.session.algorithm.id} app={app} />);
   createRoot(document.querySelector('#root')!).render(sides);
   // The test compares these leaders with the ones that are drawn.
   const leaders = (): readonly string[] =>
-    apps.map(({ session }) => session.world.seats.map(({ node }) => node).join(' '));
+    apps.map(({ session }) => session.world.leaderships.map(({ node }) => node).join(' '));
   Object.assign(window, { leaders });
 }
 
-void show();
+void renderPage();

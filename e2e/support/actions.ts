@@ -5,7 +5,7 @@
 import type { Page } from 'playwright/test';
 
 /** Starts counting, across reloads. Returns a function that reads the count. */
-export async function countActions(page: Page): Promise<() => Promise<number>> {
+export async function countUserActions(page: Page): Promise<() => Promise<number>> {
   let actions = 0;
   await page.exposeFunction('tellAction', () => {
     actions++;
@@ -20,8 +20,8 @@ export async function countActions(page: Page): Promise<() => Promise<number>> {
 
 /** Runs in the page. */
 function watchActions(): void {
-  const tell = (window as unknown as { readonly tellAction: () => void }).tellAction;
-  const held = ['Shift', 'Control', 'Alt', 'Meta'];
+  const report = (window as unknown as { readonly tellAction: () => void }).tellAction;
+  const modifiers = ['Shift', 'Control', 'Alt', 'Meta'];
   const isTyped = ({ key, target, ctrlKey, altKey, metaKey }: KeyboardEvent): boolean => {
     const isText =
       target instanceof HTMLTextAreaElement ||
@@ -30,11 +30,11 @@ function watchActions(): void {
     return isText && isLetter && !ctrlKey && !altKey && !metaKey;
   };
   const listen = { capture: true };
-  window.addEventListener('pointerdown', tell, listen);
+  window.addEventListener('pointerdown', report, listen);
   window.addEventListener(
     'keydown',
     (event) => {
-      if (event.key !== 'Tab' && !held.includes(event.key) && !isTyped(event)) tell();
+      if (event.key !== 'Tab' && !modifiers.includes(event.key) && !isTyped(event)) report();
     },
     listen,
   );
@@ -42,14 +42,14 @@ function watchActions(): void {
   window.addEventListener(
     'click',
     (event) => {
-      if (!event.isTrusted) tell();
+      if (!event.isTrusted) report();
     },
     listen,
   );
   window.addEventListener(
     'change',
     ({ target }) => {
-      if (target instanceof HTMLSelectElement) tell();
+      if (target instanceof HTMLSelectElement) report();
     },
     listen,
   );

@@ -5,13 +5,13 @@
 import type { Page } from 'playwright/test';
 
 /** Setting the attribute `name` to a string that matches `value` throws. */
-export interface Break {
+export interface RenderFault {
   readonly name: string;
   readonly value: RegExp;
 }
 
 /** Matches the errors that these tests cause on purpose. */
-export const INJECTED =
+export const INJECTED_ERROR_PATTERN =
   /injected by a test|error occurred in|404|Failed to load resource|Failed to fetch dynamically/;
 
 interface Window {
@@ -19,7 +19,7 @@ interface Window {
 }
 
 /** Call before opening the page. */
-export async function breakable(page: Page): Promise<void> {
+export async function installErrorInjection(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const here = window as unknown as Window;
     here.broken = null;
@@ -34,18 +34,18 @@ export async function breakable(page: Page): Promise<void> {
   });
 }
 
-export async function breakPart(page: Page, part: Break): Promise<void> {
+export async function injectRenderError(page: Page, fault: RenderFault): Promise<void> {
   await page.evaluate(({ name, value }) => {
     (window as unknown as Window).broken = { name, value };
-  }, part);
+  }, fault);
 }
 
 /** For sections that render on load. Call after `installErrorInjection`. */
-export async function brokenFromTheStart(page: Page, { name, value }: Break): Promise<void> {
+export async function injectRenderErrorOnLoad(page: Page, { name, value }: RenderFault): Promise<void> {
   await page.addInitScript(
-    ([called, source]) => {
+    ([attributeName, source]) => {
       (window as unknown as Window).broken = {
-        name: called ?? '',
+        name: attributeName ?? '',
         value: new RegExp(source ?? ''),
       };
     },
@@ -53,7 +53,7 @@ export async function brokenFromTheStart(page: Page, { name, value }: Break): Pr
   );
 }
 
-export async function mend(page: Page): Promise<void> {
+export async function clearRenderError(page: Page): Promise<void> {
   await page.evaluate(() => {
     (window as unknown as Window).broken = null;
   });

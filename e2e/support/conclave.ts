@@ -7,19 +7,19 @@ import type { DecodedLink } from '../../src/scenario/link';
 import { decodeLink } from '../../src/scenario/link';
 import { expect } from './test';
 
-const FIGURE = /([\d,.]+) ms/;
-const SEATED = /is the leader/;
+const TIME_PATTERN = /([\d,.]+) ms/;
+const LEADER_LABEL = /is the leader/;
 
-export class Conclave {
+export class ConclavePage {
   /** The cluster view, which contains one button per node. */
   readonly stage: Locator;
   readonly nodes: Locator;
   /** The established leaders. */
   readonly leaders: Locator;
   /** The list of node states in the text alternative. */
-  readonly twin: Locator;
+  readonly nodeStates: Locator;
   /** The leader bar, which is also the seek slider. */
-  readonly strip: Locator;
+  readonly leaderBar: Locator;
   /** The caption's live region, which screen readers announce. */
   readonly caption: Locator;
   readonly clock: Locator;
@@ -32,9 +32,9 @@ export class Conclave {
   constructor(readonly page: Page) {
     this.stage = page.getByRole('group', { name: 'Cluster view' });
     this.nodes = this.stage.getByRole('button');
-    this.leaders = this.stage.getByRole('button', { name: SEATED });
-    this.twin = page.getByRole('list', { name: 'Node states' });
-    this.strip = page.getByRole('slider', { name: 'Leader bar' });
+    this.leaders = this.stage.getByRole('button', { name: LEADER_LABEL });
+    this.nodeStates = page.getByRole('list', { name: 'Node states' });
+    this.leaderBar = page.getByRole('slider', { name: 'Leader bar' });
     this.caption = page.getByRole('status', { name: 'Caption' });
     this.clock = page.getByText('Simulated time', { exact: true }).locator('xpath=..');
     this.events = page.getByRole('button', { name: /^Simulated time/ }).getByText(/^event /);
@@ -50,7 +50,7 @@ export class Conclave {
   }
 
   /** Forces a full page load rather than only a fragment change. */
-  async openAfresh(fragment = ''): Promise<void> {
+  async openWithFullLoad(fragment = ''): Promise<void> {
     await this.page.goto('about:blank');
     await this.open(fragment);
   }
@@ -71,11 +71,11 @@ export class Conclave {
   /** Waits for exactly one leader and returns its ID. */
   async leader(): Promise<string> {
     await expect(this.leaders).toHaveCount(1);
-    return idOf(await this.leaders.getAttribute('aria-label'));
+    return parseNodeId(await this.leaders.getAttribute('aria-label'));
   }
 
   /** Needed because a key press returns before the page has handled it. */
-  async expectNobody(): Promise<void> {
+  async expectNoLeader(): Promise<void> {
     await expect(this.leaders).toHaveCount(0);
   }
 
@@ -89,13 +89,13 @@ export class Conclave {
         const names = await this.leaders.evaluateAll((all) =>
           all.map((node) => node.getAttribute('aria-label') ?? ''),
         );
-        return names.map((name) => idOf(name)).join(' ');
+        return names.map((name) => parseNodeId(name)).join(' ');
       })
       .toBe(id);
   }
 
   /** Returns each node's accessible name, such as `n1: follower, term 1, follows n3`. */
-  async said(): Promise<readonly string[]> {
+  async getNodeLabels(): Promise<readonly string[]> {
     return this.nodes.evaluateAll((all) =>
       all.map((node) => node.getAttribute('aria-label') ?? ''),
     );
@@ -115,11 +115,11 @@ export class Conclave {
   /** Returns the simulated time shown on the clock. */
   async ms(): Promise<number> {
     // The clock is rendered before it has a value.
-    await expect(this.clock).toContainText(FIGURE);
+    await expect(this.clock).toContainText(TIME_PATTERN);
     const text = (await this.clock.textContent()) ?? '';
-    const figure = FIGURE.exec(text)?.[1];
-    if (figure === undefined) throw new Error(`the clock says ${text}`);
-    return Number(figure.replaceAll(',', ''));
+    const digits = TIME_PATTERN.exec(text)?.[1];
+    if (digits === undefined) throw new Error(`the clock says ${text}`);
+    return Number(digits.replaceAll(',', ''));
   }
 
   /** Returns the event count shown next to the clock. */
@@ -134,34 +134,34 @@ export class Conclave {
   }
 
   /** Returns all commands of the run in the URL. */
-  deeds(): readonly Readonly<Record<string, unknown>>[] {
-    const commands = this.address()?.document['commands'];
+  getCommands(): readonly Readonly<Record<string, unknown>>[] {
+    const commands = this.getLinkInUrl()?.document['commands'];
     return Array.isArray(commands) ? (commands as Readonly<Record<string, unknown>>[]) : [];
   }
 
   /** Returns only the user's commands, without the scenario's scripted ones. */
-  acts(): readonly Readonly<Record<string, unknown>>[] {
-    return this.deeds().filter(({ origin }) => origin === 'hand');
+  getUserCommands(): readonly Readonly<Record<string, unknown>>[] {
+    return this.getCommands().filter(({ origin }) => origin === 'hand');
   }
 
   /** Decodes the share link in the URL. Returns null if there is none. */
-  address(): DecodedLink | null {
+  getLinkInUrl(): DecodedLink | null {
     const link = decodeLink(new URL(this.page.url()).hash);
     return link.ok ? link.value : null;
   }
 
   /** Waits until the URL refers to the event shown on the page, and returns that position. */
-  async expectPlace(): Promise<{ readonly event: number; readonly hash: string }> {
+  async waitForUrlPosition(): Promise<{ readonly event: number; readonly hash: string }> {
     await expect
-      .poll(async () => this.address()?.at?.event === (await this.event()), { timeout: 10_000 })
+      .poll(async () => this.getLinkInUrl()?.at?.event === (await this.event()), { timeout: 10_000 })
       .toBe(true);
-    const place = this.address()?.at;
-    if (place === undefined) throw new Error('the address lost its place');
-    return place;
+    const position = this.getLinkInUrl()?.at;
+    if (position === undefined) throw new Error('the address lost its place');
+    return position;
   }
 
   /** Returns the node's center in viewport coordinates. */
-  async middleOf(id: string): Promise<{ readonly x: number; readonly y: number }> {
+  async getNodeCenter(id: string): Promise<{ readonly x: number; readonly y: number }> {
     const box = await this.node(id).boundingBox();
     if (box === null) throw new Error(`${id} is not drawn`);
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
@@ -174,7 +174,7 @@ export class Conclave {
 }
 
 /** Extracts `n3` from an accessible name such as `n3: leader, term 1`. */
-export function idOf(name: string | null): string {
+export function parseNodeId(name: string | null): string {
   const id = name?.split(':')[0];
   if (!id) throw new Error(`no node is called ${name}`);
   return id;

@@ -5,7 +5,7 @@
 import type { Page } from 'playwright/test';
 
 /** The minimum size of any text, of each kind of text and of hit targets, in CSS px. */
-export interface Sizes {
+export interface MinimumSizes {
   readonly least: number;
   readonly names: number;
   readonly pills: number;
@@ -15,7 +15,7 @@ export interface Sizes {
   readonly clearOfPills: boolean;
 }
 
-export const DESK: Sizes = {
+export const DESKTOP_MIN_SIZES: MinimumSizes = {
   least: 13,
   names: 18,
   pills: 14,
@@ -23,10 +23,10 @@ export const DESK: Sizes = {
   hit: 24,
   clearOfPills: true,
 };
-export const PHONE: Sizes = { ...DESK, caption: 18, clearOfPills: false };
+export const PHONE_MIN_SIZES: MinimumSizes = { ...DESKTOP_MIN_SIZES, caption: 18, clearOfPills: false };
 
 /** The problems found, and the number of elements checked, so that an empty page cannot pass. */
-export interface Read {
+export interface LayoutReport {
   readonly faults: readonly string[];
   readonly texts: number;
   readonly names: number;
@@ -34,19 +34,19 @@ export interface Read {
   readonly controls: number;
 }
 
-export function readGeometry(page: Page, sizes: Sizes): Promise<Read> {
-  return page.evaluate(inspect, sizes);
+export function checkLayout(page: Page, sizes: MinimumSizes): Promise<LayoutReport> {
+  return page.evaluate(inspectLayout, sizes);
 }
 
 /** Serialized and run in the browser, so it cannot refer to anything outside itself. */
-function inspect(sizes: Sizes): Read {
+function inspectLayout(sizes: MinimumSizes): LayoutReport {
   interface Box {
     readonly left: number;
     readonly top: number;
     readonly right: number;
     readonly bottom: number;
   }
-  interface Word extends Box {
+  interface TextBox extends Box {
     readonly text: string;
     readonly px: number;
     readonly kind: 'label' | 'pill' | 'node' | 'page';
@@ -54,17 +54,17 @@ function inspect(sizes: Sizes): Read {
     readonly of: Element;
   }
   const faults: string[] = [];
-  const wide = innerWidth;
-  const high = innerHeight;
-  const round = (box: Box): string =>
+  const viewportWidth = innerWidth;
+  const viewportHeight = innerHeight;
+  const formatBox = (box: Box): string =>
     [box.left, box.top, box.right, box.bottom].map((n) => Math.round(n)).join(' ');
   const overlap = (a: Box, b: Box, by: number): boolean =>
     Math.min(a.right, b.right) - Math.max(a.left, b.left) > by &&
     Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > by;
-  const shown = (element: Element): boolean =>
+  const isVisible = (element: Element): boolean =>
     element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
   /** True inside a visually hidden element, which is at most one pixel in size. */
-  const unseen = (element: Element): boolean => {
+  const isScreenReaderOnly = (element: Element): boolean => {
     for (let one: Element | null = element; one !== null; one = one.parentElement) {
       const { width, height } = one.getBoundingClientRect();
       if (one instanceof HTMLElement && width <= 1 && height <= 1) return true;
@@ -72,7 +72,7 @@ function inspect(sizes: Sizes): Read {
     return false;
   };
   /** Returns the element's box, clipped by its scrolling and clipping ancestors. */
-  const seenIn = (element: Element, cutBy = /auto|scroll|hidden|clip/): Box => {
+  const getVisibleBox = (element: Element, cutBy = /auto|scroll|hidden|clip/): Box => {
     let { left, top, right, bottom } = element.getBoundingClientRect();
     for (let one = element.parentElement; one !== null; one = one.parentElement) {
       if (!cutBy.test(getComputedStyle(one).overflow)) continue;
@@ -84,7 +84,7 @@ function inspect(sizes: Sizes): Read {
     }
     return { left, top, right, bottom };
   };
-  const empty = (box: Box): boolean => box.right - box.left < 1 || box.bottom - box.top < 1;
+  const isEmpty = (box: Box): boolean => box.right - box.left < 1 || box.bottom - box.top < 1;
 
   const stage = document.querySelector('svg[role=group]');
   const isOwnText = (element: Element): boolean =>
@@ -92,23 +92,23 @@ function inspect(sizes: Sizes): Read {
       (child) => child.nodeType === Node.TEXT_NODE && (child.textContent ?? '').trim() !== '',
     );
 
-  const words: Word[] = [];
+  const textBoxes: TextBox[] = [];
   for (const element of document.body.querySelectorAll('*')) {
     if (/^(SCRIPT|STYLE|OPTION|NOSCRIPT)$/i.test(element.tagName) || !isOwnText(element)) continue;
-    if (!shown(element) || unseen(element)) continue;
+    if (!isVisible(element) || isScreenReaderOnly(element)) continue;
     // An icon-only button hides its label with a zero font size.
     if (getComputedStyle(element).fontSize === '0px') continue;
     const svg = element instanceof SVGGraphicsElement;
     const scale = svg ? Math.abs(element.getScreenCTM()?.d ?? 1) : 1;
     const mark = element.closest('[data-mark]');
     const node = element.closest('[data-node]');
-    const box = seenIn(element);
-    if (empty(box)) continue;
-    const scrolled = seenIn(element, /auto|scroll/);
+    const box = getVisibleBox(element);
+    if (isEmpty(box)) continue;
+    const scrolled = getVisibleBox(element, /auto|scroll/);
     if (scrolled.bottom - box.bottom > 2 || scrolled.right - box.right > 2) {
-      faults.push(`cut off: "${(element.textContent ?? '').trim().slice(0, 40)}" at ${round(box)}`);
+      faults.push(`cut off: "${(element.textContent ?? '').trim().slice(0, 40)}" at ${formatBox(box)}`);
     }
-    words.push({
+    textBoxes.push({
       ...box,
       text: (element.textContent ?? '').trim().slice(0, 40),
       px: Number.parseFloat(getComputedStyle(element).fontSize) * scale,
@@ -125,17 +125,17 @@ function inspect(sizes: Sizes): Read {
       const cuts = overflowX !== 'visible' || textOverflow === 'ellipsis';
       if (cuts && !/auto|scroll/.test(overflowX) && element.scrollWidth > element.clientWidth + 1) {
         faults.push(
-          `cut off: "${words.at(-1)?.text}" needs ${element.scrollWidth} of ${element.clientWidth} px`,
+          `cut off: "${textBoxes.at(-1)?.text}" needs ${element.scrollWidth} of ${element.clientWidth} px`,
         );
       }
     }
   }
 
-  for (const { text, px, kind, ...box } of words) {
-    const least = Math.max(sizes.least, kind === 'pill' ? sizes.pills : 0);
-    if (px < least - 0.05) faults.push(`too small: "${text}" (${kind}) has ${px} px of ${least}`);
-    if (box.left < -0.5 || box.top < -0.5 || box.right > wide + 0.5 || box.bottom > high + 0.5) {
-      faults.push(`out of sight: "${text}" at ${round(box)} of ${wide} ${high}`);
+  for (const { text, px, kind, ...box } of textBoxes) {
+    const minPx = Math.max(sizes.least, kind === 'pill' ? sizes.pills : 0);
+    if (px < minPx - 0.05) faults.push(`too small: "${text}" (${kind}) has ${px} px of ${minPx}`);
+    if (box.left < -0.5 || box.top < -0.5 || box.right > viewportWidth + 0.5 || box.bottom > viewportHeight + 0.5) {
+      faults.push(`out of sight: "${text}" at ${formatBox(box)} of ${viewportWidth} ${viewportHeight}`);
     }
   }
   for (const caption of document.querySelectorAll('[data-caption]')) {
@@ -149,20 +149,20 @@ function inspect(sizes: Sizes): Read {
     const at = (element as SVGGraphicsElement).getScreenCTM() ?? new DOMMatrix();
     const drawn = [...element.querySelectorAll('circle')].filter((circle) => {
       const { fill, stroke } = getComputedStyle(circle);
-      const isSeen = !/^(none|transparent|rgba\(0, 0, 0, 0\))$/.test(fill) || stroke !== 'none';
-      return shown(circle) && isSeen && !circle.hasAttribute('cx');
+      const isPainted = !/^(none|transparent|rgba\(0, 0, 0, 0\))$/.test(fill) || stroke !== 'none';
+      return isVisible(circle) && isPainted && !circle.hasAttribute('cx');
     });
     const radii = drawn.map((circle) => circle.r.baseVal.value);
     const r = (radii.length === 0 ? 0 : Math.min(...radii)) * Math.abs(at.a);
     return { id: element.getAttribute('data-node') ?? '', x: at.e, y: at.f, r };
   });
-  const labels = words.filter(({ kind }) => kind === 'label');
-  const pills = words.filter(({ kind }) => kind === 'pill');
+  const labels = textBoxes.filter(({ kind }) => kind === 'label');
+  const pills = textBoxes.filter(({ kind }) => kind === 'pill');
   const names = labels.filter(({ text }) => nodes.some(({ id }) => id === text));
   // In a large cluster, uninvolved nodes have small names on purpose.
-  const inCrowd = (name: Word): boolean => name.of.querySelector('.label-name.is-small') !== null;
+  const isSmallLabel = (name: TextBox): boolean => name.of.querySelector('.label-name.is-small') !== null;
   for (const { text, px } of names.filter(
-    (name) => name.px < sizes.names - 0.05 && !inCrowd(name),
+    (name) => name.px < sizes.names - 0.05 && !isSmallLabel(name),
   )) {
     // A belief flag can also contain a node name, at the 14 px badge size.
     const isName = labels.find((one) => one.text === text && one.px >= sizes.names - 0.05);
@@ -188,7 +188,7 @@ function inspect(sizes: Sizes): Read {
   labels.forEach((one, index) => {
     for (const other of labels.slice(index + 1)) {
       if (overlap(one, other, 2))
-        faults.push(`over a word: "${one.text}" and "${other.text}" at ${round(one)}`);
+        faults.push(`over a word: "${one.text}" and "${other.text}" at ${formatBox(one)}`);
     }
     for (const pill of pills) {
       if (sizes.clearOfPills && overlap(one, pill, 3))
@@ -213,33 +213,33 @@ function inspect(sizes: Sizes): Read {
     ),
   ].filter(
     (element) =>
-      shown(element) && !unseen(element) && (!isInDialog || isInDialog.contains(element)),
+      isVisible(element) && !isScreenReaderOnly(element) && (!isInDialog || isInDialog.contains(element)),
   );
   const boxes: { name: string; box: Box; element: Element }[] = [];
   for (const element of controls) {
     const isNode = element.hasAttribute('data-node');
-    const whole = element.getBoundingClientRect();
-    const box = seenIn(element);
+    const fullBox = element.getBoundingClientRect();
+    const box = getVisibleBox(element);
     // Skip controls that are almost entirely scrolled out of view.
     if (box.right - box.left < 8 || box.bottom - box.top < 8) continue;
     const name = (element.getAttribute('aria-label') ?? element.textContent ?? '')
       .trim()
       .slice(0, 40);
     if (!isNode) {
-      const small = Math.min(whole.width, whole.height);
+      const small = Math.min(fullBox.width, fullBox.height);
       const isInLabel = element.closest('label') !== null;
       if (small < sizes.hit - 0.5 && !isInLabel)
         faults.push(`hard to hit: "${name}" has ${small} px`);
-      if (whole.width > box.right - box.left + 1 && whole.right > wide + 0.5) {
-        faults.push(`out of sight: "${name}" at ${round(whole)}`);
+      if (fullBox.width > box.right - box.left + 1 && fullBox.right > viewportWidth + 0.5) {
+        faults.push(`out of sight: "${name}" at ${formatBox(fullBox)}`);
       }
       if (
-        whole.left < -0.5 ||
-        whole.right > wide + 0.5 ||
+        fullBox.left < -0.5 ||
+        fullBox.right > viewportWidth + 0.5 ||
         box.top < -0.5 ||
-        box.bottom > high + 0.5
+        box.bottom > viewportHeight + 0.5
       ) {
-        faults.push(`out of sight: "${name}" at ${round(whole)} of ${wide} ${high}`);
+        faults.push(`out of sight: "${name}" at ${formatBox(fullBox)} of ${viewportWidth} ${viewportHeight}`);
       }
       boxes.push({ name, box, element });
     }
@@ -271,7 +271,7 @@ function inspect(sizes: Sizes): Read {
   });
   return {
     faults,
-    texts: words.length,
+    texts: textBoxes.length,
     names: names.length,
     pills: pills.length,
     controls: controls.length,

@@ -1,14 +1,14 @@
 /** Helpers for tests and benchmarks of a one-hour run. */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
-import type { Conclave } from './conclave';
-import { linkTo } from './moments';
+import type { ConclavePage } from './conclave';
+import { createShareLink } from './moments';
 import { expect } from './test';
 
 export const HOUR_MS = 3_600_000;
 
 /** A crash and a restart every 30 s fill the leader bar with elections and markers. */
-const HOUR: Scenario = {
+const ONE_HOUR_SCENARIO: Scenario = {
   v: 2,
   algorithm: 'raft',
   nodes: 5,
@@ -20,13 +20,13 @@ const HOUR: Scenario = {
   ]).flat(),
 };
 
-export function hourLink(): Promise<string> {
-  return linkTo(HOUR);
+export function createOneHourLink(): Promise<string> {
+  return createShareLink(ONE_HOUR_SCENARIO);
 }
 
 /** The first End seeks to the frontier, and the second to the end of the run. */
-export async function toTheEnd({ page, strip, clock }: Conclave): Promise<void> {
-  await strip.focus();
+export async function seekToEndOfHour({ page, leaderBar, clock }: ConclavePage): Promise<void> {
+  await leaderBar.focus();
   await page.keyboard.press('End');
   await page.keyboard.press('End');
   await expect(clock).toContainText('3,600,000.0 ms', { timeout: 180_000 });
@@ -35,7 +35,7 @@ export async function toTheEnd({ page, strip, clock }: Conclave): Promise<void> 
 /**
  * Measures the heap after garbage collection. `all` includes the typed arrays that store the trace.
  */
-export async function heapMb(
+export async function measureHeapMb(
   page: Page,
 ): Promise<{ readonly objects: number; readonly all: number }> {
   const client = await page.context().newCDPSession(page);
@@ -50,19 +50,19 @@ export async function heapMb(
 }
 
 /** Clicks the leader bar at each fraction of its width, and returns how many ms each seek took. */
-export async function seekTo(conclave: Conclave, shares: readonly number[]): Promise<number[]> {
-  const { page, strip } = conclave;
-  const box = await strip.boundingBox();
+export async function timeLeaderBarSeeks(conclave: ConclavePage, fractions: readonly number[]): Promise<number[]> {
+  const { page, leaderBar } = conclave;
+  const box = await leaderBar.boundingBox();
   if (box === null) throw new Error('no strip');
-  const spanMs = Number(await strip.getAttribute('aria-valuemax'));
-  const took: number[] = [];
-  for (const share of shares) {
-    const x = Math.round(box.x + share * box.width);
+  const spanMs = Number(await leaderBar.getAttribute('aria-valuemax'));
+  const durations: number[] = [];
+  for (const fraction of fractions) {
+    const x = Math.round(box.x + fraction * box.width);
     const fromMs = Date.now();
     await page.mouse.click(x, box.y + 14);
     const wantedMs = ((x - box.x) / box.width) * spanMs;
     await expect.poll(() => conclave.ms(), { intervals: [0, 10] }).toBeCloseTo(wantedMs, -1);
-    took.push(Date.now() - fromMs);
+    durations.push(Date.now() - fromMs);
   }
-  return took;
+  return durations;
 }

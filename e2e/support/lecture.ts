@@ -1,12 +1,12 @@
 /** Helpers for presenting a lesson and using the speaker notes window. */
 import type { BrowserContext, Page } from 'playwright/test';
-import { Conclave } from './conclave';
+import { ConclavePage } from './conclave';
 import { expect } from './test';
 
 /** Opens a built-in lesson by searching for words from its title. */
 export async function openLesson(page: Page, title: string): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const conclave = new Conclave(page);
+  const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('Control+k');
   await conclave.dialog.getByRole('combobox').fill(`lesson ${title}`);
@@ -16,24 +16,24 @@ export async function openLesson(page: Page, title: string): Promise<void> {
     .click();
 }
 
-export async function openNotes(page: Page, context: BrowserContext): Promise<Page> {
+export async function openSpeakerNotes(page: Page, context: BrowserContext): Promise<Page> {
   const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('o')]);
   await expect(notes.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
   return notes;
 }
 
 /** Returns the "Up next" text from the speaker notes, once the scene has loaded. */
-export async function nextPress(notes: Page): Promise<string> {
+export async function readUpNext(notes: Page): Promise<string> {
   const next = notes.getByRole('status').filter({ hasText: 'Up next' });
   await expect(next).not.toContainText('is loading');
   return (await next.textContent()) ?? '';
 }
 
-export const LESSON_END = 'Lesson complete';
+export const LESSON_END_HEADING = 'Lesson complete';
 /** An upper bound on the key presses that any lesson needs. */
-export const PRESSES_MAX = 120;
+export const MAX_KEY_PRESSES = 120;
 
-export const answerOf = (scene: string): string => `the answer of “${scene}”`;
+export const getAnswerLabel = (scene: string): string => `the answer of “${scene}”`;
 
 /**
  * Presses Page Down until the lesson ends. Returns the scene titles and revealed answers in the
@@ -42,20 +42,20 @@ export const answerOf = (scene: string): string => `the answer of “${scene}”
 export async function presentToEnd(
   page: Page,
   notes: Page,
-  look: (scene: string) => Promise<void> = () => Promise.resolve(),
+  onScene: (scene: string) => Promise<void> = () => Promise.resolve(),
 ): Promise<readonly string[]> {
-  const room = page.getByRole('complementary', { name: 'Lesson' });
-  const right = room.getByRole('listitem').filter({ hasText: 'Correct.' });
+  const lesson = page.getByRole('complementary', { name: 'Lesson' });
+  const correctAnswer = lesson.getByRole('listitem').filter({ hasText: 'Correct.' });
   const seen: string[] = [];
-  for (let presses = 0; presses < PRESSES_MAX && seen.at(-1) !== LESSON_END; presses++) {
-    await nextPress(notes);
-    const title = (await room.getByRole('heading').textContent()) ?? '';
+  for (let presses = 0; presses < MAX_KEY_PRESSES && seen.at(-1) !== LESSON_END_HEADING; presses++) {
+    await readUpNext(notes);
+    const title = (await lesson.getByRole('heading').textContent()) ?? '';
     if (!seen.includes(title)) {
       seen.push(title);
-      await expect(right, 'nobody has asked for it').toHaveCount(0);
-      await look(title);
-    } else if (!seen.includes(answerOf(title)) && (await right.count()) > 0) {
-      seen.push(answerOf(title));
+      await expect(correctAnswer, 'nobody has asked for it').toHaveCount(0);
+      await onScene(title);
+    } else if (!seen.includes(getAnswerLabel(title)) && (await correctAnswer.count()) > 0) {
+      seen.push(getAnswerLabel(title));
     }
     await page.keyboard.press('PageDown');
   }

@@ -1,48 +1,48 @@
 /** Helpers for using action menus by mouse and by keyboard. */
 import type { Locator, Page } from 'playwright/test';
-import type { Conclave } from './conclave';
+import type { ConclavePage } from './conclave';
 import { expect } from './test';
 
 /** An exact name, or a pattern for an item whose name contains varying numbers. */
-export type Entry = string | RegExp;
+export type MenuItemName = string | RegExp;
 
-function entry(page: Page, name: Entry): Locator {
+function getMenuItem(page: Page, name: MenuItemName): Locator {
   return page.getByRole('menuitem', typeof name === 'string' ? { name, exact: true } : { name });
 }
 
 /** Clicks each item of `path` in the open menu. */
-export async function clickThrough(page: Page, path: readonly Entry[]): Promise<void> {
-  for (const name of path) await entry(page, name).click();
+export async function selectMenuPathByMouse(page: Page, path: readonly MenuItemName[]): Promise<void> {
+  for (const name of path) await getMenuItem(page, name).click();
   await expect(page.getByRole('menu')).toHaveCount(0);
 }
 
 /** Selects each item of `path` in the open menu with the arrow keys and Enter. */
-export async function keyThrough(page: Page, path: readonly Entry[]): Promise<void> {
+export async function selectMenuPathByKeyboard(page: Page, path: readonly MenuItemName[]): Promise<void> {
   for (const name of path) {
-    const wanted = entry(page, name);
-    await expect(wanted).toBeVisible();
+    const target = getMenuItem(page, name);
+    await expect(target).toBeVisible();
     const items = page.getByRole('menuitem');
     await expect(items.first(), 'the menu takes the focus').toBeFocused();
     const count = await items.count();
     for (let presses = 0; presses < count; presses += 1) {
-      if (await wanted.evaluate((item) => item === document.activeElement)) break;
+      if (await target.evaluate((item) => item === document.activeElement)) break;
       await page.keyboard.press('ArrowDown');
     }
-    await expect(wanted).toBeFocused();
+    await expect(target).toBeFocused();
     await page.keyboard.press('Enter');
   }
   await expect(page.getByRole('menu')).toHaveCount(0);
 }
 
 /** Uses the More button in the node's toolbar. */
-export async function moreByMouse(conclave: Conclave, id: string): Promise<void> {
+export async function openNodeMenuByMouse(conclave: ConclavePage, id: string): Promise<void> {
   await conclave.node(id).click();
   await conclave.toolbar(id).getByRole('button', { name: 'More' }).click();
   await expect(conclave.page.getByRole('menu', { name: id, exact: true })).toBeVisible();
 }
 
 /** Presses the node's digit and then M. */
-export async function moreByKey(conclave: Conclave, id: string): Promise<void> {
+export async function openNodeMenuByKeyboard(conclave: ConclavePage, id: string): Promise<void> {
   await conclave.page.keyboard.press(id.slice(1));
   await expect(conclave.node(id)).toHaveAttribute('aria-pressed', 'true');
   await conclave.page.keyboard.press('m');
@@ -50,19 +50,19 @@ export async function moreByKey(conclave: Conclave, id: string): Promise<void> {
 }
 
 /** Clicks the link 40% of the way from `from` to `to`. */
-export async function linkByMouse(conclave: Conclave, from: string, to: string): Promise<void> {
-  const [a, b] = [await conclave.middleOf(from), await conclave.middleOf(to)];
+export async function openLinkMenuByMouse(conclave: ConclavePage, from: string, to: string): Promise<void> {
+  const [a, b] = [await conclave.getNodeCenter(from), await conclave.getNodeCenter(to)];
   await conclave.page.mouse.click(a.x + (b.x - a.x) * 0.4, a.y + (b.y - a.y) * 0.4);
   await expect(conclave.page.getByRole('menu', { name: /^Link/ })).toBeVisible();
 }
 
 /** Presses the digit of `from` and L, and then selects `to`. */
-export async function linkByKey(conclave: Conclave, from: string, to: string): Promise<void> {
+export async function openLinkMenuByKeyboard(conclave: ConclavePage, from: string, to: string): Promise<void> {
   await conclave.page.keyboard.press(from.slice(1));
   await expect(conclave.node(from)).toHaveAttribute('aria-pressed', 'true');
   await conclave.page.keyboard.press('l');
-  const wanted = entry(conclave.page, to);
-  await expect(wanted).toBeVisible();
-  await wanted.press('Enter');
+  const target = getMenuItem(conclave.page, to);
+  await expect(target).toBeVisible();
+  await target.press('Enter');
   await expect(conclave.page.getByRole('menu', { name: /^Link/ })).toBeVisible();
 }

@@ -5,10 +5,10 @@
 import type { Scenario } from '../../src/scenario/types';
 
 /** Scenario settings other than the nodes and the seed. */
-export type More = Pick<Scenario, 'params' | 'workload'>;
+export type ScenarioExtras = Pick<Scenario, 'params' | 'workload'>;
 
 /** Algorithms that are not listed use their defaults. */
-const GIVEN: { readonly [algorithm: string]: More } = {
+const SERVICE_SETTINGS: { readonly [algorithm: string]: ScenarioExtras } = {
   etcd: { params: { replicas: 3, ttlMs: 3000, keepAliveMs: 1000 } },
   consul: {
     params: {
@@ -27,23 +27,23 @@ const GIVEN: { readonly [algorithm: string]: More } = {
 };
 
 /** The algorithms whose candidates get leadership from a coordination service. */
-export const SERVICES: readonly string[] = Object.keys(GIVEN);
+export const SERVICE_ALGORITHMS: readonly string[] = Object.keys(SERVICE_SETTINGS);
 
 /** The algorithm that each workload is tested with. */
-export const WORKLOADS = [
+export const WORKLOAD_ALGORITHM_PAIRS = [
   ['payments', 'raft'],
   ['orchestrator', 'bully'],
   ['register', 'etcd'],
 ] as const;
 
-export function moreOf(algorithm: string): More {
-  return GIVEN[algorithm] ?? {};
+export function getServiceSettings(algorithm: string): ScenarioExtras {
+  return SERVICE_SETTINGS[algorithm] ?? {};
 }
 
 /**
  * Returns the time by which a run has its first leader. Services take longer, because they first
  * elect their own.
  */
-export function restMs(algorithm: string): number {
-  return SERVICES.includes(algorithm) ? 5000 : 1200;
+export function getSteadyStateMs(algorithm: string): number {
+  return SERVICE_ALGORITHMS.includes(algorithm) ? 5000 : 1200;
 }

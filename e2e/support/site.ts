@@ -10,7 +10,7 @@ import { serve } from '../../scripts/lib/staticServer.mjs';
 
 const LOOPBACK = '127.0.0.1';
 
-export interface Site {
+export interface TestSite {
   /** The served folder. Tests may modify its files. */
   readonly folder: string;
   readonly port: number;
@@ -19,7 +19,7 @@ export interface Site {
   readonly close: () => Promise<void>;
 }
 
-async function closed(server: Server): Promise<void> {
+async function closeServer(server: Server): Promise<void> {
   if (!server.listening) return;
   server.close();
   server.closeAllConnections();
@@ -27,7 +27,7 @@ async function closed(server: Server): Promise<void> {
 }
 
 /** Serves a temporary copy of `dist`. */
-export async function siteOfPage(): Promise<Site> {
+export async function serveBuiltApp(): Promise<TestSite> {
   const folder = mkdtempSync(join(tmpdir(), 'conclave-site-'));
   cpSync(resolve('dist'), folder, { recursive: true });
   const server = await serve(folder, { host: LOOPBACK, port: 0 });
@@ -44,18 +44,18 @@ export async function siteOfPage(): Promise<Site> {
     },
     port: (server.address() as AddressInfo).port,
     close: async () => {
-      await closed(server);
+      await closeServer(server);
       rmSync(folder, { recursive: true, force: true });
     },
   };
 }
 
 /** Serves a single HTML page, to act as a third-party site. */
-export async function siteOfHtml(html: string): Promise<Pick<Site, 'port' | 'close'>> {
+export async function serveHtmlPage(html: string): Promise<Pick<TestSite, 'port' | 'close'>> {
   const server = createServer((_, response) => {
     response.writeHead(200, { 'Content-Type': 'text/html; charset=utf-8' }).end(html);
   });
   server.listen(0, LOOPBACK);
   await once(server, 'listening');
-  return { port: (server.address() as AddressInfo).port, close: () => closed(server) };
+  return { port: (server.address() as AddressInfo).port, close: () => closeServer(server) };
 }

@@ -7,12 +7,12 @@ import type { Browser, BrowserContext, Page } from 'playwright/test';
 import { test as base, expect as slowly } from 'playwright/test';
 
 /** Most conditions become true within a frame or two, so poll faster than Playwright's default. */
-const LOOKS_MS = [10, 20, 40, 80, 160];
+const POLL_INTERVALS_MS = [10, 20, 40, 80, 160];
 
 export const expect = Object.assign(slowly.configure({}), {
-  poll: ((look, options = {}) =>
-    slowly.poll(look, {
-      intervals: LOOKS_MS,
+  poll: ((getValue, options = {}) =>
+    slowly.poll(getValue, {
+      intervals: POLL_INTERVALS_MS,
       ...(typeof options === 'string' ? { message: options } : options),
     })) satisfies typeof slowly.poll as typeof slowly.poll,
 });
@@ -27,21 +27,21 @@ export const SLOW = { tag: '@slow' };
 export const LONG = { tag: '@long' };
 
 /** Tags all but one variant of a parameterized test as slow. */
-export const slowUnless = (stays: boolean): { readonly tag?: string } => (stays ? {} : SLOW);
+export const slowUnless = (isQuick: boolean): { readonly tag?: string } => (isQuick ? {} : SLOW);
 
-export interface Guard {
+export interface ConclaveFixtures {
   /**
    * Gives the test its own browser context. Needed for permanent changes such as installing a fake
    * clock.
    */
-  readonly alone: boolean;
+  readonly isolatedContext: boolean;
   /** Speeds up playback and animations by this factor. */
-  readonly hurry: number;
+  readonly speedFactor: number;
   /**
    * If false, idle callbacks run only at their timeout, which delays prefetching as long as
    * possible.
    */
-  readonly rests: boolean;
+  readonly runsIdleCallbacks: boolean;
   /** Patterns for the errors that this test causes on purpose. */
   readonly tolerated: readonly RegExp[];
   /** The errors seen so far, one line each. */
@@ -51,7 +51,7 @@ export interface Guard {
 }
 
 /** A browser context that is reused across tests to save startup time. */
-interface Kept {
+interface SharedContext {
   readonly context: BrowserContext;
   /**
    * A page that stays on the app's origin to keep the renderer process alive. Null for an isolated
@@ -63,12 +63,12 @@ interface Kept {
 }
 
 /** URL schemes that do not use the network. */
-const LOCAL = /^(about|blob|data):/;
+const LOCAL_SCHEMES = /^(about|blob|data):/;
 
-export const test = base.extend<Guard, { readonly kept: Map<string, Kept> }>({
-  alone: [false, { option: true }],
-  hurry: [1, { option: true }],
-  rests: [true, { option: true }],
+export const test = base.extend<ConclaveFixtures, { readonly kept: Map<string, SharedContext> }>({
+  isolatedContext: [false, { option: true }],
+  speedFactor: [1, { option: true }],
+  runsIdleCallbacks: [true, { option: true }],
   tolerated: [[], { option: true }],
 
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of the fixtures from this pattern
@@ -79,7 +79,7 @@ export const test = base.extend<Guard, { readonly kept: Map<string, Kept> }>({
   kept: [
     // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of the fixtures from this pattern
     async ({}, use) => {
-      const kept = new Map<string, Kept>();
+      const kept = new Map<string, SharedContext>();
       await use(kept);
       for (const { context } of kept.values()) await context.close();
     },
@@ -95,19 +95,19 @@ export const test = base.extend<Guard, { readonly kept: Map<string, Kept> }>({
   },
 
   context: async (
-    { browser, kept, looks, alone, baseURL, hurry, rests, troubles, tolerated },
+    { browser, kept, looks, isolatedContext, baseURL, speedFactor, runsIdleCallbacks, troubles, tolerated },
     use,
   ) => {
-    const key = `${hurry} ${rests} ${looks}`;
+    const key = `${speedFactor} ${runsIdleCallbacks} ${looks}`;
     const one =
-      (alone ? undefined : kept.get(key)) ??
-      (await newContext(browser, baseURL, { hurry, rests }, !alone));
-    if (!alone) kept.set(key, one);
+      (isolatedContext ? undefined : kept.get(key)) ??
+      (await newContext(browser, baseURL, { speedFactor, runsIdleCallbacks }, !isolatedContext));
+    if (!isolatedContext) kept.set(key, one);
     const seen = troubles as string[];
     one.troubles = seen;
     await use(one.context);
-    if (alone) await one.context.close();
-    else await leaveNothing(one);
+    if (isolatedContext) await one.context.close();
+    else await resetContext(one);
     const unexpected = seen.filter((line) => !tolerated.some((pattern) => pattern.test(line)));
     slowly(unexpected, 'nothing is refused, thrown, logged as an error or sent away').toEqual([]);
   },
@@ -116,22 +116,22 @@ export const test = base.extend<Guard, { readonly kept: Map<string, Kept> }>({
 async function newContext(
   browser: Browser,
   baseURL = '',
-  { hurry, rests }: Pick<Guard, 'hurry' | 'rests'>,
-  outlives: boolean,
-): Promise<Kept> {
+  { speedFactor, runsIdleCallbacks }: Pick<ConclaveFixtures, 'speedFactor' | 'runsIdleCallbacks'>,
+  isShared: boolean,
+): Promise<SharedContext> {
   // Playwright applies the current test's options to the new context.
   const context = await browser.newContext();
-  const keeper = outlives ? await context.newPage() : null;
+  const keeper = isShared ? await context.newPage() : null;
   await keeper?.goto(new URL('favicon.svg', baseURL).href);
-  const one: Kept = { context, keeper, troubles: [] };
-  await watch(context, new URL(baseURL).origin, (trouble) => one.troubles.push(trouble));
-  await context.addInitScript(hurryPage, hurry);
-  if (!rests) await context.addInitScript(neverIdle);
+  const one: SharedContext = { context, keeper, troubles: [] };
+  await watchForErrors(context, new URL(baseURL).origin, (error) => one.troubles.push(error));
+  await context.addInitScript(speedUpClock, speedFactor);
+  if (!runsIdleCallbacks) await context.addInitScript(delayIdleCallbacks);
   return one;
 }
 
 /** Closes pages and clears storage and permissions for the next test. */
-async function leaveNothing({ context, keeper }: Kept): Promise<void> {
+async function resetContext({ context, keeper }: SharedContext): Promise<void> {
   for (const page of context.pages()) if (page !== keeper) await page.close();
   await keeper?.evaluate(() => localStorage.clear());
   await context.clearPermissions();
@@ -141,37 +141,37 @@ async function leaveNothing({ context, keeper }: Kept): Promise<void> {
  * Runs in the page. Speeds up frame timestamps and timeouts between 0.6 and 3 s. Shorter timeouts
  * belong to gestures and longer ones give reading time, so both are unchanged.
  */
-function hurryPage(times: number): void {
+function speedUpClock(factor: number): void {
   const frame = window.requestAnimationFrame.bind(window);
-  window.requestAnimationFrame = (callback) => frame((ms) => callback(ms * times));
-  const timer = window.setTimeout.bind(window) as (...given: unknown[]) => number;
-  const sooner = (callback: unknown, ms = 0, ...given: unknown[]): number =>
-    timer(callback, ms > 600 && ms < 3000 ? ms / times : ms, ...given);
-  window.setTimeout = sooner as typeof window.setTimeout;
+  window.requestAnimationFrame = (callback) => frame((ms) => callback(ms * factor));
+  const timer = window.setTimeout.bind(window) as (...args: unknown[]) => number;
+  const fastSetTimeout = (callback: unknown, ms = 0, ...args: unknown[]): number =>
+    timer(callback, ms > 600 && ms < 3000 ? ms / factor : ms, ...args);
+  window.setTimeout = fastSetTimeout as typeof window.setTimeout;
 }
 
 /** Runs in the page. Makes each idle callback wait for its full timeout. */
-function neverIdle(): void {
+function delayIdleCallbacks(): void {
   const deadline = { didTimeout: true, timeRemaining: () => 0 };
   window.requestIdleCallback = (callback, options) =>
     window.setTimeout(() => callback(deadline), options?.timeout);
 }
 
-async function watch(
+async function watchForErrors(
   context: BrowserContext,
   origin: string,
-  tell: (trouble: string) => void,
+  report: (error: string) => void,
 ): Promise<void> {
-  context.on('weberror', (problem) => tell(`uncaught: ${String(problem.error())}`));
+  context.on('weberror', (problem) => report(`uncaught: ${String(problem.error())}`));
   context.on('console', (message) => {
-    if (message.type() === 'error') tell(`console: ${message.text()}`);
+    if (message.type() === 'error') report(`console: ${message.text()}`);
   });
   context.on('request', (request) => {
     const url = request.url();
-    if (!LOCAL.test(url) && new URL(url).origin !== origin) tell(`request left: ${url}`);
+    if (!LOCAL_SCHEMES.test(url) && new URL(url).origin !== origin) report(`request left: ${url}`);
   });
   await context.exposeBinding('reportViolation', (_, line: string) => {
-    tell(`policy: ${line}`);
+    report(`policy: ${line}`);
   });
   await context.addInitScript(() => {
     const report = (window as unknown as { reportViolation: (line: string) => void })

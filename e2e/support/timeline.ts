@@ -1,18 +1,18 @@
 /** The page object for the timeline. */
 import type { Locator } from 'playwright/test';
-import { plotOf, xOf, yOf } from '../../src/scene/timeline/picture';
+import { computePlotArea, timeToX, laneToY } from '../../src/scene/timeline/picture';
 import type { TimelineView } from '../../src/scene/timeline/types';
-import type { Conclave } from './conclave';
+import type { ConclavePage } from './conclave';
 import { expect } from './test';
 
-export class Timeline {
+export class TimelinePage {
   readonly region: Locator;
   /** The grid with one row per node. It receives keyboard input. */
   readonly grid: Locator;
   readonly divider: Locator;
   readonly list: Locator;
 
-  constructor(readonly conclave: Conclave) {
+  constructor(readonly conclave: ConclavePage) {
     const { page } = conclave;
     this.region = page.getByRole('region', { name: /^Timeline/ });
     this.grid = this.region.getByRole('grid');
@@ -42,8 +42,8 @@ export class Timeline {
 
   /** The visible time range, read from its label: "1,100 ms to 1,500 ms (400 ms)". */
   async window(): Promise<{ readonly fromMs: number; readonly toMs: number }> {
-    const told = this.region.getByRole('group', { name: /^[\d,.]+ ms to .+ \(.+\)$/ });
-    const name = (await told.getAttribute('aria-label')) ?? '';
+    const label = this.region.getByRole('group', { name: /^[\d,.]+ ms to .+ \(.+\)$/ });
+    const name = (await label.getAttribute('aria-label')) ?? '';
     const [, from = '', to = ''] = /^([\d,.]+) ms to ([\d,.]+) ms/.exec(name) ?? [];
     return { fromMs: Number(from.replaceAll(',', '')), toMs: Number(to.replaceAll(',', '')) };
   }
@@ -65,7 +65,7 @@ export class Timeline {
     const { fromMs, toMs } = await this.window();
     const window = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
     const view = { width: box.width, height: box.height, window } as TimelineView;
-    const plot = plotOf(view, lanes);
-    return { x: box.x + xOf(plot, ms * 1000), y: box.y + yOf(plot, lane) };
+    const plot = computePlotArea(view, lanes);
+    return { x: box.x + timeToX(plot, ms * 1000), y: box.y + laneToY(plot, lane) };
   }
 }

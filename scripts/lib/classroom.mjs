@@ -16,15 +16,15 @@ import { LOOPBACK, ROOT, exitWithError } from './project.mjs';
 export async function prepareClassroom({ port, source, host, commandName }) {
   const built = await import(pathToFileURL(join(ROOT, 'dist-cli/library.js')).href);
   /** @type {Classroom} */
-  const { LESSON_FILE, addressesIn, openingOf, pictureOf, processIo } = built.classroom;
-  const [first, ...others] = host === undefined ? addressesIn(networkInterfaces()) : [host];
+  const { LESSON_FILE, listLanAddresses, resolveStartContent, renderQrCode, createProcessIo } = built.classroom;
+  const [first, ...others] = host === undefined ? listLanAddresses(networkInterfaces()) : [host];
   const address =
     first ??
     exitWithError(
       'No local network was found. Connect to the same network as your students, or specify an address with --host.',
     );
   const opening =
-    source === undefined ? null : await openingOf(source, processIo(ROOT)).catch(exitOnCliError);
+    source === undefined ? null : await resolveStartContent(source, createProcessIo(ROOT)).catch(exitOnCliError);
   /** @param {string | undefined} lesson */
   const toServerOptions = (lesson) => ({
     ...(opening && { opening: opening.address }),
@@ -40,7 +40,7 @@ export async function prepareClassroom({ port, source, host, commandName }) {
         : { host: address, port, ...toServerOptions(opening?.lesson?.forClass) },
     lines: [
       `Students can join at ${url}`,
-      ...(process.stdout.isTTY ? ['', ...pictureOf(url), ''] : []),
+      ...(process.stdout.isTTY ? ['', ...renderQrCode(url), ''] : []),
       ...(others.length > 0
         ? [
             "If students cannot connect, try one of this computer's other addresses:",

@@ -3,33 +3,33 @@
  * their conditions have a separate suite.
  */
 import { describe, expect, it } from 'vitest';
-import type { AnyMessage, FieldKind, Part, PartState, Step } from '../engine/protocol';
+import type { AnyMessage, FieldKind, ProtocolLayer, LayerState, Step } from '../engine/protocol';
 import { freezeDeep } from '../engine/testing/freeze';
-import { part } from '../lib/testing/amount';
-import { getCategory } from '../properties/category';
+import { sampleTestCases } from '../lib/testing/amount';
+import { getPropertyCategory } from '../properties/category';
 import { loadProperties } from '../properties/registry';
-import { isComplete } from './testing/complete';
-import { calm, variants, presetsOf, run, seated, spec, switched } from './testing/variants';
-import { examplesOf, hasOwnScenarios, wordsWithExamples } from '../scenario/examples';
+import { isCompleteAlgorithm } from './testing/complete';
+import { createFaultFreeRunSpec, allVariants, listVariantScenarios, runToCompletion, createPresetRunSpec, createFaultyRunSpec, listParamVariations } from './testing/variants';
+import { getAlgorithmPresets, hasOwnScenarios, getTextsWithPresets } from '../scenario/examples';
 
-describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, one) => {
+describe.each(sampleTestCases(allVariants).map((one) => [one.name, one] as const))('%s', (_, one) => {
   const { algorithm } = one;
-  const { face } = algorithm;
-  const texts = face.texts.en;
+  const { presentation } = algorithm;
+  const texts = presentation.texts.en;
 
   it("produces the same hash with or without an observer, and a different hash for another seed", () => {
-    const hash = run(spec(one, 5, 'a'), null).hash();
-    expect(run(spec(one, 5, 'a'), () => undefined).hash()).toBe(hash);
-    expect(run(spec(one, 5, 'b'), null).hash()).not.toBe(hash);
+    const hash = runToCompletion(createFaultyRunSpec(one, 5, 'a'), null).hash();
+    expect(runToCompletion(createFaultyRunSpec(one, 5, 'a'), () => undefined).hash()).toBe(hash);
+    expect(runToCompletion(createFaultyRunSpec(one, 5, 'b'), null).hash()).not.toBe(hash);
   });
 
   it('has properties of its own to check', async () => {
-    const categories = (await loadProperties(algorithm.id)).map(getCategory);
+    const categories = (await loadProperties(algorithm.id)).map(getPropertyCategory);
     expect(categories.filter((category) => category !== 'simulator')).not.toEqual([]);
   });
 
   it("never mutates past states or messages, and keeps its state JSON-serializable", () => {
-    run(spec(one, 5, 'frozen', { disk: { loUs: 500, hiUs: 4000 } }), (step) => {
+    runToCompletion(createFaultyRunSpec(one, 5, 'frozen', { disk: { loUs: 500, hiUs: 4000 } }), (step) => {
       freezeDeep(step.before);
       freezeDeep(step.message);
       for (const effect of step.effects) if (effect.do === 'send') freezeDeep(effect.message);
@@ -43,11 +43,11 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
     let restarts = 0;
     // Durable state before the step, because a restart may itself write to disk.
     const durable = new Map<string, object>();
-    run(spec(one, 5, 'restart'), (step) => {
+    runToCompletion(createFaultyRunSpec(one, 5, 'restart'), (step) => {
       const { event, world } = step;
       if (event.kind === 'restart') {
         restarts++;
-        expect((step.before as PartState).stable).toEqual(durable.get(step.node as string));
+        expect((step.before as LayerState).stable).toEqual(durable.get(step.node as string));
       }
       for (const id of world.candidates) durable.set(id, world.node(id).durable);
     });
@@ -56,8 +56,8 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
 
   it("elects a leader in fault-free clusters of 1 to 25 nodes", () => {
     for (let nodes = 1; nodes <= 25; nodes++) {
-      const kernel = run(calm(one, nodes), null);
-      expect(kernel.view.seats, `${nodes} nodes`).toHaveLength(1);
+      const kernel = runToCompletion(createFaultFreeRunSpec(one, nodes), null);
+      expect(kernel.view.leaderships, `${nodes} nodes`).toHaveLength(1);
     }
   });
 
@@ -68,15 +68,15 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
         if (effect.do === 'send') seen.set(effect.message.type, effect.message);
       }
     };
-    run(spec(one, 5, 'words'), note);
-    run(calm(one, 5), note);
-    for (const more of switched(one)) run(spec(more, 5, 'words'), note);
+    runToCompletion(createFaultyRunSpec(one, 5, 'words'), note);
+    runToCompletion(createFaultFreeRunSpec(one, 5), note);
+    for (const more of listParamVariations(one)) runToCompletion(createFaultyRunSpec(more, 5, 'words'), note);
     // Some messages are sent only in response to a user action.
-    for (const document of presetsOf(one)) run(seated(one.whole, document), note);
+    for (const document of listVariantScenarios(one)) runToCompletion(createPresetRunSpec(one.whole, document), note);
     // A message type is declared by the node kind that handles it.
     const kinds = Object.values(algorithm.kinds);
     const parts = kinds.map((kind) => kind.parts[kind.order[0] ?? '']);
-    const own = Object.assign({}, ...parts.map((part) => part?.messages)) as Part['messages'];
+    const own = Object.assign({}, ...parts.map((part) => part?.messages)) as ProtocolLayer['messages'];
     // Messages of embedded layers are prefixed with the layer name. Not all of them need to be sent
     // here.
     const embedded = kinds.flatMap((kind) =>
@@ -88,18 +88,18 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
           ),
         ),
     );
-    const schemas: Part['messages'] = { ...own, ...Object.fromEntries(embedded) };
+    const schemas: ProtocolLayer['messages'] = { ...own, ...Object.fromEntries(embedded) };
     for (const [type, message] of seen) {
       const schema = schemas[type];
       const fields = Object.keys(message).filter((field) => field !== 'type');
       const declared = Object.keys(schema ?? {}).filter(
-        (field) => fields.includes(field) || !isMaybe(schema?.[field]),
+        (field) => fields.includes(field) || !isOptionalField(schema?.[field]),
       );
       if (schema?.['*'] === undefined) expect(fields.sort(), type).toEqual(declared.sort());
-      const look = face.messages[type]?.(message);
-      expect(texts[look?.word ?? ''], `word of ${type}`).toBeTypeOf('string');
-      expect((look?.initial ?? '').length, `initial of ${type}`).toBeGreaterThan(0);
-      expect(face.routine(message)).toBeTypeOf('boolean');
+      const style = presentation.messages[type]?.(message);
+      expect(texts[style?.word ?? ''], `word of ${type}`).toBeTypeOf('string');
+      expect((style?.initial ?? '').length, `initial of ${type}`).toBeGreaterThan(0);
+      expect(presentation.routine(message)).toBeTypeOf('boolean');
     }
     const outer = [...seen.keys()].filter((type) => !type.includes('/'));
     expect(outer.sort()).toEqual(Object.keys(own).sort());
@@ -107,18 +107,18 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
 
   it("has text for every role, timer and parameter", () => {
     const roles = new Set<string>();
-    run(spec(one, 5, 'roles'), (step) => {
+    runToCompletion(createFaultyRunSpec(one, 5, 'roles'), (step) => {
       for (const effect of step.effects) if (effect.do === 'becomes') roles.add(effect.role);
     });
     for (const role of roles)
-      expect(texts[face.roles[role]?.word ?? ''], role).toBeTypeOf('string');
-    for (const wait of Object.values(face.waits)) expect(texts[wait.word]).toBeTypeOf('string');
+      expect(texts[presentation.roles[role]?.word ?? ''], role).toBeTypeOf('string');
+    for (const wait of Object.values(presentation.waits)) expect(texts[wait.word]).toBeTypeOf('string');
     for (const param of algorithm.params)
       expect(texts[param.help], param.name).toBeTypeOf('string');
-    const { assumes, differs } = face.about;
+    const { assumes, differs } = presentation.about;
     expect(assumes).not.toEqual([]);
-    if (isComplete(algorithm.id)) expect(differs).not.toEqual([]);
-    for (const { key } of face.deviations ?? []) expect(differs).toContain(key);
+    if (isCompleteAlgorithm(algorithm.id)) expect(differs).not.toEqual([]);
+    for (const { key } of presentation.deviations ?? []) expect(differs).toContain(key);
     for (const key of [...assumes, ...differs]) expect(texts[key], key).toBeTypeOf('string');
   });
 
@@ -132,10 +132,10 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
   });
 
   it("provides a value for every placeholder in its captions", () => {
-    run(spec(one, 5, 'says'), (step) => {
+    runToCompletion(createFaultyRunSpec(one, 5, 'says'), (step) => {
       for (const effect of step.effects) {
         if (effect.do !== 'rule') continue;
-        const phrase = face.sentences[effect.id]?.(step) ?? null;
+        const phrase = presentation.sentences[effect.id]?.(step) ?? null;
         if (phrase === null) continue;
         // A caption with a count has two plural forms instead of a single key.
         const text = texts[phrase.key] ?? texts[`${phrase.key}_other`];
@@ -151,17 +151,17 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
   });
 
   it("has scenarios with titles and descriptions", () => {
-    const words = wordsWithExamples(algorithm);
-    expect(examplesOf(algorithm).length).toBeGreaterThanOrEqual(isComplete(algorithm.id) ? 4 : 1);
+    const presetTexts = getTextsWithPresets(algorithm);
+    expect(getAlgorithmPresets(algorithm).length).toBeGreaterThanOrEqual(isCompleteAlgorithm(algorithm.id) ? 4 : 1);
     // The default scenarios carry their texts directly, not as keys.
     if (!hasOwnScenarios(algorithm.id)) return;
-    for (const preset of examplesOf(algorithm)) {
-      expect(words[preset.title], preset.id).toBeTypeOf('string');
-      expect(words[preset.watch], preset.id).toBeTypeOf('string');
+    for (const preset of getAlgorithmPresets(algorithm)) {
+      expect(presetTexts[preset.title], preset.id).toBeTypeOf('string');
+      expect(presetTexts[preset.watch], preset.id).toBeTypeOf('string');
     }
   });
 });
 
-function isMaybe(kind: FieldKind | undefined): boolean {
+function isOptionalField(kind: FieldKind | undefined): boolean {
   return typeof kind === 'object' && 'maybe' in kind;
 }

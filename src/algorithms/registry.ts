@@ -5,11 +5,11 @@
 import type { Algorithm } from '../engine/protocol';
 
 /** The exports of an algorithm's index file. */
-export interface Loaded {
+export interface AlgorithmModule {
   readonly algorithm: Algorithm;
 }
 
-export interface Entry {
+export interface AlgorithmEntry {
   readonly id: string;
   /** The display name. */
   readonly name: string;
@@ -18,10 +18,10 @@ export interface Entry {
    * enable them.
    */
   readonly fifo?: true;
-  readonly load: () => Promise<Loaded>;
+  readonly load: () => Promise<AlgorithmModule>;
 }
 
-export const registry: readonly Entry[] = [
+export const algorithmRegistry: readonly AlgorithmEntry[] = [
   { id: 'raft', name: 'Raft', load: () => import('./raft/index') },
   { id: 'bully', name: 'Bully', load: () => import('./bully/index') },
   { id: 'ring', name: 'Ring', fifo: true, load: () => import('./ring/index') },
@@ -35,12 +35,12 @@ export const registry: readonly Entry[] = [
 ];
 
 export function assumesFifo(id: string): boolean {
-  return registry.some((line) => line.id === id && line.fifo === true);
+  return algorithmRegistry.some((candidate) => candidate.id === id && candidate.fifo === true);
 }
 
 /** Loads an algorithm by ID; returns null if the ID is unknown. */
 export async function loadAlgorithm(id: string): Promise<Algorithm | null> {
-  const entry = registry.find((line) => line.id === id);
+  const entry = algorithmRegistry.find((candidate) => candidate.id === id);
   if (entry === undefined) return null;
   return (await entry.load()).algorithm;
 }

@@ -3,15 +3,15 @@
  * hold exactly when it is applied.
  */
 import { describe, expect, it } from 'vitest';
-import type { Guard, Guards, Step } from '../engine/protocol';
-import { part } from '../lib/testing/amount';
-import { applies } from '../sdk/conditions';
-import { isComplete } from './testing/complete';
-import type { One } from './testing/variants';
-import { everyRule, variants, run, spec } from './testing/variants';
+import type { RuleCondition, RuleConditionTable, Step } from '../engine/protocol';
+import { sampleTestCases } from '../lib/testing/amount';
+import { doesRuleApply } from '../sdk/conditions';
+import { isCompleteAlgorithm } from './testing/complete';
+import type { VariantUnderTest } from './testing/variants';
+import { exerciseAllRules, allVariants, runToCompletion, createFaultyRunSpec } from './testing/variants';
 
 /** Pairs of a rule ID and the function that evaluates its conditions. */
-type Asked = readonly (readonly [string, Guards[string]])[];
+type GuardEntries = readonly (readonly [string, RuleConditionTable[string]])[];
 
 interface Tally {
   steps: number;
@@ -26,7 +26,7 @@ interface Tally {
  * Checks a condition written as one comparison (`its term <= currentTerm`) against its displayed
  * values (`2 = 2`).
  */
-function isTrue({ text, value, holds }: Guard): boolean {
+function isConsistentWithValues({ text, value, holds }: RuleCondition): boolean {
   const signs = [...text.matchAll(/ (<=|>=|<|=|>) /g)].map(([, sign]) => sign ?? '');
   const found = /^-?\d+ ([<=>]) -?\d+$/.exec(value)?.[1];
   if (signs.length !== 1 || found === undefined) return true;
@@ -34,21 +34,21 @@ function isTrue({ text, value, holds }: Guard): boolean {
 }
 
 /** Throws unless each rule's conditions agree with whether the step applied it. */
-function agree(guards: Asked, step: Step, tally: Tally): void {
+function assertGuardsMatchStep(guards: GuardEntries, step: Step, tally: Tally): void {
   const applied = new Set<string>();
   for (const effect of step.effects) if (effect.do === 'rule') applied.add(effect.id);
-  for (const [id, ask] of guards) {
-    const found = ask(step);
-    if (applies(found) !== applied.has(id)) {
+  for (const [id, evaluate] of guards) {
+    const found = evaluate(step);
+    if (doesRuleApply(found) !== applied.has(id)) {
       const { number, kind } = step.event;
       const where = `event ${number} (${kind} ${step.message?.type ?? ''}) at ${step.node}`;
-      const said = JSON.stringify(found);
-      throw new Error(`${id} was ${applied.has(id) ? '' : 'not '}applied in ${where}: ${said}`);
+      const details = JSON.stringify(found);
+      throw new Error(`${id} was ${applied.has(id) ? '' : 'not '}applied in ${where}: ${details}`);
     }
     for (const guard of found ?? []) {
       const { text, value } = guard;
       const isWritten = text !== '' && !/undefined|NaN|object/.test(`${text} ${value}`);
-      if (!isWritten || !isTrue(guard)) throw new Error(`${id} says "${text}", "${value}"`);
+      if (!isWritten || !isConsistentWithValues(guard)) throw new Error(`${id} says "${text}", "${value}"`);
     }
     if (found !== null) (applied.has(id) ? tally.held : tally.failed).add(id);
   }
@@ -56,23 +56,23 @@ function agree(guards: Asked, step: Step, tally: Tally): void {
 }
 
 /** The results of the runs that exercise every rule. */
-interface Judgement {
+interface RuleCoverage {
   readonly applied: ReadonlySet<string>;
   readonly tally: Tally;
   /** The error from the first step with a wrong condition. */
   readonly wrong: Error | null;
 }
 
-function judge(one: One): Judgement {
+function measureRuleCoverage(variant: VariantUnderTest): RuleCoverage {
   const applied = new Set<string>();
-  const guards: Asked = Object.entries(one.guards);
+  const guards: GuardEntries = Object.entries(variant.guards);
   const tally: Tally = { steps: 0, held: new Set(), failed: new Set() };
   let wrong: Error | null = null;
-  everyRule(one, (step) => {
+  exerciseAllRules(variant, (step) => {
     for (const effect of step.effects) if (effect.do === 'rule') applied.add(effect.id);
     if (wrong !== null) return;
     try {
-      agree(guards, step, tally);
+      assertGuardsMatchStep(guards, step, tally);
     } catch (error) {
       wrong = error as Error;
     }
@@ -80,13 +80,13 @@ function judge(one: One): Judgement {
   return { applied, tally, wrong };
 }
 
-describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, one) => {
-  const { whole, algorithm, guards } = one;
-  let judgement: Judgement | null = null;
-  const judged = (): Judgement => (judgement ??= judge(one));
+describe.each(sampleTestCases(allVariants).map((variant) => [variant.name, variant] as const))('%s', (_, variant) => {
+  const { whole: baseAlgorithm, algorithm, guards } = variant;
+  let coverage: RuleCoverage | null = null;
+  const getCoverage = (): RuleCoverage => (coverage ??= measureRuleCoverage(variant));
 
   it("applies every documented rule in some run, and no undocumented rule", () => {
-    const { applied } = judged();
+    const { applied } = getCoverage();
     const written = algorithm.rules.map((rule) => rule.id);
     expect(new Set(written).size).toBe(written.length);
     for (const id of applied)
@@ -96,20 +96,20 @@ describe.each(part(variants).map((one) => [one.name, one] as const))('%s', (_, o
 
   it("has conditions for every rule, which all hold exactly when the rule is applied", () => {
     // Include the rules of every variant that defines its own.
-    const all = [whole, algorithm, ...Object.values(whole.variants ?? {})];
+    const all = [baseAlgorithm, algorithm, ...Object.values(baseAlgorithm.variants ?? {})];
     const ids = new Set(all.flatMap(({ rules = [] }) => rules.map(({ id }) => id)));
     expect(Object.keys(guards).sort()).toEqual([...ids].sort());
-    const { tally, wrong } = judged();
+    const { tally, wrong } = getCoverage();
     if (wrong !== null) throw wrong;
     const asked = Object.entries(guards);
-    const see = (step: Step): void => agree(asked, step, tally);
+    const see = (step: Step): void => assertGuardsMatchStep(asked, step, tally);
     const slow = { disk: { loUs: 0, hiUs: 4000 } };
-    for (const seed of ['g1', 'g2', 'g3']) run(spec(one, 5, seed, slow), see);
-    run(spec(one, 1, 'g1', slow), see);
-    expect(tally.steps).toBeGreaterThan(isComplete(algorithm.id) ? 1500 : 0);
+    for (const seed of ['g1', 'g2', 'g3']) runToCompletion(createFaultyRunSpec(variant, 5, seed, slow), see);
+    runToCompletion(createFaultyRunSpec(variant, 1, 'g1', slow), see);
+    expect(tally.steps).toBeGreaterThan(isCompleteAlgorithm(algorithm.id) ? 1500 : 0);
     for (const { id } of algorithm.rules)
       expect([...tally.held], `${id} never holds`).toContain(id);
-    if (!isComplete(algorithm.id)) return;
+    if (!isCompleteAlgorithm(algorithm.id)) return;
     // A condition that cannot fail explains nothing, so a fair share of the rules must also have
     // been rejected.
     expect(tally.failed.size).toBeGreaterThan(tally.held.size / 3);

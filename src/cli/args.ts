@@ -1,9 +1,9 @@
 /** The parsed arguments of a subcommand, and validation of option values. */
-import { figureIn, meaningsOf } from '../scenario/figure';
-import { nearest } from '../scenario/nearest';
-import { usage } from './exit';
+import { parseTypedNumber, getAmbiguousNumberReadings } from '../scenario/figure';
+import { findClosestWord } from '../scenario/nearest';
+import { createUsageError } from './exit';
 
-export interface Args {
+export interface CliArgs {
   /** The positional arguments. */
   readonly given: readonly string[];
   /** Option values by long name, such as `first-seed`. */
@@ -12,35 +12,35 @@ export interface Args {
 }
 
 /** Returns " Did you mean 'x'?", with its leading space, or an empty string if no name is close. */
-export function suggest(typed: string, known: readonly string[]): string {
-  const near = nearest(typed, known);
-  return near === null ? '' : ` Did you mean '${near}'?`;
+export function formatSuggestion(typed: string, known: readonly string[]): string {
+  const closest = findClosestWord(typed, known);
+  return closest === null ? '' : ` Did you mean '${closest}'?`;
 }
 
 /** The message for a name that is not in a short list of valid ones. */
-export function formatUnknown(kind: string, typed: string, known: readonly string[]): string {
-  return `Unknown ${kind} '${typed}'.${suggest(typed, known)} Choose from: ${known.join(', ')}.`;
+export function formatUnknownName(kind: string, typed: string, known: readonly string[]): string {
+  return `Unknown ${kind} '${typed}'.${formatSuggestion(typed, known)} Choose from: ${known.join(', ')}.`;
 }
 
 /** Accepts `1500` and `1,500`, and rejects ambiguous input such as `1,5`. */
 function parseNumber(name: string, text: string): number {
-  const [one, other] = meaningsOf(text) ?? [];
-  if (one === undefined) return figureIn(text) ?? NaN;
-  throw usage(`--${name} ${text} is ambiguous. Write either ${one} or ${other}.`);
+  const [one, other] = getAmbiguousNumberReadings(text) ?? [];
+  if (one === undefined) return parseTypedNumber(text) ?? NaN;
+  throw createUsageError(`--${name} ${text} is ambiguous. Write either ${one} or ${other}.`);
 }
 
 /** Throws `CliError` unless the value is a number within the bounds. */
-export function numberOption(name: string, text: string, min: number, max: number): number {
+export function parseNumberOption(name: string, text: string, min: number, max: number): number {
   const value = parseNumber(name, text);
   if (value >= min && value <= max) return value;
-  throw usage(`--${name} must be a number from ${min} to ${max}, not '${text}'.`);
+  throw createUsageError(`--${name} must be a number from ${min} to ${max}, not '${text}'.`);
 }
 
 /** Throws `CliError` unless the value is an integer within the bounds. */
-export function wholeOption(name: string, text: string, min: number, max: number): number {
+export function parseIntegerOption(name: string, text: string, min: number, max: number): number {
   const value = parseNumber(name, text);
   if (Number.isInteger(value) && value >= min && value <= max) return value;
-  throw usage(`--${name} must be an integer from ${min} to ${max}, not '${text}'.`);
+  throw createUsageError(`--${name} must be an integer from ${min} to ${max}, not '${text}'.`);
 }
 
 /** Throws `CliError` unless the value is one of the choices. */
@@ -52,5 +52,5 @@ export function parseChoice<T extends string>(
   const found = choices.find((choice) => choice === text);
   if (found !== undefined) return found;
   const list = `${choices.slice(0, -1).join(', ')} or ${choices.at(-1)}`;
-  throw usage(`--${name} must be ${list}, not '${text}'.${suggest(text, choices)}`);
+  throw createUsageError(`--${name} must be ${list}, not '${text}'.${formatSuggestion(text, choices)}`);
 }

@@ -3,17 +3,17 @@
  * installed package.
  */
 
-export const INSTALLED = 'conclave';
+export const INSTALLED_PROGRAM_NAME = 'conclave';
 
 /** Starts the CLI in a source checkout. Fuzzing reports always use this prefix. */
-const IN_PROJECT = 'npm run -s sim --';
+const NPM_SCRIPT_PREFIX = 'npm run -s sim --';
 
 /** `program` is the path of the script that Node.js was started with. */
-export function calledAs(program: string = process.argv[1] ?? ''): string {
-  return /(^|[\\/])conclave(\.mjs)?$/.test(program) ? INSTALLED : IN_PROJECT;
+export function getProgramName(program: string = process.argv[1] ?? ''): string {
+  return /(^|[\\/])conclave(\.mjs)?$/.test(program) ? INSTALLED_PROGRAM_NAME : NPM_SCRIPT_PREFIX;
 }
 
 /** Rewrites a command line from a report to use the name that the CLI was started with. */
-export function typedHere(command: string, program?: string): string {
-  return command.replace(IN_PROJECT, calledAs(program));
+export function replaceProgramName(command: string, program?: string): string {
+  return command.replace(NPM_SCRIPT_PREFIX, getProgramName(program));
 }

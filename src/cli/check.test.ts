@@ -3,10 +3,10 @@
  * codes.
  */
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { registry } from '../algorithms/registry';
-import type { SwarmReport, Tally } from '../fuzz/swarm';
-import type { Io } from './io';
-import { command } from './command';
+import { algorithmRegistry } from '../algorithms/registry';
+import type { SwarmReport, NamedCounts } from '../fuzz/swarm';
+import type { CliIo } from './io';
+import { runCommandLine } from './command';
 import * as pool from './pool';
 
 const LABELS: Record<string, string> = {
@@ -25,17 +25,17 @@ interface Outcome {
 
 async function check(...argv: readonly string[]): Promise<Outcome> {
   const out: string[] = [];
-  const said: string[] = [];
-  const io: Io = {
+  const stderr: string[] = [];
+  const io: CliIo = {
     out: (text) => out.push(text),
-    say: (line) => said.push(line),
+    say: (line) => stderr.push(line),
     read: () => Promise.reject(new Error('nothing is read')),
     lines: () => Promise.reject(new Error('nothing is written')),
   };
-  const code = await command(['check', ...argv], io);
+  const code = await runCommandLine(['check', ...argv], io);
   const text = out.join('');
   const reports = text === '' ? [] : (JSON.parse(text) as { swarm: SwarmReport[] }).swarm;
-  return { code, reports, said: said.join('\n') };
+  return { code, reports, said: stderr.join('\n') };
 }
 
 afterEach(() => {
@@ -45,22 +45,22 @@ afterEach(() => {
 describe('check', () => {
   it("fuzzes every algorithm and prints a report for each", async () => {
     // One run is enough to test the subcommand. `npm run test:deep` runs 2,000 per algorithm.
-    const { code, reports, said } = await check('--runs', '1', '--jobs', '1');
+    const { code, reports, said: stderr } = await check('--runs', '1', '--jobs', '1');
     expect(code).toBe(0);
-    expect(reports.map(({ algorithm }) => algorithm)).toEqual(registry.map(({ id }) => id));
+    expect(reports.map(({ algorithm }) => algorithm)).toEqual(algorithmRegistry.map(({ id }) => id));
     for (const report of reports) {
       expect(report).toMatchObject({ runs: 1, firstSeed: 1, verdicts: { fine: 1 }, failures: [] });
       expect(report.hash).toMatch(/^[0-9a-f]{32}$/);
     }
-    expect(said).toContain('raft: 1 run, 0 failed');
+    expect(stderr).toContain('raft: 1 run, 0 failed');
   });
 
   it("gives the same report for the same algorithm and first seed", async () => {
-    const order = ['--runs', '3', '--algorithm', 'bully', '--first-seed', '40', '--jobs', '1'];
-    const { code, reports } = await check(...order);
+    const cliArgs = ['--runs', '3', '--algorithm', 'bully', '--first-seed', '40', '--jobs', '1'];
+    const { code, reports } = await check(...cliArgs);
     expect(code).toBe(0);
     expect(reports).toMatchObject([{ algorithm: 'bully', firstSeed: 40, runs: 3 }]);
-    expect((await check(...order)).reports).toEqual(reports);
+    expect((await check(...cliArgs)).reports).toEqual(reports);
   });
 
   it.each([
@@ -180,7 +180,7 @@ describe('check', () => {
     { runs: 200, code: 0 },
     { runs: 2000, code: 14 },
   ])('exits $code if $runs random runs miss one rule', async ({ runs, code }) => {
-    const checkWith = (seen: Tally): Promise<Outcome> => {
+    const checkWith = (seen: NamedCounts): Promise<Outcome> => {
       const hashes = Array.from({ length: runs }, String);
       const batch = {
         hashes,
@@ -210,9 +210,9 @@ describe('check', () => {
     [['--algorithm', 'tao'], /Unknown algorithm 'tao'\. Choose from: raft, bully, ring\b/],
     [['--jobs', 'x'], /--jobs must be an integer/],
     [['raft'], /Too many arguments for 'check'/],
-  ])("rejects %j", async (argv, words) => {
-    const { code, said } = await check(...argv);
+  ])("rejects %j", async (argv, pattern) => {
+    const { code, said: stderr } = await check(...argv);
     expect(code).toBe(1);
-    expect(said).toMatch(words);
+    expect(stderr).toMatch(pattern);
   });
 });

@@ -6,9 +6,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { loadLink } from '../scenario/load';
-import { addressesIn, openingOf, pictureOf } from './classroom';
-import { processIo } from './io';
+import { loadScenarioLink } from '../scenario/load';
+import { listLanAddresses, resolveStartContent, renderQrCode } from './classroom';
+import { createProcessIo } from './io';
 
 const folder = mkdtempSync(join(tmpdir(), 'conclave-class-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -18,7 +18,7 @@ function file(name: string, document: object): string {
   return join(folder, name);
 }
 
-const io = processIo(process.cwd());
+const io = createProcessIo(process.cwd());
 
 describe("classroom URL", () => {
   const at = (address: string, family: 'IPv4' | 'IPv6' = 'IPv4') => ({
@@ -37,12 +37,12 @@ describe("classroom URL", () => {
       wlan0: [at('192.168.1.5')],
     };
     const expected = ['192.168.1.5', '10.1.2.3', '203.0.113.9', '172.17.0.1', '192.168.200.1'];
-    expect(addressesIn(interfaces)).toEqual(expected);
-    expect(addressesIn({ lo: [at('127.0.0.1')], gone: undefined })).toEqual([]);
+    expect(listLanAddresses(interfaces)).toEqual(expected);
+    expect(listLanAddresses({ lo: [at('127.0.0.1')], gone: undefined })).toEqual([]);
   });
 
   it("renders as a QR code with three finder patterns", () => {
-    const rows = pictureOf('http://192.168.1.5:4173/').flatMap((line) => {
+    const rows = renderQrCode('http://192.168.1.5:4173/').flatMap((line) => {
       const cells = [...line.matchAll(/\[(\d+);(\d+)m▀/g)];
       const draw = (half: 1 | 2, dark: string) =>
         cells.map((cell) => (cell[half] === dark ? '#' : ' ')).join('');
@@ -59,12 +59,12 @@ describe("classroom URL", () => {
 
 describe("startup content", () => {
   it("accepts a scenario from the library, a file or a share link", async () => {
-    const ready = await openingOf('raft/split-vote', io);
-    const read = await loadLink(ready.address);
+    const ready = await resolveStartContent('raft/split-vote', io);
+    const read = await loadScenarioLink(ready.address);
     expect(read.ok && read.value.scenario.name).toBe('Split vote');
-    expect(await openingOf(ready.address, io)).toEqual(ready);
+    expect(await resolveStartContent(ready.address, io)).toEqual(ready);
     const own = file('own.json', { v: 2, algorithm: 'bully', nodes: 4 });
-    const opened = await loadLink((await openingOf(own, io)).address);
+    const opened = await loadScenarioLink((await resolveStartContent(own, io)).address);
     expect(opened.ok && opened.value.scenario.nodes).toBe(4);
   });
 
@@ -72,16 +72,16 @@ describe("startup content", () => {
     const scenario = { v: 2, algorithm: 'bully', nodes: 3, notes: 'Ask first.' };
     const scenes = [{ title: 'One', scenario, say: 'Look.', notes: 'Wait.' }];
     const own = file('lesson.json', { v: 1, title: 'Mine', scenes });
-    const { address, lesson } = await openingOf(own, io);
+    const { address, lesson } = await resolveStartContent(own, io);
     expect(address).toBe('?lesson=lesson.json');
     expect(lesson?.forTeacher).toMatch(/Ask first.*Wait/);
     expect(lesson?.forClass).not.toMatch(/notes|Ask first|Wait/);
-    expect((await openingOf('raft', io)).lesson?.forClass).toContain('"scenes"');
+    expect((await resolveStartContent('raft', io)).lesson?.forClass).toContain('"scenes"');
   });
 
   it("explains why an unknown name or an invalid lesson is rejected", async () => {
-    await expect(openingOf('nix', io)).rejects.toThrow(/scenario or lesson is named 'nix'.*list/s);
+    await expect(resolveStartContent('nix', io)).rejects.toThrow(/scenario or lesson is named 'nix'.*list/s);
     const broken = file('broken.json', { v: 1, title: 'Mine', scenes: [] });
-    await expect(openingOf(broken, io)).rejects.toThrow(/scenes/);
+    await expect(resolveStartContent(broken, io)).rejects.toThrow(/scenes/);
   });
 });

@@ -5,46 +5,46 @@
 import type { NetworkInterfaceInfo } from 'node:os';
 import { encode } from 'uqr';
 import type { LoadedLesson } from '../lessons/index';
-import { readLessonText, shelf } from '../lessons/index';
+import { readLessonText, loadLessonCatalog } from '../lessons/index';
 import { looksLikeLessonLink } from '../lessons/link';
-import { parseFile } from '../scenario/document';
-import { findEntry, library } from '../scenario/library';
+import { parseJsonFile } from '../scenario/document';
+import { findLibraryEntry, loadScenarioLibrary } from '../scenario/library';
 import { encodeLink } from '../scenario/link';
-import { looksLikeLink } from '../scenario/load';
+import { looksLikeScenarioLink } from '../scenario/load';
 import type { Result, Scenario } from '../scenario/types';
-import { versionsNow } from '../scenario/versions';
-import { refused } from './exit';
-import type { Io } from './io';
-import { createNotFoundError, openLesson, openSource, readIfExists } from './source';
+import { getCurrentVersions } from '../scenario/versions';
+import { createInvalidInputError } from './exit';
+import type { CliIo } from './io';
+import { createNotFoundError, openLessonSource, openScenarioSource, readIfExists } from './source';
 
-export { processIo } from './io';
+export { createProcessIo } from './io';
 
 type Interfaces = NodeJS.Dict<
   readonly Pick<NetworkInterfaceInfo, 'address' | 'family' | 'internal'>[]
 >;
 
 /** Container, virtual machine and VPN interfaces, which students are unlikely to reach. */
-const ELSEWHERE = /^(docker|veth|br-|virbr|vbox|vmnet|vethernet|tun|tap|utun|wg|tailscale|zt)/i;
+const VIRTUAL_INTERFACE_PATTERN = /^(docker|veth|br-|virbr|vbox|vmnet|vethernet|tun|tap|utun|wg|tailscale|zt)/i;
 
 /**
  * A lower rank means that students are more likely to reach the address. Private home and school
  * networks come first.
  */
-function rankOf(name: string, address: string): number {
-  if (ELSEWHERE.test(name)) return 3;
+function rankAddress(name: string, address: string): number {
+  if (VIRTUAL_INTERFACE_PATTERN.test(name)) return 3;
   if (address.startsWith('192.168.')) return 0;
   return /^(10|172\.(1[6-9]|2\d|3[01]))\./.test(address) ? 1 : 2;
 }
 
 /** Returns this machine's external IPv4 addresses, most likely reachable first. */
-export function addressesIn(interfaces: Interfaces): readonly string[] {
+export function listLanAddresses(interfaces: Interfaces): readonly string[] {
   return (
     Object.entries(interfaces)
       .flatMap(([name, all = []]) => all.map((one) => ({ ...one, name })))
       .filter(({ family, internal }) => family === 'IPv4' && !internal)
       // Skip link-local addresses, which a machine assigns itself when DHCP fails.
       .filter(({ address }) => !address.startsWith('169.254.'))
-      .map(({ name, address }) => ({ address, rank: rankOf(name, address) }))
+      .map(({ name, address }) => ({ address, rank: rankAddress(name, address) }))
       .sort((a, b) => a.rank - b.rank)
       .map(({ address }) => address)
   );
@@ -54,17 +54,17 @@ export function addressesIn(interfaces: Interfaces): readonly string[] {
  * Explicit foreground and background colors, so that the QR code looks the same in any terminal
  * theme.
  */
-const COLOURS = { light: ['97', '107'], dark: ['30', '40'] } as const;
+const ANSI_COLORS = { light: ['97', '107'], dark: ['30', '40'] } as const;
 
 /** Renders a QR code for the terminal, with two rows of modules per line of text. */
-export function pictureOf(text: string): readonly string[] {
+export function renderQrCode(text: string): readonly string[] {
   const { data } = encode(text, { border: 2 });
   return data.flatMap((row, y) => {
     if (y % 2 === 1) return [];
     const below = data[y + 1] ?? [];
     const cells = row.map((isDark, x) => {
-      const [upper] = COLOURS[isDark ? 'dark' : 'light'];
-      const [, lower] = COLOURS[below[x] === true ? 'dark' : 'light'];
+      const [upper] = ANSI_COLORS[isDark ? 'dark' : 'light'];
+      const [, lower] = ANSI_COLORS[below[x] === true ? 'dark' : 'light'];
       return `\u001b[${upper};${lower}m▀`;
     });
     return [`${cells.join('')}\u001b[0m`];
@@ -72,7 +72,7 @@ export function pictureOf(text: string): readonly string[] {
 }
 
 /** The scenario or lesson that the app opens at startup. */
-export interface Opening {
+export interface StartContent {
   /** The query string or fragment to append to the app's URL. */
   readonly address: string;
   /**
@@ -84,7 +84,7 @@ export interface Opening {
 /** The app fetches the lesson under this name, relative to its own URL. */
 export const LESSON_FILE = 'lesson.json';
 
-function ofLesson({ lesson }: LoadedLesson): Opening {
+function createLessonContent({ lesson }: LoadedLesson): StartContent {
   const withoutNotes = (key: string, value: unknown) => (key === 'notes' ? undefined : value);
   const forClass = JSON.stringify(lesson, withoutNotes);
   return {
@@ -93,22 +93,22 @@ function ofLesson({ lesson }: LoadedLesson): Opening {
   };
 }
 
-function ofScenario({ scenario, algorithm }: Parameters<typeof linkOf>[0], name: string): Opening {
-  const link = linkOf({ scenario, algorithm });
-  if (!link.ok) throw refused(name, link.problems, 'converted to a share link');
+function createScenarioContent({ scenario, algorithm }: Parameters<typeof createShareLink>[0], name: string): StartContent {
+  const link = createShareLink({ scenario, algorithm });
+  if (!link.ok) throw createInvalidInputError(name, link.problems, 'converted to a share link');
   return { address: link.value };
 }
 
-function linkOf(run: {
+function createShareLink(run: {
   readonly scenario: Scenario;
-  readonly algorithm: Parameters<typeof versionsNow>[0];
+  readonly algorithm: Parameters<typeof getCurrentVersions>[0];
 }): Result<string> {
-  return encodeLink({ scenario: run.scenario, made: versionsNow(run.algorithm) });
+  return encodeLink({ scenario: run.scenario, made: getCurrentVersions(run.algorithm) });
 }
 
 /** True for any JSON object with a `scenes` key, even if it is not a valid lesson. */
 function isLesson(text: string): boolean {
-  const document = parseFile(text);
+  const document = parseJsonFile(text);
   return document.ok && typeof document.value === 'object' && 'scenes' in (document.value ?? {});
 }
 
@@ -116,19 +116,19 @@ function isLesson(text: string): boolean {
  * Resolves a built-in scenario (`raft/split-vote`), a built-in lesson (`course/1-why`, `raft`), a
  * file or a share link. Throws `CliError` if the name is none of these.
  */
-export async function openingOf(name: string, io: Io): Promise<Opening> {
-  if (looksLikeLessonLink(name)) return ofLesson(await openLesson(name, io));
-  if (looksLikeLink(name)) return ofScenario(await openSource(name, io), 'The scenario');
+export async function resolveStartContent(name: string, io: CliIo): Promise<StartContent> {
+  if (looksLikeLessonLink(name)) return createLessonContent(await openLessonSource(name, io));
+  if (looksLikeScenarioLink(name)) return createScenarioContent(await openScenarioSource(name, io), 'The scenario');
   const text = await readIfExists(name, io);
   if (text !== null && isLesson(text)) {
     const read = await readLessonText(text);
-    if (!read.ok) throw refused(name, read.problems);
-    return ofLesson(read.value);
+    if (!read.ok) throw createInvalidInputError(name, read.problems);
+    return createLessonContent(read.value);
   }
-  if (text !== null || (await findEntry(name)) !== null)
-    return ofScenario(await openSource(name, io), name);
-  const lessons = await shelf();
+  if (text !== null || (await findLibraryEntry(name)) !== null)
+    return createScenarioContent(await openScenarioSource(name, io), name);
+  const lessons = await loadLessonCatalog();
   const entry = lessons.find(({ id }) => id === name);
-  if (entry !== undefined) return ofLesson(await entry.load());
-  throw createNotFoundError(name, 'scenario or lesson', [...lessons, ...(await library())]);
+  if (entry !== undefined) return createLessonContent(await entry.load());
+  throw createNotFoundError(name, 'scenario or lesson', [...lessons, ...(await loadScenarioLibrary())]);
 }

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import { ENGINE_VERSION } from '../engine/spec';
-import type { Io } from './io';
-import { command } from './command';
+import type { CliIo } from './io';
+import { runCommandLine } from './command';
 
 interface Outcome {
   readonly code: number;
@@ -19,11 +19,11 @@ interface Outcome {
 type Files = { readonly [name: string]: string | Uint8Array };
 
 /** Runs the CLI with these input files. The file `-` is stdin. */
-async function sim(argv: readonly string[], files: Files = {}): Promise<Outcome> {
+async function runInMemory(argv: readonly string[], files: Files = {}): Promise<Outcome> {
   const out: string[] = [];
   const said: string[] = [];
   const written = new Map<string, string[]>();
-  const io: Io = {
+  const io: CliIo = {
     out: (text) => out.push(text),
     say: (line) => said.push(line),
     read: (path, bytesMax) => {
@@ -47,7 +47,7 @@ async function sim(argv: readonly string[], files: Files = {}): Promise<Outcome>
       });
     },
   };
-  const code = await command(argv, io);
+  const code = await runCommandLine(argv, io);
   return { code, out: out.join(''), said: said.join('\n'), files: written };
 }
 
@@ -81,26 +81,26 @@ interface Summary {
   readonly properties: readonly { id: string; verdict: string }[];
 }
 
-const summaryOf = ({ out }: Outcome): Summary => JSON.parse(out) as Summary;
+const parseSummary = ({ out }: Outcome): Summary => JSON.parse(out) as Summary;
 
 describe('picture and events', () => {
   it("writes the same SVG to stdout for a file and for its share link", async () => {
-    const first = await sim(['picture', 'raft.json', '--at', '1,160'], FILES);
+    const first = await runInMemory(['picture', 'raft.json', '--at', '1,160'], FILES);
     expect(first).toMatchObject({ code: 0, said: '' });
     expect(first.out).toMatch(/^<svg [\s\S]*<\/svg>\n$/);
-    const { link } = JSON.parse((await sim(['link', 'raft.json'], FILES)).out) as { link: string };
-    expect((await sim(['picture', link, '--at', '1160'])).out).toBe(first.out);
+    const { link } = JSON.parse((await runInMemory(['link', 'raft.json'], FILES)).out) as { link: string };
+    expect((await runInMemory(['picture', link, '--at', '1160'])).out).toBe(first.out);
   });
 
   it("writes output files and infers the event format from the extension", async () => {
-    const svg = await sim(['picture', 'raft.json', '--what', 'strip', '--out', 'a.svg'], FILES);
+    const svg = await runInMemory(['picture', 'raft.json', '--what', 'strip', '--out', 'a.svg'], FILES);
     expect(svg).toMatchObject({ code: 0, out: '' });
     expect(svg.files.get('a.svg')?.join('\n')).toMatch(/^<svg .*<\/svg>$/s);
     const range = ['--from', '990', '--to', '1200'];
-    const log = await sim(['events', 'raft.json', ...range, '--out', 'run.ndjson'], FILES);
+    const log = await runInMemory(['events', 'raft.json', ...range, '--out', 'run.ndjson'], FILES);
     const [event = ''] = log.files.get('run.ndjson') ?? [];
     expect(JSON.parse(event)).toMatchObject({ kind: expect.any(String) as string });
-    expect((await sim(['events', 'raft.json', ...range], FILES)).out).toMatch(/^sequenceDiagram\n/);
+    expect((await runInMemory(['events', 'raft.json', ...range], FILES)).out).toMatch(/^sequenceDiagram\n/);
   });
 
   it.each([
@@ -119,41 +119,41 @@ describe('picture and events', () => {
       /--format must be mermaid, shiviz, ndjson or text/,
     ],
     [['picture', 'raft.json', '--out', '/nowhere/a.svg'], /^Cannot write .*: no such folder/],
-  ])("reports a usage error for %j", async (argv, says) => {
-    const outcome = await sim(argv, FILES);
+  ])("reports a usage error for %j", async (argv, pattern) => {
+    const outcome = await runInMemory(argv, FILES);
     expect(outcome).toMatchObject({ code: 1, out: '' });
-    expect(outcome.said).toMatch(says);
+    expect(outcome.said).toMatch(pattern);
   });
 });
 
 describe('run', () => {
   it("summarizes a leader crash with two leadership periods, no bugs and a stable hash", async () => {
-    const first = await sim(['run', 'raft.json'], FILES);
+    const first = await runInMemory(['run', 'raft.json'], FILES);
     expect(first).toMatchObject({ code: 0, said: '' });
-    const summary = summaryOf(first);
+    const summary = parseSummary(first);
     expect(summary.reigns).toHaveLength(2);
     expect(summary.reigns[0]?.toMs).toBe(1000);
     expect(summary.properties.map(({ verdict }) => verdict)).not.toContain('bug');
     expect(summary.traceHash).toMatch(/^[0-9a-f]{32}$/);
-    expect((await sim(['run', 'raft.json'], FILES)).out).toBe(first.out);
+    expect((await runInMemory(['run', 'raft.json'], FILES)).out).toBe(first.out);
   });
 
   it("gives the same run from a file, stdin and a share link", async () => {
-    const file = summaryOf(await sim(['run', 'raft.json'], FILES));
-    const stdin = summaryOf(await sim(['run', '-'], { '-': FILES['raft.json'] }));
-    const { link } = JSON.parse((await sim(['link', 'raft.json'], FILES)).out) as { link: string };
-    const linked = summaryOf(await sim(['run', link]));
-    const inFile = summaryOf(await sim(['run', 'link.txt'], { 'link.txt': `${link}\n` }));
+    const file = parseSummary(await runInMemory(['run', 'raft.json'], FILES));
+    const stdin = parseSummary(await runInMemory(['run', '-'], { '-': FILES['raft.json'] }));
+    const { link } = JSON.parse((await runInMemory(['link', 'raft.json'], FILES)).out) as { link: string };
+    const linked = parseSummary(await runInMemory(['run', link]));
+    const inFile = parseSummary(await runInMemory(['run', 'link.txt'], { 'link.txt': `${link}\n` }));
     const mail = `Look at this:\n> <https://example.org/${link.replace('#', '%23').slice(0, 60)}\n> ${link.slice(58)}>.\n`;
-    const inMail = summaryOf(await sim(['run', '-'], { '-': mail }));
-    const inWords = summaryOf(await sim(['run', `(example.org/${link}&amp;utm_source=mail)`]));
+    const inMail = parseSummary(await runInMemory(['run', '-'], { '-': mail }));
+    const inWords = parseSummary(await runInMemory(['run', `(example.org/${link}&amp;utm_source=mail)`]));
     for (const other of [stdin, linked, inFile, inMail, inWords]) expect(other).toEqual(file);
   });
 
   it("reports split brain in partitioned Bully as an expected violation", async () => {
-    const outcome = await sim(['run', 'bully.json'], FILES);
+    const outcome = await runInMemory(['run', 'bully.json'], FILES);
     expect(outcome.code).toBe(0);
-    const { reigns, properties } = summaryOf(outcome);
+    const { reigns, properties } = parseSummary(outcome);
     const [first, second] = reigns.filter(({ toMs }) => toMs === null || toMs > 1500);
     expect(new Set([first?.leader, second?.leader]).size).toBe(2);
     expect(second?.fromMs).toBeLessThan(first?.toMs ?? Infinity);
@@ -163,32 +163,32 @@ describe('run', () => {
   });
 
   it("accepts --seed and --until", async () => {
-    const usual = summaryOf(await sim(['run', 'raft.json'], FILES));
-    const other = summaryOf(await sim(['run', 'raft.json', '--seed', '8'], FILES));
+    const baseline = parseSummary(await runInMemory(['run', 'raft.json'], FILES));
+    const other = parseSummary(await runInMemory(['run', 'raft.json', '--seed', '8'], FILES));
     expect(other.seed).toBe('8');
-    expect(other.traceHash).not.toBe(usual.traceHash);
-    const short = summaryOf(await sim(['run', 'raft.json', '--until=500.5'], FILES));
+    expect(other.traceHash).not.toBe(baseline.traceHash);
+    const short = parseSummary(await runInMemory(['run', 'raft.json', '--until=500.5'], FILES));
     expect(short.endMs).toBe(500.5);
-    expect(short.events).toBeLessThan(usual.events);
-    const grouped = summaryOf(await sim(['run', 'raft.json', '--until', '1,500'], FILES));
+    expect(short.events).toBeLessThan(baseline.events);
+    const grouped = parseSummary(await runInMemory(['run', 'raft.json', '--until', '1,500'], FILES));
     expect(grouped.endMs).toBe(1500);
   });
 
   it('accepts values and file names that start with a dash', async () => {
     const files = { '-a.json': FILES['raft.json'] };
-    expect(summaryOf(await sim(['run', '--seed', '-x', '--', '-a.json'], files)).seed).toBe('-x');
+    expect(parseSummary(await runInMemory(['run', '--seed', '-x', '--', '-a.json'], files)).seed).toBe('-x');
   });
 
   it("stops after 10 s by default", async () => {
     const { untilMs: _, ...open } = RAFT;
-    const outcome = await sim(['run', '-'], { '-': JSON.stringify(open) });
-    expect(summaryOf(outcome).endMs).toBe(10_000);
+    const outcome = await runInMemory(['run', '-'], { '-': JSON.stringify(open) });
+    expect(parseSummary(outcome).endMs).toBe(10_000);
   });
 
   it("writes one line of JSON per event with --trace", async () => {
-    const outcome = await sim(['run', 'raft.json', '--trace', 'out.ndjson'], FILES);
+    const outcome = await runInMemory(['run', 'raft.json', '--trace', 'out.ndjson'], FILES);
     const lines = outcome.files.get('out.ndjson') ?? [];
-    expect(lines).toHaveLength(summaryOf(outcome).events);
+    expect(lines).toHaveLength(parseSummary(outcome).events);
     const events = lines.map((line) => JSON.parse(line) as { event: number; kind: string });
     expect(events.map(({ event }) => event)).toEqual(lines.map((_, index) => index));
     expect(events.filter(({ kind }) => kind === 'command')).toMatchObject([
@@ -201,7 +201,7 @@ describe('run', () => {
   });
 
   it("ignores an unknown key and prints a note", async () => {
-    const outcome = await sim(['run', '-'], { '-': JSON.stringify({ ...RAFT, colour: 'red' }) });
+    const outcome = await runInMemory(['run', '-'], { '-': JSON.stringify({ ...RAFT, colour: 'red' }) });
     expect(outcome.code).toBe(0);
     expect(outcome.said).toBe(
       'Note: colour: Unknown key "colour". Check the spelling, or remove the key.',
@@ -215,8 +215,8 @@ describe('link and open', () => {
       ['raft.json', RAFT],
       ['bully.json', BULLY],
     ] as const) {
-      const { link } = JSON.parse((await sim(['link', name], FILES)).out) as { link: string };
-      const opened = await sim(['open', link]);
+      const { link } = JSON.parse((await runInMemory(['link', name], FILES)).out) as { link: string };
+      const opened = await runInMemory(['open', link]);
       expect(opened).toMatchObject({ code: 0, said: '' });
       expect(JSON.parse(opened.out)).toStrictEqual({
         ...scenario,
@@ -230,17 +230,17 @@ describe('link and open', () => {
 
   it("prefix the fragment with the --base URL", async () => {
     const base = 'https://example.org/conclave/?a=b#old';
-    const outcome = await sim(['link', 'raft.json', '--base', base], FILES);
+    const outcome = await runInMemory(['link', 'raft.json', '--base', base], FILES);
     const { link } = JSON.parse(outcome.out) as { link: string };
     expect(link).toMatch(/^https:\/\/example\.org\/conclave\/\?a=b#s=[\w-]+$/);
-    expect((await sim(['open', link])).code).toBe(0);
-    expect(await sim(['link', 'raft.json', '--base', 'here'], FILES)).toMatchObject({ code: 1 });
+    expect((await runInMemory(['open', link])).code).toBe(0);
+    expect(await runInMemory(['link', 'raft.json', '--base', 'here'], FILES)).toMatchObject({ code: 1 });
   });
 });
 
 describe('algorithms and describe', () => {
   it("list the algorithms", async () => {
-    const { code, out } = await sim(['algorithms']);
+    const { code, out } = await runInMemory(['algorithms']);
     expect(code).toBe(0);
     const list = JSON.parse(out) as { id: string; idea: string }[];
     expect(list.map(({ id }) => id)).toEqual(expect.arrayContaining(['raft', 'bully']));
@@ -248,7 +248,7 @@ describe('algorithms and describe', () => {
   });
 
   it.each(['raft', 'bully', 'payments', 'register'])("print the parameters, messages, rules and properties of %s", async (id) => {
-    const { code, out } = await sim(['describe', id]);
+    const { code, out } = await runInMemory(['describe', id]);
     expect(code).toBe(0);
     const said = JSON.parse(out) as {
       params: { name: string; unit: string; shape: string; source: string; help: string }[];
@@ -272,11 +272,11 @@ describe('algorithms and describe', () => {
   });
 
   it("ignore the case of the name", async () => {
-    expect((await sim(['describe', 'Raft'])).out).toBe((await sim(['describe', 'raft'])).out);
+    expect((await runInMemory(['describe', 'Raft'])).out).toBe((await runInMemory(['describe', 'raft'])).out);
   });
 
   it("list only what a workload adds to the algorithm", async () => {
-    const said = JSON.parse((await sim(['describe', 'payments'])).out) as {
+    const said = JSON.parse((await runInMemory(['describe', 'payments'])).out) as {
       kinds: string[];
       rules: { id: string }[];
       properties: { id: string }[];
@@ -288,7 +288,7 @@ describe('algorithms and describe', () => {
   });
 
   it("list the commands, actions and live parameters", async () => {
-    const said = JSON.parse((await sim(['describe', 'raft'])).out) as {
+    const said = JSON.parse((await runInMemory(['describe', 'raft'])).out) as {
       commands: string[];
       actions: string[];
       live: string[];
@@ -303,7 +303,7 @@ describe('algorithms and describe', () => {
   });
 
   it("describe each variant that is a separate protocol", async () => {
-    const said = JSON.parse((await sim(['describe', 'paxos'])).out) as {
+    const said = JSON.parse((await runInMemory(['describe', 'paxos'])).out) as {
       params: { name: string; variants?: string[] }[];
       rules: { id: string }[];
       forms: { variant: string; actions: string[]; messages: object; rules: string[] }[];
@@ -322,7 +322,7 @@ describe('algorithms and describe', () => {
   });
 
   it("include the range and shape of a parameter", async () => {
-    const { params } = JSON.parse((await sim(['describe', 'raft'])).out) as { params: object[] };
+    const { params } = JSON.parse((await runInMemory(['describe', 'raft'])).out) as { params: object[] };
     expect(params).toContainEqual(
       expect.objectContaining({
         name: 'electionTimeoutMs',
@@ -337,37 +337,37 @@ describe('algorithms and describe', () => {
 });
 
 describe("options consumed by npm", () => {
-  const answer = async (words: readonly string[], env: object): Promise<string> => {
+  const getSuggestion = async (words: readonly string[], env: object): Promise<string> => {
     const said: string[] = [];
-    const io = { say: (line: string) => said.push(line), out: () => undefined } as unknown as Io;
-    const code = await command(words, io, { npm_lifecycle_event: 'sim', ...env });
+    const io = { say: (line: string) => said.push(line), out: () => undefined } as unknown as CliIo;
+    const code = await runCommandLine(words, io, { npm_lifecycle_event: 'sim', ...env });
     return `${code} ${said.join(' ').replace(/^.* -- /, '')}`;
   };
 
   it("are restored after -- in the suggested command", async () => {
     const seed = { npm_config_seed: '3', npm_config_jobs: 'max' };
-    expect(await answer(['run', 'x.json'], seed)).toBe('1 run x.json --seed 3');
+    expect(await getSuggestion(['run', 'x.json'], seed)).toBe('1 run x.json --seed 3');
     const left = { npm_config_seed: 'true' };
-    expect(await answer(['run', '#s=a b', '3'], left)).toBe("1 run '#s=a b' --seed 3");
+    expect(await getSuggestion(['run', '#s=a b', '3'], left)).toBe("1 run '#s=a b' --seed 3");
     const vary = { npm_config_vary: 'x.json', npm_config_first_seed: '5' };
-    expect(await answer(['lab'], vary)).toBe('1 lab x.json --first-seed 5 --vary');
+    expect(await getSuggestion(['lab'], vary)).toBe('1 lab x.json --first-seed 5 --vary');
     const both = { npm_config_runs: 'true', npm_config_first_seed: 'true' };
-    expect(await answer(['lab', 'x.json', '10', '5'], both)).toBe(
+    expect(await getSuggestion(['lab', 'x.json', '10', '5'], both)).toBe(
       '1 lab x.json --runs N --first-seed K',
     );
   });
 
   it("trigger a hint when only the value of --format remains", async () => {
     const said: string[] = [];
-    const io = { say: (line: string) => said.push(line) } as unknown as Io;
-    expect(await command(['run', 'x.json', 'text'], io, { npm_lifecycle_event: 'sim' })).toBe(1);
+    const io = { say: (line: string) => said.push(line) } as unknown as CliIo;
+    expect(await runCommandLine(['run', 'x.json', 'text'], io, { npm_lifecycle_event: 'sim' })).toBe(1);
     expect(said[1]).toContain("check that '--' follows 'sim'");
   });
 
   it("are ignored outside the sim script or if they are npm's own", async () => {
     const other = { npm_lifecycle_event: 'test', npm_config_seed: '3' };
-    expect(await answer(['algorithms'], other)).toBe('0 ');
-    expect(await answer(['algorithms'], { npm_config_jobs: 'max' })).toBe('0 ');
+    expect(await getSuggestion(['algorithms'], other)).toBe('0 ');
+    expect(await getSuggestion(['algorithms'], { npm_config_jobs: 'max' })).toBe('0 ');
   });
 });
 
@@ -419,7 +419,7 @@ describe("error messages and exit codes", () => {
       atMs: ((index * 7919) % 9973) + index / 1000,
       do: 'heal',
     }));
-    const outcome = await sim(argv, {
+    const outcome = await runInMemory(argv, {
       ...FILES,
       'bad.json': '{\n]',
       'zero.json': JSON.stringify({ ...RAFT, nodes: 0 }),
@@ -434,7 +434,7 @@ describe("error messages and exit codes", () => {
 
 it("run warns when the real system would behave differently", async () => {
   const scenario = { ...RAFT, commands: [{ atMs: 1000, do: 'wipe', node: 'n1' }] };
-  const { code, out, said } = await sim(['run', '-'], { '-': JSON.stringify(scenario) });
+  const { code, out, said } = await runInMemory(['run', '-'], { '-': JSON.stringify(scenario) });
   expect(code).toBe(0);
   expect(JSON.parse(out)).toMatchObject({ deviations: [{ atMs: 1000 }] });
   expect(said).toContain(

@@ -4,17 +4,17 @@
  */
 import { Command, CommanderError } from 'commander';
 import { version } from '../../package.json';
-import type { Args } from './args';
-import { parseChoice, suggest } from './args';
-import { INSTALLED, calledAs } from './called';
+import type { CliArgs } from './args';
+import { parseChoice, formatSuggestion } from './args';
+import { INSTALLED_PROGRAM_NAME, getProgramName } from './called';
 import type { ExitCode } from './exit';
-import { EXIT, Ended, usage } from './exit';
-import type { Io } from './io';
+import { EXIT_CODES, CliError, createUsageError } from './exit';
+import type { CliIo } from './io';
 import type { Environment } from './npm';
-import { lineMeant } from './npm';
+import { reconstructCommandLine } from './npm';
 import type { Subcommand } from './subcommands';
-import { REPORT_FORMAT, SUBCOMMANDS } from './subcommands';
-import { getWidth } from './text';
+import { REPORT_FORMAT_OPTION, SUBCOMMANDS } from './subcommands';
+import { getOutputWidth } from './text';
 
 const EXAMPLES = [
   'list --format text',
@@ -35,11 +35,11 @@ Exit codes:
   11  safety violation`;
 
 function formatExamples(examples: readonly string[]): string {
-  return ['', 'Examples:', ...examples.map((example) => `  ${calledAs()} ${example}`)].join('\n');
+  return ['', 'Examples:', ...examples.map((example) => `  ${getProgramName()} ${example}`)].join('\n');
 }
 
-function createProgram(io: Io): Command {
-  const name = calledAs();
+function createProgram(io: CliIo): Command {
+  const name = getProgramName();
   const program = new Command(name)
     .description('Conclave is a deterministic simulator of leader election.')
     .usage('<subcommand> [options]')
@@ -48,8 +48,8 @@ function createProgram(io: Io): Command {
     .configureOutput({
       writeOut: (text) => io.out(text),
       writeErr: (text) => io.say(text.trimEnd()),
-      getOutHelpWidth: () => getWidth(io),
-      getErrHelpWidth: () => getWidth(io),
+      getOutHelpWidth: () => getOutputWidth(io),
+      getErrHelpWidth: () => getOutputWidth(io),
       // `runCommandLine` reports the error, in the style of the other messages.
       outputError: () => undefined,
     })
@@ -58,7 +58,7 @@ function createProgram(io: Io): Command {
     .helpOption('-h, --help', 'show this help')
     .commandsGroup('Reference:')
     .addHelpText('after', `${formatExamples(EXAMPLES)}\n${FOOTER}`);
-  if (name !== INSTALLED) return program;
+  if (name !== INSTALLED_PROGRAM_NAME) return program;
   // Declared for the help and for suggestions only: scripts/conclave.mjs starts the server without loading the CLI.
   return program
     .usage(
@@ -74,12 +74,12 @@ function createProgram(io: Io): Command {
     .option('--host <address>', 'with --class, listen on this address');
 }
 
-function readArgs(parsed: Command): Args {
+function readArgs(parsed: Command): CliArgs {
   const options: Record<string, string> = {};
   const flags = new Set<string>();
   for (const option of parsed.options) {
     const value: unknown = parsed.getOptionValue(option.attributeName());
-    if (value === '') throw usage(`Option '${option.flags}' requires a value.`);
+    if (value === '') throw createUsageError(`Option '${option.flags}' requires a value.`);
     if (typeof value === 'string') options[option.name()] = value;
     else if (value === true) flags.add(option.name());
   }
@@ -89,7 +89,7 @@ function readArgs(parsed: Command): Args {
 function addSubcommand(
   program: Command,
   spec: Subcommand,
-  run: (args: Args) => Promise<void>,
+  run: (args: CliArgs) => Promise<void>,
 ): void {
   const subcommand = program
     .command(spec.name)
@@ -101,7 +101,7 @@ function addSubcommand(
   for (const [syntax, help] of spec.options) subcommand.option(syntax, help);
   subcommand.action(async () => {
     const args = readArgs(subcommand);
-    if (spec.options.includes(REPORT_FORMAT)) {
+    if (spec.options.includes(REPORT_FORMAT_OPTION)) {
       parseChoice('format', args.options['format'] ?? 'json', ['json', 'text']);
     }
     await run(args);
@@ -116,7 +116,7 @@ function formatParseError({ message }: CommanderError, parser: Command): string 
     const known = parser.options.flatMap(({ long }) => long ?? []);
     return known.includes(flag)
       ? `Option '${flag}' does not take a value.`
-      : `Unknown option '${flag}'.${suggest(flag, known)}`;
+      : `Unknown option '${flag}'.${formatSuggestion(flag, known)}`;
   }
   const [problem = '', hint = ''] = message.replace(/^error: /, '').split('\n(');
   const sentence = problem
@@ -131,11 +131,11 @@ function formatParseError({ message }: CommanderError, parser: Command): string 
 }
 
 /** Rejects a call whose options npm has consumed. */
-function checkNpmCall(parser: Command, words: readonly string[], env: Environment): void {
-  const meant = lineMeant(parser, words, env);
-  if (meant === null) return;
+function checkNpmCall(parser: Command, rawArgs: readonly string[], env: Environment): void {
+  const intended = reconstructCommandLine(parser, rawArgs, env);
+  if (intended === null) return;
   const problem = "npm consumed some of the options because '--' is missing after 'sim'.";
-  throw usage(`${problem} Run: npm run -s sim -- ${meant}`);
+  throw createUsageError(`${problem} Run: npm run -s sim -- ${intended}`);
 }
 
 const isHelpFlag = (word: string): boolean => word === '--help' || word === '-h';
@@ -152,8 +152,8 @@ function reduceToTopic(program: Command, argv: readonly string[]): readonly stri
   return /^\w/.test(topic) && !isKnown ? [topic] : argv;
 }
 
-async function dispatch(argv: readonly string[], io: Io, env: Environment): Promise<ExitCode> {
-  let code: ExitCode = EXIT.fine;
+async function dispatch(argv: readonly string[], io: CliIo, env: Environment): Promise<ExitCode> {
+  let code: ExitCode = EXIT_CODES.fine;
   const program = createProgram(io);
   for (const spec of SUBCOMMANDS) {
     addSubcommand(program, spec, async (args) => {
@@ -175,12 +175,12 @@ async function dispatch(argv: readonly string[], io: Io, env: Environment): Prom
     if (!(error instanceof CommanderError)) throw error;
     // Commander also throws after it has printed the help or the version.
     if (/^commander\.(help|version)/.test(error.code))
-      return error.exitCode === 0 ? EXIT.fine : EXIT.usage;
-    const help = [calledAs(), ...(parser ? [name] : []), '--help'].join(' ');
+      return error.exitCode === 0 ? EXIT_CODES.fine : EXIT_CODES.usage;
+    const help = [getProgramName(), ...(parser ? [name] : []), '--help'].join(' ');
     // npm takes --format for its own --format-package-lock, and leaves no trace of it except the value.
     const mayLackDashes =
       env['npm_lifecycle_event'] === 'sim' && error.code === 'commander.excessArguments';
-    throw new Ended(EXIT.usage, [
+    throw new CliError(EXIT_CODES.usage, [
       formatParseError(error, parser ?? program),
       ...(mayLackDashes
         ? [
@@ -193,20 +193,20 @@ async function dispatch(argv: readonly string[], io: Io, env: Environment): Prom
 }
 
 /** Runs the CLI with these arguments and returns the exit code. Never throws. */
-export async function command(
+export async function runCommandLine(
   argv: readonly string[],
-  io: Io,
+  io: CliIo,
   env: Environment = {},
 ): Promise<ExitCode> {
   try {
     return await dispatch(argv, io, env);
-  } catch (ended) {
-    if (ended instanceof Ended) {
-      for (const line of ended.lines) io.say(line);
-      return ended.code;
+  } catch (thrown) {
+    if (thrown instanceof CliError) {
+      for (const line of thrown.lines) io.say(line);
+      return thrown.code;
     }
-    io.say(`Internal error: ${ended instanceof Error ? ended.message : String(ended)}`);
-    if (ended instanceof Error && ended.stack !== undefined) io.say(ended.stack);
-    return EXIT.crash;
+    io.say(`Internal error: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
+    if (thrown instanceof Error && thrown.stack !== undefined) io.say(thrown.stack);
+    return EXIT_CODES.crash;
   }
 }

@@ -1,10 +1,10 @@
 /** Tests the `compare` and `sweep` subcommands, from arguments to exit code. */
 import { describe, expect, it } from 'vitest';
 import type { Comparison } from '../lab/compare';
-import type { Measure } from '../lab/measures';
+import type { MetricDistribution } from '../lab/measures';
 import type { Summary } from '../session/summary';
-import type { Io } from './io';
-import { command } from './command';
+import type { CliIo } from './io';
+import { runCommandLine } from './command';
 
 const CRASH = [{ atMs: 500, do: 'crash', node: 'leader' }];
 const FILES: { readonly [name: string]: object } = {
@@ -38,21 +38,21 @@ const FILES: { readonly [name: string]: object } = {
   },
 };
 
-async function sim(...argv: readonly string[]) {
+async function runInMemory(...argv: readonly string[]) {
   const out: string[] = [];
   const said: string[] = [];
-  const io: Io = {
+  const io: CliIo = {
     out: (text) => out.push(text),
     say: (line) => said.push(line),
     read: (path) => Promise.resolve(new TextEncoder().encode(JSON.stringify(FILES[path]))),
     lines: () => Promise.reject(new Error('nothing is written')),
   };
-  const code = await command(argv, io);
+  const code = await runCommandLine(argv, io);
   return { code, out: out.join(''), said: said.join('\n') };
 }
 
 async function compare(...argv: readonly string[]) {
-  const { code, out, said } = await sim('compare', ...argv, '--jobs', '1');
+  const { code, out, said } = await runInMemory('compare', ...argv, '--jobs', '1');
   type Row = Comparison['clusters'][number]['perRun'][number] & { readonly link: string };
   type Cluster = Omit<Comparison['clusters'][number], 'perRun'> & { readonly perRun: Row[] };
   return { code, said, ...(JSON.parse(out) as { readonly clusters: readonly Cluster[] }) };
@@ -82,7 +82,7 @@ describe('compare', () => {
       expect(compared?.leaderlessMs).toBe(other?.perRun[index]?.downtimeMs);
     }
     for (const row of clusters.flatMap(({ perRun }) => perRun.slice(0, 2))) {
-      const { traceHash, elections } = JSON.parse((await sim('run', row.link)).out) as Summary;
+      const { traceHash, elections } = JSON.parse((await runInMemory('run', row.link)).out) as Summary;
       expect(traceHash).toBe(row.traceHash);
       expect(elections.at(-1)?.endMs).toBe(row.endMs);
     }
@@ -102,7 +102,7 @@ describe('compare', () => {
     expect(clusters[1]?.perRun[0]).toMatchObject({ swapped: ['n1', 'n3'], winner: 'n2' });
     for (const row of clusters.flatMap(({ perRun }) => perRun)) {
       expect(row.downtimeMs).toBeGreaterThan(0);
-      expect(JSON.parse((await sim('run', row.link)).out)).toMatchObject({
+      expect(JSON.parse((await runInMemory('run', row.link)).out)).toMatchObject({
         traceHash: row.traceHash,
       });
     }
@@ -131,28 +131,28 @@ describe('compare', () => {
       2,
       /^raft\.json cannot be run with the faults .*"n4"/s,
     ],
-  ])("rejects %j", async (argv, code, words) => {
-    const outcome = await sim('compare', ...argv);
+  ])("rejects %j", async (argv, code, pattern) => {
+    const outcome = await runInMemory('compare', ...argv);
     expect(outcome).toMatchObject({ code, out: '' });
-    expect(outcome.said).toMatch(words);
+    expect(outcome.said).toMatch(pattern);
   });
 });
 
 describe('sweep', () => {
   const points = async (...argv: readonly string[]) => {
-    const { code, out } = await sim('sweep', ...argv, '--runs', '6', '--jobs', '1');
+    const { code, out } = await runInMemory('sweep', ...argv, '--runs', '6', '--jobs', '1');
     const swept = JSON.parse(out) as {
       readonly points: readonly {
         readonly value: unknown;
         readonly scenario: object;
-        readonly measures: { readonly [name: string]: Measure };
+        readonly measures: { readonly [name: string]: MetricDistribution };
       }[];
     };
     return { code, points: swept.points };
   };
 
   it('reports split brain that never ends for each value', async () => {
-    const { out, said } = await sim(
+    const { out, said } = await runInMemory(
       'sweep',
       'halves.json',
       '--over',
@@ -187,9 +187,9 @@ describe('sweep', () => {
     [['--over', 'nodes'], 1, /^--over must be a parameter name and a list of values/],
     [['--over', 'nodes=0'], 2, /^The scenario with nodes=0 .*too small/s],
     [['--over', 'colour=red'], 2, /^The scenario with colour="red" cannot be run/],
-  ])("rejects %j", async (argv, code, words) => {
-    const outcome = await sim('sweep', 'raft.json', '--runs', '2', ...argv);
+  ])("rejects %j", async (argv, code, pattern) => {
+    const outcome = await runInMemory('sweep', 'raft.json', '--runs', '2', ...argv);
     expect(outcome).toMatchObject({ code, out: '' });
-    expect(outcome.said).toMatch(words);
+    expect(outcome.said).toMatch(pattern);
   });
 });

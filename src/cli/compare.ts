@@ -4,36 +4,36 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import type { CompareRow, ClusterReport, Comparison } from '../lab/compare';
-import { runComparison, scenarioOfRow, underOneScript } from '../lab/compare';
-import type { Loaded } from '../scenario/load';
+import { runComparison, buildScenarioForRow, applySharedFaults } from '../lab/compare';
+import type { LoadedScenario } from '../scenario/load';
 import type { Scenario } from '../scenario/types';
-import { CLUSTERS_MAX } from '../scenario/limits';
-import { looksLikeLink } from '../scenario/load';
+import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
+import { looksLikeScenarioLink } from '../scenario/load';
 import { encodeLink } from '../scenario/link';
-import { validate } from '../scenario/schema';
-import { versionsNow } from '../scenario/versions';
+import { validateScenario } from '../scenario/schema';
+import { getCurrentVersions } from '../scenario/versions';
 import { findReachableLeader, makeStartReachable } from '../session/comparedStart';
-import type { Args } from './args';
+import type { CliArgs } from './args';
 import type { ExitCode } from './exit';
-import type { Io } from './io';
+import type { CliIo } from './io';
 import { printOutput } from './output';
 import { summarizeComparison } from './summaries';
-import { EXIT, refused, usage } from './exit';
-import { formatOutcomes, formatShare, formatStopped, manyRuns, poolOf } from './manyRuns';
-import { printWithRows } from './rows';
-import { openSource } from './source';
+import { EXIT_CODES, createInvalidInputError, createUsageError } from './exit';
+import { formatOutcomes, formatRunFraction, formatStoppedRuns, parseBatchRunOptions, createJobRunner } from './manyRuns';
+import { printJsonWithRows } from './rows';
+import { openScenarioSource } from './source';
 
 /**
  * Throws if the faults of the first scenario refer to something that this cluster does not have.
  */
-function checked(scenario: Scenario, { algorithm }: Loaded, name: string): Scenario {
-  const result = validate(scenario, algorithm, 'link');
+function validateWithSharedFaults(scenario: Scenario, { algorithm }: LoadedScenario, name: string): Scenario {
+  const result = validateScenario(scenario, algorithm, 'link');
   if (result.ok) return result.value;
-  throw refused(name, result.problems, 'run with the faults of the first scenario');
+  throw createInvalidInputError(name, result.problems, 'run with the faults of the first scenario');
 }
 
 /** Gives each further cluster an initial leader that it can elect. The first one keeps the start that its faults assume. */
-function chooseStart(cluster: Loaded, first: Loaded, name: string, io: Io): Scenario {
+function chooseStart(cluster: LoadedScenario, first: LoadedScenario, name: string, io: CliIo): Scenario {
   const scenario = cluster === first ? first.scenario : makeStartReachable(cluster, first);
   const [given, used] = [cluster.scenario.initial?.leader, scenario.initial?.leader];
   if (used !== given) {
@@ -53,15 +53,15 @@ function chooseStart(cluster: Loaded, first: Loaded, name: string, io: Io): Scen
  */
 function withLink(scenario: Scenario, algorithm: Algorithm) {
   return (row: CompareRow): object => {
-    const made = versionsNow(algorithm);
-    const link = encodeLink({ scenario: scenarioOfRow(scenario, row), made });
+    const made = getCurrentVersions(algorithm);
+    const link = encodeLink({ scenario: buildScenarioForRow(scenario, row), made });
     return { ...row, ...(link.ok && { link: link.value }) };
   };
 }
 
 function formatRecovery(cluster: ClusterReport, name: string): string[] {
   const { neverRecovered, runs } = cluster;
-  const line = `${name}: The cluster did not recover from the faults in ${formatShare(neverRecovered, runs)}.`;
+  const line = `${name}: The cluster did not recover from the faults in ${formatRunFraction(neverRecovered, runs)}.`;
   return [...(neverRecovered > 0 ? [line] : []), ...formatOutcomes(cluster, `${name}: `)];
 }
 
@@ -69,41 +69,41 @@ function printJson(
   { election, clusters }: Comparison,
   algorithms: readonly Algorithm[],
   runs: number,
-  io: Io,
+  io: CliIo,
 ): void {
   io.out(`${JSON.stringify({ runs, election }, null, 2).slice(0, -2)},\n  "clusters": [\n`);
   for (const [index, { perRun, ...cluster }] of clusters.entries()) {
     const rows = perRun.map(withLink(cluster.scenario, algorithms[index] as Algorithm));
-    printWithRows(cluster, 'perRun', rows, io, '    ');
+    printJsonWithRows(cluster, 'perRun', rows, io, '    ');
     io.out(index < clusters.length - 1 ? ',\n' : '\n');
   }
   io.out('  ]\n}\n');
 }
 
 /** `compare A B [C] --runs N ...`: prints one report for each cluster. */
-export async function compare(args: Args, io: Io): Promise<ExitCode> {
+export async function runCompareCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options, flags } = args;
-  if (given.length < 2 || given.length > CLUSTERS_MAX) {
-    throw usage(`'compare' requires 2 to ${CLUSTERS_MAX} scenarios, but got ${given.length}.`);
+  if (given.length < 2 || given.length > MAX_COMPARED_CLUSTERS) {
+    throw createUsageError(`'compare' requires 2 to ${MAX_COMPARED_CLUSTERS} scenarios, but got ${given.length}.`);
   }
   const names = given.map((source, index) =>
-    source === '-' || looksLikeLink(source) ? `Scenario ${index + 1}` : source,
+    source === '-' || looksLikeScenarioLink(source) ? `Scenario ${index + 1}` : source,
   );
-  const { workers, ...seeds } = manyRuns('compare', options);
-  const loaded: Loaded[] = [];
-  for (const source of given) loaded.push(await openSource(source, io));
+  const { workers, ...seeds } = parseBatchRunOptions('compare', options);
+  const loaded: LoadedScenario[] = [];
+  for (const source of given) loaded.push(await openScenarioSource(source, io));
   const algorithms = loaded.map(({ algorithm }) => algorithm);
-  const scenarios = underOneScript(
+  const scenarios = applySharedFaults(
     loaded.map((one, index) => chooseStart(one, loaded[0] ?? one, names[index] ?? '', io)),
     algorithms,
     flags.has('vary'),
-  ).map((scenario, index) => checked(scenario, loaded[index] as Loaded, names[index] ?? ''));
+  ).map((scenario, index) => validateWithSharedFaults(scenario, loaded[index] as LoadedScenario, names[index] ?? ''));
   if (loaded.slice(1).some(({ scenario: { commands = [] } }) => commands.length > 0)) {
     io.say(
       `Note: The commands in ${names[0]} are applied to every cluster. Commands in the other scenarios are ignored.`,
     );
   }
-  const comparison = await runComparison({ scenarios, ...seeds }, poolOf(workers, seeds.runs, io));
+  const comparison = await runComparison({ scenarios, ...seeds }, createJobRunner(workers, seeds.runs, io));
   const { clusters, stopped } = comparison;
   const isDistinct = new Set(algorithms.map(({ id }) => id)).size === algorithms.length;
   const series = clusters.map(({ scenario, measures }, index) => ({
@@ -115,8 +115,8 @@ export async function compare(args: Args, io: Io): Promise<ExitCode> {
     summarize: () => summarizeComparison(series, seeds.runs),
     findings: [
       ...clusters.flatMap((cluster, index) => formatRecovery(cluster, names[index] ?? '')),
-      ...formatStopped(stopped),
+      ...formatStoppedRuns(stopped),
     ],
   });
-  return stopped.length > 0 ? EXIT.budget : EXIT.fine;
+  return stopped.length > 0 ? EXIT_CODES.budget : EXIT_CODES.fine;
 }

@@ -2,48 +2,48 @@
  * The `algorithms` and `describe` subcommands. All output comes from the definitions of the
  * algorithms and workloads.
  */
-import type { Algorithm, ParamSpec, Part, Preset } from '../engine/protocol';
-import { loadAlgorithm, registry } from '../algorithms/registry';
-import { COMMAND_WORDS } from '../scenario/commandShape';
+import type { Algorithm, ParamSpec, ProtocolLayer, Preset } from '../engine/protocol';
+import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
+import { COMMAND_NAMES } from '../scenario/commandShape';
 import {
-  actionNames,
-  canSeat,
-  canServe,
-  liveParams,
-  paramBounds,
-  timerNames,
+  getActionNames,
+  supportsInitialState,
+  supportsClientRequests,
+  getLiveParams,
+  getParamBounds,
+  getTimerNames,
 } from '../scenario/fitting';
-import { namedVariants } from '../scenario/variants';
-import { meant } from '../scenario/nearest';
+import { listAlgorithmVariants } from '../scenario/variants';
+import { matchIgnoringCase } from '../scenario/nearest';
 import type { Property } from '../properties/types';
 import { loadProperties } from '../properties/registry';
-import { APP } from '../workloads/withWorkload';
+import { WORKLOAD_LAYER } from '../workloads/withWorkload';
 import { loadWorkload, workloadKinds } from '../workloads/registry';
-import type { Args } from './args';
+import type { CliArgs } from './args';
 import type { ExitCode } from './exit';
-import type { Io } from './io';
+import type { CliIo } from './io';
 import { printOutput } from './output';
-import { formatUnknown } from './args';
-import { formatSection, formatTable, wrap } from './text';
-import { examplesOf, wordsWithExamples } from '../scenario/examples';
-import { EXIT, usage } from './exit';
+import { formatUnknownName } from './args';
+import { formatSection, formatTable, wrapText } from './text';
+import { getAlgorithmPresets, getTextsWithPresets } from '../scenario/examples';
+import { EXIT_CODES, createUsageError } from './exit';
 
 type Texts = { readonly [key: string]: string };
 
 /** `algorithms`: prints the ID, name and main idea of each algorithm. */
-export async function algorithms(args: Args, io: Io): Promise<ExitCode> {
+export async function runAlgorithmsCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const list = await Promise.all(
-    registry.map(async ({ id, name, load }) => ({ id, name, idea: (await load()).algorithm.idea })),
+    algorithmRegistry.map(async ({ id, name, load }) => ({ id, name, idea: (await load()).algorithm.idea })),
   );
   const rows = list.map(({ id, idea }) => [id, idea]);
   printOutput(args, io, { json: list, summarize: (width) => formatTable(rows, width) });
-  return EXIT.fine;
+  return EXIT_CODES.fine;
 }
 
 function describeParam(spec: ParamSpec, texts: Texts) {
   const { name, unit, shape, choices, live, source, help } = spec;
   const numeric = ['number', 'range', 'numberOrNull', 'numbers'].includes(shape);
-  const { min, max } = paramBounds(spec);
+  const { min, max } = getParamBounds(spec);
   return {
     name,
     unit,
@@ -73,7 +73,7 @@ function describeMessages(algorithm: Algorithm): { [type: string]: object } {
 }
 
 /** Returns the protocol layer that runs the election on candidate nodes. */
-function electing({ kinds, candidates }: Algorithm): Part | undefined {
+function getElectionLayer({ kinds, candidates }: Algorithm): ProtocolLayer | undefined {
   const kind = kinds[candidates];
   return kind?.parts[kind.order[0] ?? ''];
 }
@@ -83,9 +83,9 @@ function electing({ kinds, candidates }: Algorithm): Part | undefined {
  * variants lack lists the variants that have it.
  */
 function describeParams(algorithm: Algorithm) {
-  const variants = namedVariants(algorithm);
+  const variants = listAlgorithmVariants(algorithm);
   if (algorithm.variants === undefined) {
-    return algorithm.params.map((spec) => describeParam(spec, algorithm.face.texts.en));
+    return algorithm.params.map((spec) => describeParam(spec, algorithm.presentation.texts.en));
   }
   const specs = variants.flatMap(({ variant }) =>
     variant.params.map((spec) => ({ spec, variant })),
@@ -94,20 +94,20 @@ function describeParams(algorithm: Algorithm) {
     ({ spec }, at) => specs.findIndex((other) => other.spec.name === spec.name) === at,
   );
   return first.map(({ spec, variant }) => {
-    const having = variants.filter((one) =>
+    const variantsWithParam = variants.filter((one) =>
       one.variant.params.some(({ name }) => name === spec.name),
     );
-    const isAll = having.length === variants.length;
+    const isAll = variantsWithParam.length === variants.length;
     return {
-      ...describeParam(spec, variant.face.texts.en),
-      ...(!isAll && { variants: having.map(({ name }) => name) }),
+      ...describeParam(spec, variant.presentation.texts.en),
+      ...(!isAll && { variants: variantsWithParam.map(({ name }) => name) }),
     };
   });
 }
 
 /** Lists the rules of all variants, without duplicates. */
 function describeRules(algorithm: Algorithm): readonly object[] {
-  const rules = [algorithm, ...namedVariants(algorithm).map(({ variant }) => variant)].flatMap(
+  const rules = [algorithm, ...listAlgorithmVariants(algorithm).map(({ variant }) => variant)].flatMap(
     (one) => one.rules,
   );
   return rules
@@ -117,18 +117,18 @@ function describeRules(algorithm: Algorithm): readonly object[] {
 
 /** Describes a variant that is a separate protocol, with its own messages, timers and rules. */
 function describeVariant(name: string, variant: Algorithm): object {
-  const { texts } = variant.face;
+  const { texts } = variant.presentation;
   return {
     variant: name,
-    mandate: variant.mandate,
+    mandate: variant.leadershipRule,
     params: variant.params.map((spec) => describeParam(spec, texts.en)),
     messages: describeMessages(variant),
-    timers: timerNames(variant),
-    actions: actionNames(variant),
-    live: liveParams(variant).map(({ name }) => name),
-    suspect: electing(variant)?.suspect ?? null,
-    seats: canSeat(variant),
-    requests: canServe(variant),
+    timers: getTimerNames(variant),
+    actions: getActionNames(variant),
+    live: getLiveParams(variant).map(({ name }) => name),
+    suspect: getElectionLayer(variant)?.suspect ?? null,
+    seats: supportsInitialState(variant),
+    requests: supportsClientRequests(variant),
     rules: variant.rules.map(({ id }) => id),
   };
 }
@@ -153,28 +153,28 @@ function describeScenarios(presets: readonly Preset[], texts: Texts) {
 }
 
 /** Builds the JSON that `describe` prints for an algorithm. */
-export function description(algorithm: Algorithm, properties: readonly Property[]) {
+export function describeAlgorithm(algorithm: Algorithm, properties: readonly Property[]) {
   return {
     id: algorithm.id,
     version: algorithm.version,
     idea: algorithm.idea,
-    mandate: algorithm.mandate,
+    mandate: algorithm.leadershipRule,
     variants: algorithm.variantNames,
     params: describeParams(algorithm),
     messages: describeMessages(algorithm),
-    timers: timerNames(algorithm),
-    actions: actionNames(algorithm),
-    live: liveParams(algorithm).map(({ name }) => name),
-    commands: COMMAND_WORDS,
-    suspect: electing(algorithm)?.suspect ?? null,
-    seats: canSeat(algorithm),
-    requests: canServe(algorithm),
+    timers: getTimerNames(algorithm),
+    actions: getActionNames(algorithm),
+    live: getLiveParams(algorithm).map(({ name }) => name),
+    commands: COMMAND_NAMES,
+    suspect: getElectionLayer(algorithm)?.suspect ?? null,
+    seats: supportsInitialState(algorithm),
+    requests: supportsClientRequests(algorithm),
     rules: describeRules(algorithm),
     ...(algorithm.variants !== undefined && {
-      forms: namedVariants(algorithm).map(({ name, variant }) => describeVariant(name, variant)),
+      forms: listAlgorithmVariants(algorithm).map(({ name, variant }) => describeVariant(name, variant)),
     }),
     properties: describeProperties(properties),
-    scenarios: describeScenarios(examplesOf(algorithm), wordsWithExamples(algorithm)),
+    scenarios: describeScenarios(getAlgorithmPresets(algorithm), getTextsWithPresets(algorithm)),
   };
 }
 
@@ -183,11 +183,11 @@ export function description(algorithm: Algorithm, properties: readonly Property[
  * algorithm.
  */
 async function describeWorkload(kind: string) {
-  const { version, idea, params, app, kinds, rules, face, presets } = await loadWorkload(kind);
-  const texts = face.texts.en;
-  const parts = [app, ...Object.values(kinds).map((one) => one.parts[APP])];
+  const { version, idea, params, app, kinds, rules, presentation, presets } = await loadWorkload(kind);
+  const texts = presentation.texts.en;
+  const parts = [app, ...Object.values(kinds).map((one) => one.parts[WORKLOAD_LAYER])];
   // Exclude the properties of the underlying algorithm, which are listed with that algorithm.
-  const beneath = new Set((await loadProperties('raft')).map(({ id }) => id));
+  const algorithmPropertyIds = new Set((await loadProperties('raft')).map(({ id }) => id));
   const properties = await loadProperties('raft', kind);
   return {
     id: kind,
@@ -198,12 +198,12 @@ async function describeWorkload(kind: string) {
     messages: Object.assign({}, ...parts.map((part) => part?.messages ?? {})) as object,
     timers: [...new Set(parts.flatMap((part) => part?.timers ?? []))],
     rules: rules.map(({ id, source, group, lines }) => ({ id, source, group, lines })),
-    properties: describeProperties(properties.filter(({ id }) => !beneath.has(id))),
+    properties: describeProperties(properties.filter(({ id }) => !algorithmPropertyIds.has(id))),
     scenarios: describeScenarios(presets, texts),
   };
 }
 
-type Description = ReturnType<typeof description> | Awaited<ReturnType<typeof describeWorkload>>;
+type Description = ReturnType<typeof describeAlgorithm> | Awaited<ReturnType<typeof describeWorkload>>;
 
 function summarize(
   { id, version, idea, params, messages, properties, scenarios }: Description,
@@ -215,7 +215,7 @@ function summarize(
   ]);
   return [
     `${id} (version ${version})`,
-    ...wrap(idea, width),
+    ...wrapText(idea, width),
     ...formatSection('Parameters', paramRows, width),
     ...formatSection('Messages', [[Object.keys(messages).join(', ')]], width),
     ...formatSection(
@@ -232,16 +232,16 @@ function summarize(
 }
 
 /** `describe ID`: prints the details of an algorithm or a workload. */
-export async function describe(args: Args, io: Io): Promise<ExitCode> {
+export async function runDescribeCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [typed = ''] = args.given;
-  const known = [...registry.map((line) => line.id), ...workloadKinds];
-  const id = meant(typed, known);
-  if (id === null) throw usage(formatUnknown('algorithm or workload', typed, known));
+  const known = [...algorithmRegistry.map((line) => line.id), ...workloadKinds];
+  const id = matchIgnoringCase(typed, known);
+  if (id === null) throw createUsageError(formatUnknownName('algorithm or workload', typed, known));
   const algorithm = await loadAlgorithm(id);
   const json =
     algorithm === null
       ? await describeWorkload(id)
-      : description(algorithm, await loadProperties(id));
+      : describeAlgorithm(algorithm, await loadProperties(id));
   printOutput(args, io, { json, summarize: (width) => summarize(json, width) });
-  return EXIT.fine;
+  return EXIT_CODES.fine;
 }

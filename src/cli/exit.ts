@@ -4,7 +4,7 @@
  */
 import type { Problem } from '../scenario/types';
 
-export const EXIT = {
+export const EXIT_CODES = {
   fine: 0,
   usage: 1,
   /** The scenario, share link or file is invalid. */
@@ -23,13 +23,13 @@ export const EXIT = {
   budget: 15,
 } as const;
 
-export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
+export type ExitCode = (typeof EXIT_CODES)[keyof typeof EXIT_CODES];
 
 /**
  * Ends a subcommand early with an exit code and a message. `runCommandLine` prints the message and
  * returns the code.
  */
-export class Ended extends Error {
+export class CliError extends Error {
   constructor(
     readonly code: ExitCode,
     readonly lines: readonly string[],
@@ -38,23 +38,23 @@ export class Ended extends Error {
   }
 }
 
-export function usage(sentence: string): Ended {
-  return new Ended(EXIT.usage, [sentence]);
+export function createUsageError(message: string): CliError {
+  return new CliError(EXIT_CODES.usage, [message]);
 }
 
 /**
  * Formats a validation problem on one line: `commands[2].node: There is no node "n9". The nodes are
  * n1, n2 or n3.`
  */
-export function problemLine({ path, problem, hint }: Problem): string {
+export function formatProblem({ path, problem, hint }: Problem): string {
   return `${path === '' ? '' : `${path}: `}${problem} ${hint}`;
 }
 
 /** `action` completes the message "SOURCE cannot be ...". */
-export function refused(source: string, problems: readonly Problem[], what = 'opened'): Ended {
+export function createInvalidInputError(source: string, problems: readonly Problem[], action = 'opened'): CliError {
   const count = problems.length === 1 ? '' : ` (${problems.length} problems)`;
-  return new Ended(EXIT.refused, [
-    `${source} cannot be ${what}${count}:`,
-    ...problems.map((problem) => `  ${problemLine(problem)}`),
+  return new CliError(EXIT_CODES.refused, [
+    `${source} cannot be ${action}${count}:`,
+    ...problems.map((problem) => `  ${formatProblem(problem)}`),
   ]);
 }

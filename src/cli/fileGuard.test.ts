@@ -3,10 +3,10 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { pack } from '../scenario/link';
-import { command } from './command';
+import { packScenarioFragment } from '../scenario/link';
+import { runCommandLine } from './command';
 import { createFileGuard } from './fileGuard';
-import { processIo } from './io';
+import { createProcessIo } from './io';
 
 const SCENARIO = '{"v": 2, "algorithm": "raft", "nodes": 3, "untilMs": 500}';
 
@@ -29,11 +29,11 @@ afterAll(() => {
 async function runCli(...argv: string[]): Promise<{ code: number; stderr: string }> {
   const stderr: string[] = [];
   const io = {
-    ...processIo(folder),
+    ...createProcessIo(folder),
     out: () => undefined,
     say: (line: string) => stderr.push(line),
   };
-  return { code: await command(argv, io), stderr: stderr.join('\n') };
+  return { code: await runCommandLine(argv, io), stderr: stderr.join('\n') };
 }
 
 describe.each([
@@ -74,7 +74,7 @@ it('grade --out overwrites neither the lesson nor the answers', async () => {
     lesson,
     JSON.stringify({ v: 1, title: 'L', scenes: [{ title: 'T', scenario, task }] }),
   );
-  fs.writeFileSync(answers, pack(JSON.stringify({ scenario, made: { engine: 1, algorithm: 1 } })));
+  fs.writeFileSync(answers, packScenarioFragment(JSON.stringify({ scenario, made: { engine: 1, algorithm: 1 } })));
   for (const output of [lesson, answers]) {
     const before = fs.readFileSync(output, 'utf8');
     const { code, stderr } = await runCli('grade', lesson, answers, '--out', output);

@@ -1,18 +1,18 @@
 /** Tests the `grade` subcommand with answers from a file or stdin, and with JSON and CSV output. */
 import { beforeAll, expect, it } from 'vitest';
-import { CLASS_LESSON, classPile } from '../lessons/testing/answers';
-import type { Pile } from '../lessons/testing/answers';
-import type { Io } from './io';
-import { command } from './command';
+import { GRADING_TEST_LESSON, createClassSubmissions } from '../lessons/testing/answers';
+import type { ClassSubmissions } from '../lessons/testing/answers';
+import type { CliIo } from './io';
+import { runCommandLine } from './command';
 
-let pile: Pile;
+let submissions: ClassSubmissions;
 beforeAll(async () => {
-  pile = await classPile();
+  submissions = await createClassSubmissions();
 });
 
-async function sim(argv: readonly string[], answers: string | Uint8Array) {
+async function runGrade(argv: readonly string[], answers: string | Uint8Array) {
   const files: { readonly [name: string]: string | Uint8Array } = {
-    'lesson.json': JSON.stringify(CLASS_LESSON),
+    'lesson.json': JSON.stringify(GRADING_TEST_LESSON),
     'answers.txt': answers,
     '-': answers,
     'broken.json': '{"v": 1, "scenes": []}',
@@ -20,7 +20,7 @@ async function sim(argv: readonly string[], answers: string | Uint8Array) {
   const out: string[] = [];
   const said: string[] = [];
   const written: string[] = [];
-  const io: Io = {
+  const io: CliIo = {
     out: (text) => out.push(text),
     say: (line) => said.push(line),
     read: (path) => Promise.resolve(Buffer.from(files[path] ?? '')),
@@ -30,30 +30,30 @@ async function sim(argv: readonly string[], answers: string | Uint8Array) {
         close: () => Promise.resolve(),
       }),
   };
-  const code = await command(['grade', ...argv], io);
+  const code = await runCommandLine(['grade', ...argv], io);
   return { code, out: out.join(''), said: said.join('\n'), written: written.join('') };
 }
 
 it("prints the result of each answer and the totals", async () => {
-  const { code, out, said } = await sim(['lesson.json', 'answers.txt'], pile.text);
+  const { code, out, said } = await runGrade(['lesson.json', 'answers.txt'], submissions.text);
   expect(code).toBe(0);
   const { answers } = JSON.parse(out) as { answers: Readonly<Record<string, unknown>>[] };
-  expect(answers).toMatchObject(pile.expected);
+  expect(answers).toMatchObject(submissions.expected);
   expect(answers[0]).toMatchObject({
     note: 'Student 0',
     atMs: 500,
     link: expect.stringMatching(/^#s=[\w-]+$/) as string,
   });
-  const solved = pile.expected.filter((one) => one.solved).length;
-  const all = pile.expected.length;
+  const solved = submissions.expected.filter((one) => one.solved).length;
+  const all = submissions.expected.length;
   expect(said).toContain('Skipped (no link): Student 6: I could not do it.');
   expect(said).toContain(`Answers: ${all}, solved: ${solved}, lines without a link: 15.`);
 });
 
 it("prints CSV with clickable links", async () => {
-  const [first = ''] = pile.text.split('\n');
+  const [first = ''] = submissions.text.split('\n');
   const base = 'https://example.org/conclave/';
-  const { code, out } = await sim(['lesson.json', '-', '--csv', '--base', base], first);
+  const { code, out } = await runGrade(['lesson.json', '-', '--csv', '--base', base], first);
   expect(code).toBe(0);
   const [head, row] = out.split('\r\n');
   expect(head).toBe('by,note,task,solved,event,atMs,acts,why,link');
@@ -63,9 +63,9 @@ it("prints CSV with clickable links", async () => {
 });
 
 it("rejects an invalid lesson, two inputs from stdin and an oversized file", async () => {
-  expect(await sim(['broken.json', 'answers.txt'], '')).toMatchObject({ code: 2, out: '' });
-  expect(await sim(['-', '-'], '')).toMatchObject({ code: 1, out: '' });
-  const huge = await sim(['lesson.json', '-'], 'x'.repeat((32 << 20) + 1));
+  expect(await runGrade(['broken.json', 'answers.txt'], '')).toMatchObject({ code: 2, out: '' });
+  expect(await runGrade(['-', '-'], '')).toMatchObject({ code: 1, out: '' });
+  const huge = await runGrade(['lesson.json', '-'], 'x'.repeat((32 << 20) + 1));
   expect(huge).toMatchObject({ code: 2, out: '' });
   expect(huge.said).toContain('The file is larger than 32 MiB. Split it into smaller files.');
 });
@@ -73,20 +73,20 @@ it("rejects an invalid lesson, two inputs from stdin and an oversized file", asy
 it.each(['', 'Nobody did it.', 'Name,Link\nAda,\n'])(
   'exits 2 for %j, which has no answer',
   async (text) => {
-    const { code, out, said } = await sim(['lesson.json', '-'], text);
+    const { code, out, said } = await runGrade(['lesson.json', '-'], text);
     expect({ code, out }).toEqual({ code: 2, out: '' });
     expect(said).toContain('The file contains no answer links.');
   },
 );
 
-const findSolvedLink = (): string => /http\S+/.exec(pile.text)?.[0] ?? '';
+const findSolvedLink = (): string => /http\S+/.exec(submissions.text)?.[0] ?? '';
 
 it('grades a Windows-1252 table with a note, and lists a student without a link', async () => {
   const table = Buffer.from(
     `Name;Link\r\nZo\xeb O\x92Neil;${findSolvedLink()}\r\nBob;\r\n`,
     'latin1',
   );
-  const { code, out, said } = await sim(
+  const { code, out, said } = await runGrade(
     ['lesson.json', '-', '--base', 'https://example.org/'],
     table,
   );
@@ -108,8 +108,8 @@ it('grades a Windows-1252 table with a note, and lists a student without a link'
 
 it('writes a byte order mark with --out, but not to stdout', async () => {
   const text = `a;=1+1;b: ${findSolvedLink()}`;
-  const { out } = await sim(['lesson.json', '-', '--csv'], text);
+  const { out } = await runGrade(['lesson.json', '-', '--csv'], text);
   expect(out).toMatch(/^by,.*\r\nStudent 0,"a;'=1\+1;b",Crash it,true/);
-  const saved = await sim(['lesson.json', '-', '--out', 'grades.csv'], text);
+  const saved = await runGrade(['lesson.json', '-', '--out', 'grades.csv'], text);
   expect(saved).toMatchObject({ code: 0, out: '', written: `\ufeff${out}` });
 });

@@ -1,19 +1,19 @@
 /** `grade`: finds a class's answers in a file and grades each by replaying its run. */
-import { formatAnswersCsv, formatAnswersFile, withBaseUrl } from '../lessons/answersTable';
-import type { GradedAnswer, Grading } from '../lessons/grading';
-import { grade as gradeAnswers } from '../lessons/grading';
-import { ANSWERS_BYTES_MAX } from '../lessons/limits';
+import { formatAnswersCsv, formatAnswersFile, prefixAnswerLinks } from '../lessons/answersTable';
+import type { GradedAnswer, GradingJob } from '../lessons/grading';
+import { startGrading as gradeAnswers } from '../lessons/grading';
+import { MAX_ANSWERS_FILE_BYTES } from '../lessons/limits';
 import { decodeAnswersFile } from '../lessons/submissions/encoding';
-import { clip } from '../scenario/problems';
-import type { Args } from './args';
+import { truncateWithEllipsis } from '../scenario/problems';
+import type { CliArgs } from './args';
 import type { ExitCode } from './exit';
-import type { Io } from './io';
+import type { CliIo } from './io';
 import { printOutput } from './output';
 import { startProgress } from './progress';
 import { formatCount, formatTable } from './text';
-import { EXIT, problemLine, refused, usage } from './exit';
-import { baseOf } from './links';
-import { bytesOf, openLesson } from './source';
+import { EXIT_CODES, formatProblem, createInvalidInputError, createUsageError } from './exit';
+import { parseBaseUrl } from './links';
+import { readInputBytes, openLessonSource } from './source';
 import { writeLines } from './written';
 
 const SKIPPED_LINES_SHOWN = 20;
@@ -32,17 +32,17 @@ function formatResult({ link, solved, acts, why }: GradedAnswer): string {
 
 function summarize(answers: readonly GradedAnswer[], width: number): string[] {
   const rows = answers.map((answer) => [
-    clip(answer.note || answer.by || '-', 28),
-    clip(answer.task ?? '-', 32),
+    truncateWithEllipsis(answer.note || answer.by || '-', 28),
+    truncateWithEllipsis(answer.task ?? '-', 32),
     formatResult(answer),
   ]);
   return formatTable([['Student', 'Task', 'Result'], ...rows], width);
 }
 
-function formatTotals({ answers, skippedLines, isCut }: Grading): string[] {
+function formatTotals({ answers, skippedLines, isCut }: GradingJob): string[] {
   const lines = skippedLines
     .slice(0, SKIPPED_LINES_SHOWN)
-    .map((line) => `Skipped (no link): ${clip(line, 100)}`);
+    .map((line) => `Skipped (no link): ${truncateWithEllipsis(line, 100)}`);
   const hidden = skippedLines.length - SKIPPED_LINES_SHOWN;
   if (hidden > 0) lines.push(`Skipped ${formatCount(hidden, 'more line')}.`);
   if (isCut)
@@ -60,36 +60,36 @@ function formatTotals({ answers, skippedLines, isCut }: Grading): string[] {
 }
 
 /** `grade LESSON ANSWERS [--csv] [--out FILE] [--base URL]`. Wrong answers are not an error, but a file without any is. */
-export async function grade(args: Args, io: Io): Promise<ExitCode> {
+export async function runGradeCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options, flags } = args;
   if (flags.has('csv') && options['format'] !== undefined)
-    throw usage('--csv and --format cannot be used together.');
+    throw createUsageError('--csv and --format cannot be used together.');
   const [source = '', file = ''] = given;
   if (source === '-' && file === '-')
-    throw usage('The lesson and the answers cannot both be read from stdin.');
-  const base = options['base'] === undefined ? '' : baseOf(options['base']);
-  const lesson = await openLesson(source, io);
+    throw createUsageError('The lesson and the answers cannot both be read from stdin.');
+  const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
+  const lesson = await openLessonSource(source, io);
   const fileName = file === '-' ? 'The input on stdin' : file;
-  const text = decodeAnswersFile(await bytesOf(file, ANSWERS_BYTES_MAX + 1, io));
-  if (!text.ok) throw refused(fileName, text.problems);
+  const text = decodeAnswersFile(await readInputBytes(file, MAX_ANSWERS_FILE_BYTES + 1, io));
+  if (!text.ok) throw createInvalidInputError(fileName, text.problems);
   for (const note of text.notes ?? []) {
-    io.say(`Note: ${problemLine(note)}`);
+    io.say(`Note: ${formatProblem(note)}`);
   }
 
   const grading = gradeAnswers(lesson, text.value);
   let advance: ((count: number) => void) | undefined;
   let graded = 0;
-  while (!grading.goOn()) {
+  while (!grading.advance()) {
     if (grading.found === null) continue;
     advance ??= startProgress(io, grading.found, 'answers');
     advance(grading.answers.length - graded);
     graded = grading.answers.length;
   }
   if (!grading.isCut && grading.answers.every(({ link }) => link === '')) {
-    throw refused(fileName, [NO_ANSWER], 'graded');
+    throw createInvalidInputError(fileName, [NO_ANSWER], 'graded');
   }
 
-  const answers = withBaseUrl(grading.answers, base);
+  const answers = prefixAnswerLinks(grading.answers, base);
   const { out } = options;
   if (out !== undefined) {
     const lines = formatAnswersFile(answers).split('\n').slice(0, -1);
@@ -103,5 +103,5 @@ export async function grade(args: Args, io: Io): Promise<ExitCode> {
     summarize: (width) => summarize(answers, width),
     findings: formatTotals(grading),
   });
-  return EXIT.fine;
+  return EXIT_CODES.fine;
 }

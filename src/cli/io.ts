@@ -6,12 +6,12 @@ import { open } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import type { FileGuard, OutputOptions } from './fileGuard';
 import { createFileGuard } from './fileGuard';
-import type { LineSink } from './sink';
-import { openSink } from './sink';
+import type { LineWriter } from './sink';
+import { openAtomicWriter } from './sink';
 
-export type { LineSink };
+export type { LineWriter };
 
-export interface Io {
+export interface CliIo {
   /** Writes to stdout. */
   out(text: string): void;
   /** Writes a human-readable line to stderr. */
@@ -31,7 +31,7 @@ export interface Io {
    * Opens a file to be written line by line; its old content stays until it is closed. Rejects if the file cannot be
    * written, or if it is an input or another output.
    */
-  lines(path: string, options?: OutputOptions): Promise<LineSink>;
+  lines(path: string, options?: OutputOptions): Promise<LineWriter>;
 }
 
 const STDIN = 0;
@@ -75,7 +75,7 @@ const isMissing = (error: unknown): boolean =>
 /**
  * Resolves a relative path against the current directory first, and then against the project root.
  */
-async function readNear(
+async function readWithProjectFallback(
   path: string,
   bytesMax: number,
   root: string,
@@ -85,19 +85,19 @@ async function readNear(
     return await readFile(path, bytesMax, guard);
   } catch (error) {
     if (!isMissing(error) || isAbsolute(path)) throw error;
-    const there = join(root, path);
-    const bytes = await readFile(there, bytesMax, guard).catch((other: unknown) => {
+    const fallbackPath = join(root, path);
+    const bytes = await readFile(fallbackPath, bytesMax, guard).catch((other: unknown) => {
       throw isMissing(other) ? error : other;
     });
     process.stderr.write(
-      `Note: ${path} is not in the current directory. Using ${there} instead.\n`,
+      `Note: ${path} is not in the current directory. Using ${fallbackPath} instead.\n`,
     );
     return bytes;
   }
 }
 
 /** Uses the real streams and file system. `root` is the project directory. */
-export function processIo(root: string): Io {
+export function createProcessIo(root: string): CliIo {
   const guard = createFileGuard(STDOUT);
   // Some pseudo-terminals report a width of 0.
   const columns = process.stderr.columns || 80;
@@ -118,10 +118,10 @@ export function processIo(root: string): Io {
     },
     ...(process.stderr.isTTY && { terminal: { columns, setStatus } }),
     read: (path, bytesMax) =>
-      path === '-' ? readStdin(bytesMax, guard) : readNear(path, bytesMax, root, guard),
+      path === '-' ? readStdin(bytesMax, guard) : readWithProjectFallback(path, bytesMax, root, guard),
     lines: async (path, options) => {
       guard.addOutput(path, options);
-      return await openSink(path);
+      return await openAtomicWriter(path);
     },
   };
 }

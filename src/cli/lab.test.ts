@@ -14,8 +14,8 @@ import { ROOT } from '../../scripts/lib/project.mjs';
 import type { LabReport } from '../lab/measures';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/summary';
-import type { Io } from './io';
-import { command } from './command';
+import type { CliIo } from './io';
+import { runCommandLine } from './command';
 
 const CRASH = {
   v: 2,
@@ -27,11 +27,11 @@ const CRASH = {
 };
 
 /** Runs the CLI in the current thread with this scenario as its input. */
-async function sim(argv: readonly string[], document: object = CRASH) {
+async function runInMemory(argv: readonly string[], document: object = CRASH) {
   const out: string[] = [];
   const said: string[] = [];
   const csv: string[] = [];
-  const io: Io = {
+  const io: CliIo = {
     out: (text) => out.push(text),
     say: (line) => said.push(line),
     read: () => Promise.resolve(new TextEncoder().encode(JSON.stringify(document))),
@@ -43,12 +43,12 @@ async function sim(argv: readonly string[], document: object = CRASH) {
             close: () => Promise.resolve(),
           }),
   };
-  const code = await command(argv, io);
+  const code = await runCommandLine(argv, io);
   return { code, out: out.join(''), said: said.join('\n'), csv };
 }
 
 async function lab(options: readonly string[], document: object = CRASH) {
-  const outcome = await sim(['lab', '-', '--jobs', '1', ...options], document);
+  const outcome = await runInMemory(['lab', '-', '--jobs', '1', ...options], document);
   return { ...outcome, report: JSON.parse(outcome.out) as LabReport };
 }
 
@@ -62,7 +62,7 @@ describe('lab', () => {
       Array.from({ length: 20 }, (_, n) => String(7 + n)),
     );
     const row = report.perRun[4];
-    const single = await sim(['run', '-', '--seed', '11']);
+    const single = await runInMemory(['run', '-', '--seed', '11']);
     const { traceHash, elections } = JSON.parse(single.out) as {
       traceHash: string;
       elections: readonly { protocolMessages?: object }[];
@@ -136,15 +136,15 @@ describe('lab', () => {
       commands: [...CRASH.commands, { atMs: 1700, do: 'crash', node: 'leader' }],
       untilMs: 3000,
     };
-    const startsOf = async (options: readonly string[], document: object) => {
+    const getStartTimes = async (options: readonly string[], document: object) => {
       const { out, report } = await lab(['--runs', '4', ...options], document);
       const { election } = JSON.parse(out) as { readonly election: string };
       return [election, ...new Set(report.perRun.map(({ startMs }) => startMs))];
     };
-    expect(await startsOf([], twice)).toEqual(['fault', 1000]);
-    expect(await startsOf(['--election', 'fault'], twice)).toEqual(['fault', 1000]);
-    expect(await startsOf(['--election', 'last'], twice)).toEqual(['last', 1700]);
-    expect(await startsOf([], { ...CRASH, commands: [] })).toEqual(['last', 0]);
+    expect(await getStartTimes([], twice)).toEqual(['fault', 1000]);
+    expect(await getStartTimes(['--election', 'fault'], twice)).toEqual(['fault', 1000]);
+    expect(await getStartTimes(['--election', 'last'], twice)).toEqual(['last', 1700]);
+    expect(await getStartTimes([], { ...CRASH, commands: [] })).toEqual(['last', 0]);
   });
 
   it("includes workload metrics in the statistics and the CSV", async () => {
@@ -165,7 +165,7 @@ describe('lab', () => {
   });
 
   it("checks properties with --claims and agrees with `run` on the violations", async () => {
-    const torn = {
+    const partitioned = {
       v: 2,
       algorithm: 'bully',
       nodes: 3,
@@ -173,24 +173,24 @@ describe('lab', () => {
       commands: [{ atMs: [1, 3000], do: 'partition', groups: [['n1'], ['rest']], id: 'cut' }],
       network: { loss: 0.05 },
     };
-    const silent = await lab(['--runs', '8'], torn);
-    expect(silent.report.claims).toBeUndefined();
-    const { code, report } = await lab(['--runs', '8', '--claims'], torn);
+    const unchecked = await lab(['--runs', '8'], partitioned);
+    expect(unchecked.report.claims).toBeUndefined();
+    const { code, report } = await lab(['--runs', '8', '--claims'], partitioned);
     expect(code).toBe(0);
-    expect(report.perRun).toEqual(silent.report.perRun);
-    const broke = new Map<string, string[]>();
+    expect(report.perRun).toEqual(unchecked.report.perRun);
+    const seedsByProperty = new Map<string, string[]>();
     for (const { seed } of report.perRun) {
-      const { out } = await sim(['run', '-', '--seed', seed], torn);
+      const { out } = await runInMemory(['run', '-', '--seed', seed], partitioned);
       const { properties } = JSON.parse(out) as Summary;
       for (const { id, verdict } of properties) {
-        if (verdict !== 'holds') broke.set(id, [...(broke.get(id) ?? []), seed]);
+        if (verdict !== 'holds') seedsByProperty.set(id, [...(seedsByProperty.get(id) ?? []), seed]);
       }
     }
     const { claims = [] } = report;
-    expect(broke.size).toBeGreaterThan(0);
-    expect(claims.length).toBeGreaterThan(broke.size);
+    expect(seedsByProperty.size).toBeGreaterThan(0);
+    expect(claims.length).toBeGreaterThan(seedsByProperty.size);
     for (const { id, broken, lessons, firstSeed } of claims) {
-      const seeds = broke.get(id) ?? [];
+      const seeds = seedsByProperty.get(id) ?? [];
       expect([id, broken, lessons, firstSeed]).toEqual([
         id,
         seeds.length,
@@ -207,11 +207,11 @@ describe('lab', () => {
     expect(scenario.shiftMs).toEqual([0, 1000]);
     const starts = report.perRun.map(({ startMs }) => startMs ?? 0);
     expect(Math.max(...starts) - Math.min(...starts)).toBeGreaterThan(500);
-    const again = await sim(['run', '-', '--seed', '9'], scenario);
+    const again = await runInMemory(['run', '-', '--seed', '9'], scenario);
     const { traceHash } = JSON.parse(again.out) as Summary;
     expect(traceHash).toBe(report.perRun[8]?.traceHash);
-    const meant = await lab(['--runs', '3', '--vary'], { ...bully, shiftMs: 0 });
-    expect(meant.report.perRun.map(({ startMs }) => startMs)).toEqual([1000, 1000, 1000]);
+    const fixedShift = await lab(['--runs', '3', '--vary'], { ...bully, shiftMs: 0 });
+    expect(fixedShift.report.perRun.map(({ startMs }) => startMs)).toEqual([1000, 1000, 1000]);
   });
 
   it("writes the rows as CSV", async () => {
@@ -239,14 +239,14 @@ describe('lab', () => {
       /^--shard 1\/4 requires at least 4 runs, but --runs is 3\.$/,
     ],
     [['--runs', '3', '--csv', '/nowhere/x'], /^Cannot write \/nowhere\/x: no such folder/],
-  ])("reports a usage error for %j", async (options, words) => {
-    const { code, out, said } = await sim(['lab', '-', ...options]);
+  ])("reports a usage error for %j", async (options, pattern) => {
+    const { code, out, said } = await runInMemory(['lab', '-', ...options]);
     expect([code, out]).toEqual([1, '']);
-    expect(said).toMatch(words);
+    expect(said).toMatch(pattern);
   });
 
   it("rejects an invalid scenario", async () => {
-    const { code, said } = await sim(['lab', '-', '--runs', '3'], { ...CRASH, nodes: 0 });
+    const { code, said } = await runInMemory(['lab', '-', '--runs', '3'], { ...CRASH, nodes: 0 });
     expect(code).toBe(2);
     expect(said).toMatch(/nodes: 0 is too small/);
   });
@@ -256,7 +256,7 @@ describe('lab', () => {
  * A wrapper script that forwards its arguments, but kills the CLI the first time that it runs shard
  * 2.
  */
-const killingOnce = (command: string): string => `#!/bin/sh
+const createKillOnceScript = (command: string): string => `#!/bin/sh
 ${command} "$@" & pid=$!
 case "$*" in *' 2/3') [ -e killed ] || { touch killed; kill -9 $pid; } ;; esac
 wait $pid
@@ -297,7 +297,7 @@ describe('lab on threads', () => {
     const shell = (line: string) => promisify(execFile)('sh', ['-c', line], { cwd: folder });
     try {
       writeFileSync(join(folder, 'scenario.json'), JSON.stringify(CRASH));
-      writeFileSync(join(folder, 'command'), killingOnce(`'${process.execPath}' '${file}'`));
+      writeFileSync(join(folder, 'command'), createKillOnceScript(`'${process.execPath}' '${file}'`));
       chmodSync(join(folder, 'command'), 0o755);
       const page = readFileSync(join(ROOT, 'docs/experiments.md'), 'utf8');
       const [run = '', again = '', merge = ''] = (/```bash\n(seq [^`]*)```/.exec(page)?.[1] ?? '')

@@ -1,9 +1,9 @@
 /** Tests the `lesson` subcommand with a passing lesson, a failing lesson and invalid input. */
 import { expect, it } from 'vitest';
-import type { Io } from './io';
-import { lessonLink } from '../lessons/index';
+import type { CliIo } from './io';
+import { encodeLessonLink } from '../lessons/index';
 import type { Lesson } from '../lessons/index';
-import { command } from './command';
+import { runCommandLine } from './command';
 
 const LESSON = {
   v: 1,
@@ -33,22 +33,22 @@ const LESSON = {
 };
 const SOLUTIONS = { Yours: [{ atMs: 500, do: 'crash', node: 'leader' }] };
 
-async function sim(argv: readonly string[], files: { readonly [name: string]: unknown }) {
+async function runLesson(argv: readonly string[], files: { readonly [name: string]: unknown }) {
   const out: string[] = [];
   const said: string[] = [];
-  const io: Io = {
+  const io: CliIo = {
     out: (text) => out.push(text),
     say: (line) => said.push(line),
     read: (path) => Promise.resolve(new TextEncoder().encode(JSON.stringify(files[path]))),
     lines: () => Promise.reject(new Error('nothing is written')),
   };
-  const code = await command(['lesson', ...argv], io);
+  const code = await runCommandLine(['lesson', ...argv], io);
   return { code, out: out.join(''), said: said.join('\n') };
 }
 
 it("prints each scene's times and events, the correct answer and the solution's result", async () => {
   const files = { 'lesson.json': LESSON, 'solutions.json': SOLUTIONS };
-  const { code, out, said } = await sim(['lesson.json', '--solutions', 'solutions.json'], files);
+  const { code, out, said } = await runLesson(['lesson.json', '--solutions', 'solutions.json'], files);
   expect([code, said]).toEqual([0, '']);
   expect(JSON.parse(out)).toMatchObject({
     title: 'Two sides',
@@ -86,7 +86,7 @@ it("exits 14 and describes the problem if a scene fails", async () => {
   const [first, second] = LESSON.scenes;
   const until = { when: 'crashes' };
   const lesson = { ...LESSON, scenes: [{ ...first, until }, second] };
-  const { code, said, out } = await sim(['-'], { '-': lesson });
+  const { code, said, out } = await runLesson(['-'], { '-': lesson });
   expect(code).toBe(14);
   expect(said).toMatch(
     /^Who leads\?: "until" is never reached\. The (run ended|search stopped) at \d+ ms/,
@@ -95,21 +95,21 @@ it("exits 14 and describes the problem if a scene fails", async () => {
 });
 
 it("exits 2 for an invalid lesson and for solutions that match no scene", async () => {
-  const broken = await sim(['-'], { '-': { ...LESSON, scenes: [] } });
+  const broken = await runLesson(['-'], { '-': { ...LESSON, scenes: [] } });
   expect(broken).toMatchObject({ code: 2, out: '' });
   expect(broken.said).toContain('The lesson on stdin cannot be opened');
   const files = { a: LESSON, b: { Mine: [] } };
-  const other = await sim(['a', '--solutions', 'b'], files);
+  const other = await runLesson(['a', '--solutions', 'b'], files);
   expect(other).toMatchObject({ code: 2, out: '' });
   expect(other.said).toContain('No scene titled "Mine" contains a task.');
 });
 
 it("opens a lesson from a share link and explains a truncated one", async () => {
-  const made = lessonLink(LESSON as Lesson);
+  const made = encodeLessonLink(LESSON as Lesson);
   const link = `https://example.org/conclave/${made.ok ? made.value : ''}`;
-  const { code, out } = await sim([link], {});
+  const { code, out } = await runLesson([link], {});
   expect([code, JSON.parse(out)]).toMatchObject([0, { title: 'Two sides', holds: true }]);
-  const broken = await sim([link.slice(0, -9)], {});
+  const broken = await runLesson([link.slice(0, -9)], {});
   expect(broken).toMatchObject({ code: 2, out: '' });
   expect(broken.said).toContain('Copy the entire link again, or ask for the lesson as a file.');
 });

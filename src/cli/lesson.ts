@@ -3,23 +3,23 @@
  * its author intended.
  */
 import type { SceneReport } from '../lessons/report';
-import { reportScene } from '../lessons/report';
+import { createSceneReport } from '../lessons/report';
 import { readSolutions } from '../lessons/solutions';
-import type { Solutions } from '../lessons/solutions';
+import type { TaskSolutions } from '../lessons/solutions';
 import type { LoadedLesson } from '../lessons/index';
-import { parseFile } from '../scenario/document';
-import type { Args } from './args';
+import { parseJsonFile } from '../scenario/document';
+import type { CliArgs } from './args';
 import type { ExitCode } from './exit';
-import type { Io } from './io';
+import type { CliIo } from './io';
 import { printOutput } from './output';
-import { EXIT, refused } from './exit';
-import { openLesson, textOf } from './source';
-import { formatCount, wrap } from './text';
+import { EXIT_CODES, createInvalidInputError } from './exit';
+import { openLessonSource, readValidatedText } from './source';
+import { formatCount, wrapText } from './text';
 
-async function solutionsFrom(path: string, lesson: LoadedLesson, io: Io): Promise<Solutions> {
-  const document = parseFile(await textOf(path, io));
+async function loadSolutions(path: string, lesson: LoadedLesson, io: CliIo): Promise<TaskSolutions> {
+  const document = parseJsonFile(await readValidatedText(path, io));
   const solutions = document.ok ? readSolutions(document.value, lesson) : document;
-  if (!solutions.ok) throw refused(path, solutions.problems);
+  if (!solutions.ok) throw createInvalidInputError(path, solutions.problems);
   return solutions.value;
 }
 
@@ -36,17 +36,17 @@ function summarizeScene(
     );
   return [
     `${problems.length === 0 ? 'ok  ' : 'FAIL'}  ${index + 1}. ${title}`,
-    ...details.flatMap((text) => wrap(text, width, ' '.repeat(9))),
+    ...details.flatMap((text) => wrapText(text, width, ' '.repeat(9))),
   ];
 }
 
 /** `lesson`: plays every scene, and fails if any of them has a problem. */
-export async function lesson(args: Args, io: Io): Promise<ExitCode> {
+export async function lesson(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
-  const loaded = await openLesson(source, io);
+  const loaded = await openLessonSource(source, io);
   const path = args.options['solutions'];
-  const solutions = path === undefined ? null : await solutionsFrom(path, loaded, io);
-  const scenes = loaded.scenes.map((one) => reportScene(one, solutions?.get(one.scene.title)));
+  const solutions = path === undefined ? null : await loadSolutions(path, loaded, io);
+  const scenes = loaded.scenes.map((one) => createSceneReport(one, solutions?.get(one.scene.title)));
   const passed = scenes.filter(({ problems }) => problems.length === 0).length;
   const holds = passed === scenes.length;
   printOutput(args, io, {
@@ -60,5 +60,5 @@ export async function lesson(args: Args, io: Io): Promise<ExitCode> {
       problems.map((problem) => `${title}: ${problem}`),
     ),
   });
-  return holds ? EXIT.fine : EXIT.weak;
+  return holds ? EXIT_CODES.fine : EXIT_CODES.weak;
 }

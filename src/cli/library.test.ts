@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Scenario, TraceEvent } from './library';
-import { calledAs, typedHere } from './called';
+import { getProgramName, replaceProgramName } from './called';
 import { Refused, run } from './library';
 
 const SCENARIO: Scenario = {
@@ -42,11 +42,11 @@ describe('run', () => {
 
 describe("program name", () => {
   it("matches how the CLI was started", () => {
-    expect(calledAs('/a/node_modules/.bin/conclave')).toBe('conclave');
-    expect(calledAs('C:\\a\\scripts\\conclave.mjs')).toBe('conclave');
-    expect(calledAs('/conclave/dist-cli/main.js')).toBe('npm run -s sim --');
+    expect(getProgramName('/a/node_modules/.bin/conclave')).toBe('conclave');
+    expect(getProgramName('C:\\a\\scripts\\conclave.mjs')).toBe('conclave');
+    expect(getProgramName('/conclave/dist-cli/main.js')).toBe('npm run -s sim --');
     const command = 'npm run -s sim -- check --runs 1';
-    expect(typedHere(command, '/bin/conclave')).toBe('conclave check --runs 1');
-    expect(typedHere(command, '/a/main.js')).toBe(command);
+    expect(replaceProgramName(command, '/bin/conclave')).toBe('conclave check --runs 1');
+    expect(replaceProgramName(command, '/a/main.js')).toBe(command);
   });
 });

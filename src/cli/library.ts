@@ -5,13 +5,13 @@
 import type { Problem, Scenario } from '../scenario/types';
 import type { Summary } from '../session/summary';
 import { loadProperties } from '../properties/registry';
-import { loadDocument, loadLink, loadText, looksLikeLink } from '../scenario/load';
-import { validate } from '../scenario/schema';
+import { loadScenarioDocument, loadScenarioLink, loadScenarioText, looksLikeScenarioLink } from '../scenario/load';
+import { validateScenario } from '../scenario/schema';
 import { runToEnd } from '../session/runToEnd';
-import { summarise } from '../session/summary';
-import { problemLine } from './exit';
+import { buildRunSummary } from '../session/summary';
+import { formatProblem } from './exit';
 import type { TraceEvent } from '../session/traceEvents';
-import { eventsOf } from '../session/traceEvents';
+import { iterateTraceEvents } from '../session/traceEvents';
 
 export type { Problem, Scenario, Summary, TraceEvent };
 
@@ -29,14 +29,14 @@ export interface RunOptions {
 /** The input is not a valid scenario. `problems` gives the path and description of each error. */
 export class Refused extends Error {
   constructor(readonly problems: readonly Problem[]) {
-    super(['The scenario is invalid:', ...problems.map(problemLine)].join('\n'));
+    super(['The scenario is invalid:', ...problems.map(formatProblem)].join('\n'));
     this.name = 'Refused';
   }
 }
 
-function open(source: Scenario | string): ReturnType<typeof loadText> {
-  if (typeof source !== 'string') return loadDocument(source, 'file');
-  return looksLikeLink(source) ? loadLink(source) : loadText(source);
+function open(source: Scenario | string): ReturnType<typeof loadScenarioText> {
+  if (typeof source !== 'string') return loadScenarioDocument(source, 'file');
+  return looksLikeScenarioLink(source) ? loadScenarioLink(source) : loadScenarioText(source);
 }
 
 /**
@@ -52,15 +52,15 @@ export async function run(
   const loaded = await open(source);
   if (!loaded.ok) throw new Refused(loaded.problems);
   const { scenario, algorithm } = loaded.value;
-  const asked = {
+  const withOverrides = {
     ...scenario,
     ...(seed !== undefined && { seed }),
     ...(untilMs !== undefined && { untilMs }),
   };
-  const checked = validate(asked, algorithm, 'link');
+  const checked = validateScenario(withOverrides, algorithm, 'link');
   if (!checked.ok) throw new Refused(checked.problems);
   await loadProperties(algorithm.id, algorithm.workload?.id);
   const session = runToEnd(checked.value, algorithm);
-  if (onEvent !== undefined) for (const event of eventsOf(session)) onEvent(event);
-  return summarise(session);
+  if (onEvent !== undefined) for (const event of iterateTraceEvents(session)) onEvent(event);
+  return buildRunSummary(session);
 }

@@ -1,19 +1,19 @@
 /** The `link` and `open` subcommands: convert a scenario to a share link and back, without loss. */
 import { encodeLink } from '../scenario/link';
-import { versionsNow, withVersions } from '../scenario/versions';
-import type { Args } from './args';
+import { getCurrentVersions, withVersions } from '../scenario/versions';
+import type { CliArgs } from './args';
 import type { ExitCode } from './exit';
-import type { Io } from './io';
+import type { CliIo } from './io';
 import { printOutput } from './output';
 import { summarizeScenario } from './summaries';
-import { EXIT, problemLine, refused, usage } from './exit';
-import { compareWithLink } from './reproduced';
-import { openSource } from './source';
+import { EXIT_CODES, formatProblem, createInvalidInputError, createUsageError } from './exit';
+import { verifyLinkReproduces } from './reproduced';
+import { openScenarioSource } from './source';
 
 /** Validates the `--base` URL and removes its fragment. */
-export function baseOf(text: string): string {
+export function parseBaseUrl(text: string): string {
   if (!URL.canParse(text))
-    throw usage(
+    throw createUsageError(
       `--base must be an absolute URL, such as https://example.org/conclave/, not '${text}'.`,
     );
   const url = new URL(text);
@@ -25,31 +25,31 @@ export function baseOf(text: string): string {
  * `link FILE [--base URL]`: prints `{"link": "#s=..."}`. The base URL, if given, precedes the
  * fragment.
  */
-export async function link(args: Args, io: Io): Promise<ExitCode> {
+export async function runLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options } = args;
   const [source = ''] = given;
-  const base = options['base'] === undefined ? '' : baseOf(options['base']);
-  const { scenario, algorithm } = await openSource(source, io);
-  const encoded = encodeLink({ scenario, made: versionsNow(algorithm) });
-  if (!encoded.ok) throw refused('The scenario', encoded.problems, 'converted to a share link');
-  for (const note of encoded.notes ?? []) io.say(`Note: ${problemLine(note)}`);
+  const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
+  const { scenario, algorithm } = await openScenarioSource(source, io);
+  const encoded = encodeLink({ scenario, made: getCurrentVersions(algorithm) });
+  if (!encoded.ok) throw createInvalidInputError('The scenario', encoded.problems, 'converted to a share link');
+  for (const note of encoded.notes ?? []) io.say(`Note: ${formatProblem(note)}`);
   const url = base + encoded.value;
   printOutput(args, io, { json: { link: url }, summarize: () => [url] });
-  return EXIT.fine;
+  return EXIT_CODES.fine;
 }
 
 /**
  * `open LINK`: prints the link's scenario and versions as a file, and reports whether its run is
  * reproduced.
  */
-export async function open(args: Args, io: Io): Promise<ExitCode> {
+export async function runOpenCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
-  const loaded = await openSource(source, io);
+  const loaded = await openScenarioSource(source, io);
   const { scenario } = loaded.saved ?? loaded;
-  const file = withVersions(scenario, loaded.made ?? versionsNow(loaded.algorithm));
+  const file = withVersions(scenario, loaded.made ?? getCurrentVersions(loaded.algorithm));
   printOutput(args, io, {
     json: file,
     summarize: (width) => summarizeScenario(scenario, width),
   });
-  return compareWithLink(loaded, io) ? EXIT.fine : EXIT.nondeterminism;
+  return verifyLinkReproduces(loaded, io) ? EXIT_CODES.fine : EXIT_CODES.nondeterminism;
 }

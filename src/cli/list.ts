@@ -1,12 +1,12 @@
 /** `list`: the IDs of the built-in scenarios and lessons. */
-import { shelf } from '../lessons/index';
-import { library } from '../scenario/library';
-import { meant } from '../scenario/nearest';
-import type { Args } from './args';
-import { formatUnknown } from './args';
+import { loadLessonCatalog } from '../lessons/index';
+import { loadScenarioLibrary } from '../scenario/library';
+import { matchIgnoringCase } from '../scenario/nearest';
+import type { CliArgs } from './args';
+import { formatUnknownName } from './args';
 import type { ExitCode } from './exit';
-import { EXIT, usage } from './exit';
-import type { Io } from './io';
+import { EXIT_CODES, createUsageError } from './exit';
+import type { CliIo } from './io';
 import { printOutput } from './output';
 import { formatSection } from './text';
 
@@ -17,12 +17,12 @@ interface Item {
 
 const getGroup = ({ id }: Item): string => id.replace(/\/.*/, '');
 
-export async function list(args: Args, io: Io): Promise<ExitCode> {
+export async function runListCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [typed] = args.given;
-  const all = { scenarios: await library(), lessons: await shelf() };
+  const all = { scenarios: await loadScenarioLibrary(), lessons: await loadLessonCatalog() };
   const groups = [...new Set([...all.scenarios, ...all.lessons].map(getGroup))];
-  const group = typed === undefined ? undefined : meant(typed, groups);
-  if (group === null) throw usage(formatUnknown('group', typed ?? '', groups));
+  const group = typed === undefined ? undefined : matchIgnoringCase(typed, groups);
+  if (group === null) throw createUsageError(formatUnknownName('group', typed ?? '', groups));
   const select = (items: readonly Item[]): Item[] =>
     items
       .filter((item) => group === undefined || getGroup(item) === group)
@@ -37,5 +37,5 @@ export async function list(args: Args, io: Io): Promise<ExitCode> {
         ...formatSection('Lessons', json.lessons.map(toRow), width),
       ].slice(1),
   });
-  return EXIT.fine;
+  return EXIT_CODES.fine;
 }

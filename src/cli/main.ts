@@ -1,9 +1,9 @@
 /** The entry point of the CLI (`npm run -s sim -- <subcommand>`) and of its worker threads. */
 import { fileURLToPath } from 'node:url';
-import { isWorker, serve } from './worker';
+import { isWorkerThread, serveJobs } from './worker';
 
-if (isWorker()) {
-  serve();
+if (isWorkerThread()) {
+  serveJobs();
 } else {
   // A closed pipe, as with `| head`, is not an error.
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
@@ -13,8 +13,8 @@ if (isWorker()) {
 
   // Imported lazily, because worker threads do not need the subcommands and would start more
   // slowly.
-  const [{ command }, { processIo }] = await Promise.all([import('./command'), import('./io')]);
+  const [{ runCommandLine }, { createProcessIo }] = await Promise.all([import('./command'), import('./io')]);
   // The bundle is built into a direct subdirectory of the project root.
   const root = fileURLToPath(new URL('..', import.meta.url));
-  process.exitCode = await command(process.argv.slice(2), processIo(root), process.env);
+  process.exitCode = await runCommandLine(process.argv.slice(2), createProcessIo(root), process.env);
 }

@@ -10,49 +10,49 @@ export type Environment = { readonly [name: string]: string | undefined };
 /**
  * `jobs` is also an npm setting that may come from `.npmrc`. Losing it does not change the output.
  */
-const OF_NPM = 'jobs';
+const NPM_OWN_OPTION = 'jobs';
 
-const taken = (env: Environment, option: string): string | undefined =>
+const getConsumedValue = (env: Environment, option: string): string | undefined =>
   env[`npm_config_${option.replaceAll('-', '_')}`];
 
-const typed = (word: string): string =>
+const quoteForShell = (word: string): string =>
   /^[\w./:=,@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
 /**
  * Returns the intended command line from the subcommand on, or null if npm consumed nothing. Some
  * npm versions consume an option's value too, and others leave it among the arguments.
  */
-export function lineMeant(
+export function reconstructCommandLine(
   subcommand: Command,
   words: readonly string[],
   env: Environment,
 ): string | null {
   if (env['npm_lifecycle_event'] !== 'sim') return null;
-  const lost = (takesValue: boolean): readonly (readonly [string, string])[] =>
+  const findConsumed = (takesValue: boolean): readonly (readonly [string, string])[] =>
     subcommand.options.flatMap((option) => {
       const name = option.name();
-      const value = option.required === takesValue && taken(env, name);
-      return value && name !== OF_NPM ? [[name, value] as const] : [];
+      const value = option.required === takesValue && getConsumedValue(env, name);
+      return value && name !== NPM_OWN_OPTION ? [[name, value] as const] : [];
     });
-  const options = lost(true);
-  const flags = lost(false);
+  const options = findConsumed(true);
+  const flags = findConsumed(false);
   if (options.length + flags.length === 0) return null;
   // npm may have taken the argument after a flag as the flag's value.
   const all = [...flags.flatMap(([, value]) => (value === 'true' ? [] : [value])), ...words];
-  const without = options.filter(([, value]) => value === 'true');
-  const left = all.slice(
-    Math.max(subcommand.registeredArguments.length, all.length - without.length),
+  const missingValues = options.filter(([, value]) => value === 'true');
+  const strayValues = all.slice(
+    Math.max(subcommand.registeredArguments.length, all.length - missingValues.length),
   );
   const valueOf = (name: string, value: string): string => {
-    if (value !== 'true') return typed(value);
+    if (value !== 'true') return quoteForShell(value);
     // If several options lost their values, the values can no longer be matched to them.
-    if (without.length === 1 && left[0] !== undefined) return typed(left[0]);
+    if (missingValues.length === 1 && strayValues[0] !== undefined) return quoteForShell(strayValues[0]);
     const { flags: syntax = '' } = subcommand.options.find((one) => one.name() === name) ?? {};
     return syntax.replace(/.*<(.*)>/, '$1').toUpperCase();
   };
   return [
     subcommand.name(),
-    ...all.slice(0, all.length - left.length).map(typed),
+    ...all.slice(0, all.length - strayValues.length).map(quoteForShell),
     ...options.map(([name, value]) => `--${name} ${valueOf(name, value)}`),
     ...flags.map(([name]) => `--${name}`),
   ].join(' ');

@@ -10,7 +10,7 @@ import { runJobs } from './pool';
  * A worker that responds with `n * 10` after `rounds` event loop turns, or crashes or fails if the
  * job asks for it.
  */
-const THREAD = `
+const WORKER_SOURCE = `
 const { parentPort, workerData } = require('node:worker_threads');
 parentPort.on('message', async ({ kind, job }) => {
   const lives = new Int32Array(workerData);
@@ -37,7 +37,7 @@ interface Job {
 }
 
 /** Runs the jobs on test workers, and also returns the number of threads started. */
-async function pool(jobs: readonly Job[], workers: number) {
+async function runPool(jobs: readonly Job[], workers: number) {
   const lives = new SharedArrayBuffer(4 * jobs.length);
   let started = 0;
   const done: number[] = [];
@@ -45,7 +45,7 @@ async function pool(jobs: readonly Job[], workers: number) {
     onDone: (count) => done.push(count),
     start: () => {
       started += 1;
-      return new Worker(THREAD, { eval: true, workerData: lives });
+      return new Worker(WORKER_SOURCE, { eval: true, workerData: lives });
     },
   });
   return { answers, started, done };
@@ -59,37 +59,37 @@ const expected = jobs.map(({ n }) => `x${n * 10}`);
 
 describe("worker pool", () => {
   it.each([1, 2, 3])("returns results in job order with %s threads", async (workers) => {
-    const { answers, started, done } = await pool(jobs, workers);
+    const { answers, started, done } = await runPool(jobs, workers);
     expect(answers).toEqual(expected);
     expect(started).toBe(workers);
     expect(done).toEqual(jobs.map((_, index) => index + 1));
   });
 
   it("retries a job whose thread crashed", async () => {
-    const mortal = jobs.map((job) => (job.n === 4 ? { ...job, dies: 1 } : job));
-    const { answers, started } = await pool(mortal, 2);
+    const crashingOnce = jobs.map((job) => (job.n === 4 ? { ...job, dies: 1 } : job));
+    const { answers, started } = await runPool(crashingOnce, 2);
     expect(answers).toEqual(expected);
     expect(started).toBe(3);
   });
 
   it("continues if a thread exits between two jobs", async () => {
-    const tired = jobs.map((job) => (job.n === 3 || job.n === 7 ? { ...job, last: true } : job));
-    expect((await pool(tired, 1)).answers).toEqual(expected);
-    expect((await pool(tired, 2)).answers).toEqual(expected);
+    const exitingWhenIdle = jobs.map((job) => (job.n === 3 || job.n === 7 ? { ...job, last: true } : job));
+    expect((await runPool(exitingWhenIdle, 1)).answers).toEqual(expected);
+    expect((await runPool(exitingWhenIdle, 2)).answers).toEqual(expected);
   });
 
   it("fails and names the job if it crashes two threads", async () => {
-    const deadly = jobs.map((job) => (job.n === 4 ? { ...job, dies: 9 } : job));
-    await expect(pool(deadly, 2)).rejects.toThrow(
+    const alwaysCrashing = jobs.map((job) => (job.n === 4 ? { ...job, dies: 9 } : job));
+    await expect(runPool(alwaysCrashing, 2)).rejects.toThrow(
       'A worker thread crashed twice on job 5 of 12: exit code 3',
     );
     const throwing = jobs.map((job) => (job.n === 0 ? { ...job, throws: true } : job));
-    await expect(pool(throwing, 2)).rejects.toThrow(/crashed twice.*out of the blue/);
+    await expect(runPool(throwing, 2)).rejects.toThrow(/crashed twice.*out of the blue/);
   });
 
   it("propagates a job's own error without retrying", async () => {
     const failing = jobs.map((job) => (job.n === 2 ? { ...job, fails: true } : job));
-    await expect(pool(failing, 2)).rejects.toMatchObject({
+    await expect(runPool(failing, 2)).rejects.toMatchObject({
       message: 'no such luck',
       stack: 'there',
     });

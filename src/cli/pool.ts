@@ -4,11 +4,11 @@
  */
 import { fileURLToPath } from 'node:url';
 import { Worker } from 'node:worker_threads';
-import type { Answered, Asked } from './worker';
-import { WORKER_DATA, perform } from './worker';
+import type { JobResponse, JobRequest } from './worker';
+import { WORKER_MARKER, performJob } from './worker';
 
 /** The pool fails once the same job has crashed this many threads. */
-const DEATHS_MAX = 2;
+const MAX_CRASHES_PER_JOB = 2;
 
 export interface PoolOptions {
   /** Called whenever a job finishes. `job` is its index. */
@@ -24,14 +24,14 @@ export interface PoolOptions {
  * Starts a worker thread from the CLI bundle. It runs until it is terminated or the process exits.
  */
 export function startWorker(): Worker {
-  return new Worker(fileURLToPath(import.meta.url), { workerData: WORKER_DATA });
+  return new Worker(fileURLToPath(import.meta.url), { workerData: WORKER_MARKER });
 }
 
 /** Tracks pending jobs and the results of finished ones. */
-class Board<T> {
+class JobQueue<T> {
   private readonly answers: T[] = [];
   private readonly deaths = new Map<number, number>();
-  private readonly again: number[] = [];
+  private readonly retries: number[] = [];
   private next = 0;
   private done = 0;
 
@@ -42,7 +42,7 @@ class Board<T> {
 
   /** Returns the index of the next unassigned job, or null if there is none. */
   take(): number | null {
-    return this.again.shift() ?? (this.next < this.jobs.length ? this.next++ : null);
+    return this.retries.shift() ?? (this.next < this.jobs.length ? this.next++ : null);
   }
 
   put(job: number, answer: T): void {
@@ -52,14 +52,14 @@ class Board<T> {
   }
 
   /** Requeues a job whose thread crashed. Throws on the job's second crash. */
-  died(job: number, why: string): void {
+  recordCrash(job: number, why: string): void {
     const deaths = (this.deaths.get(job) ?? 0) + 1;
-    if (deaths >= DEATHS_MAX) {
+    if (deaths >= MAX_CRASHES_PER_JOB) {
       const which = `${job + 1} of ${this.jobs.length}`;
       throw new Error(`A worker thread crashed twice on job ${which}: ${why}`);
     }
     this.deaths.set(job, deaths);
-    this.again.push(job);
+    this.retries.push(job);
   }
 
   get all(): T[] {
@@ -68,9 +68,9 @@ class Board<T> {
 }
 
 /** A worker thread exited before it responded. */
-class Died extends Error {}
+class WorkerCrashError extends Error {}
 
-interface Waiting {
+interface PendingRequest {
   readonly resolve: (answer: unknown) => void;
   readonly reject: (error: Error) => void;
 }
@@ -78,26 +78,26 @@ interface Waiting {
 /**
  * A worker thread that handles one request at a time. It may crash at any moment, even while idle.
  */
-class Thread {
-  private waiting: Waiting | null = null;
-  private deadOf: string | null = null;
+class WorkerThread {
+  private waiting: PendingRequest | null = null;
+  private crashReason: string | null = null;
 
   constructor(private readonly worker: Worker) {
-    worker.on('message', (answered: Answered) => this.hear(answered));
-    worker.on('messageerror', (error) => this.die(error.message));
-    worker.on('error', (error: Error) => this.die(error.message));
-    worker.on('exit', (code) => this.die(`exit code ${code}`));
+    worker.on('message', (response: JobResponse) => this.handleResponse(response));
+    worker.on('messageerror', (error) => this.handleCrash(error.message));
+    worker.on('error', (error: Error) => this.handleCrash(error.message));
+    worker.on('exit', (code) => this.handleCrash(`exit code ${code}`));
   }
 
   /**
    * Resolves to the job's result. Rejects with `WorkerCrashError` if the thread has crashed or
    * crashes on this job.
    */
-  ask(asked: Asked): Promise<unknown> {
+  send(request: JobRequest): Promise<unknown> {
     return new Promise((resolve, reject) => {
       this.waiting = { resolve, reject };
-      if (this.deadOf === null) this.worker.postMessage(asked);
-      else this.die(this.deadOf);
+      if (this.crashReason === null) this.worker.postMessage(request);
+      else this.handleCrash(this.crashReason);
     });
   }
 
@@ -105,38 +105,38 @@ class Thread {
     await this.worker.terminate();
   }
 
-  private hear(answered: Answered): void {
+  private handleResponse(response: JobResponse): void {
     const { waiting } = this;
     this.waiting = null;
-    if ('answer' in answered) waiting?.resolve(answered.answer);
-    else waiting?.reject(Object.assign(new Error(answered.failed), { stack: answered.stack }));
+    if ('answer' in response) waiting?.resolve(response.answer);
+    else waiting?.reject(Object.assign(new Error(response.failed), { stack: response.stack }));
   }
 
-  private die(why: string): void {
-    this.deadOf ??= why;
-    this.waiting?.reject(new Died(this.deadOf));
+  private handleCrash(why: string): void {
+    this.crashReason ??= why;
+    this.waiting?.reject(new WorkerCrashError(this.crashReason));
     this.waiting = null;
   }
 }
 
 /** Runs jobs on one thread until none are left, replacing the thread if it crashes. */
-async function workThrough<T>(
+async function drainQueue<T>(
   kind: string,
-  board: Board<T>,
+  queue: JobQueue<T>,
   start: () => Worker,
-  isOver: () => boolean,
+  isAborted: () => boolean,
 ): Promise<void> {
-  let thread: Thread | null = null;
+  let thread: WorkerThread | null = null;
   try {
-    for (let job = board.take(); job !== null && !isOver(); job = board.take()) {
-      thread ??= new Thread(start());
+    for (let job = queue.take(); job !== null && !isAborted(); job = queue.take()) {
+      thread ??= new WorkerThread(start());
       try {
-        board.put(job, (await thread.ask({ kind, job: board.jobs[job] as object })) as T);
+        queue.put(job, (await thread.send({ kind, job: queue.jobs[job] as object })) as T);
       } catch (error) {
-        if (!(error instanceof Died)) throw error;
+        if (!(error instanceof WorkerCrashError)) throw error;
         await thread.end();
         thread = null;
-        board.died(job, error.message);
+        queue.recordCrash(job, error.message);
       }
     }
   } finally {
@@ -145,11 +145,11 @@ async function workThrough<T>(
 }
 
 /** Used when there is only one worker or one job. */
-async function inThisThread<T>(kind: string, board: Board<T>): Promise<T[]> {
-  for (let job = board.take(); job !== null; job = board.take()) {
-    board.put(job, (await perform(kind, board.jobs[job] as object)) as T);
+async function runInCurrentThread<T>(kind: string, queue: JobQueue<T>): Promise<T[]> {
+  for (let job = queue.take(); job !== null; job = queue.take()) {
+    queue.put(job, (await performJob(kind, queue.jobs[job] as object)) as T);
   }
-  return board.all;
+  return queue.all;
 }
 
 /**
@@ -164,17 +164,17 @@ export async function runJobs<T>(
   workers: number,
   { onDone, start }: PoolOptions = {},
 ): Promise<T[]> {
-  const board = new Board<T>(jobs, onDone);
+  const queue = new JobQueue<T>(jobs, onDone);
   const threads = Math.min(workers, jobs.length);
-  if (threads <= 1 && start === undefined) return inThisThread(kind, board);
-  let over = false;
-  const place = (): Promise<void> =>
-    workThrough(kind, board, start ?? startWorker, () => over).catch((error: unknown) => {
-      over = true;
+  if (threads <= 1 && start === undefined) return runInCurrentThread(kind, queue);
+  let hasFailed = false;
+  const runSlot = (): Promise<void> =>
+    drainQueue(kind, queue, start ?? startWorker, () => hasFailed).catch((error: unknown) => {
+      hasFailed = true;
       throw error;
     });
   // Wait for all threads to exit before reporting success or failure.
-  const ends = await Promise.allSettled(Array.from({ length: threads }, place));
-  for (const end of ends) if (end.status === 'rejected') throw end.reason;
-  return board.all;
+  const results = await Promise.allSettled(Array.from({ length: threads }, runSlot));
+  for (const end of results) if (end.status === 'rejected') throw end.reason;
+  return queue.all;
 }

@@ -1,5 +1,5 @@
 /** The progress bar of long jobs. It is drawn only on a terminal. */
-import type { Io } from './io';
+import type { CliIo } from './io';
 import { formatNumber } from './text';
 
 const BAR_WIDTH = 20;
@@ -31,7 +31,7 @@ export function formatProgress(
 }
 
 /** Draws an empty bar and returns a function that advances it. The bar is erased when it is full. */
-export function startProgress(io: Io, total: number, unit: string): (count: number) => void {
+export function startProgress(io: CliIo, total: number, unit: string): (count: number) => void {
   const { terminal } = io;
   if (terminal === undefined || total === 0) return () => undefined;
   const startMs = performance.now();

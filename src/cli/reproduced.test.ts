@@ -5,11 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
-import { assemble } from '../scenario/assemble';
+import { buildRunSpec } from '../scenario/assemble';
 import { encodeLink } from '../scenario/link';
-import { versionsNow } from '../scenario/versions';
+import { getCurrentVersions } from '../scenario/versions';
 import type { LinkContent, Scenario } from '../scenario/types';
-import { command } from './command';
+import { runCommandLine } from './command';
 
 const SCENARIO: Scenario = {
   v: 2,
@@ -20,27 +20,27 @@ const SCENARIO: Scenario = {
   untilMs: 2000,
 };
 const EVENT = 150;
-const WRONG = '0'.repeat(32);
-const OLDER = { engine: 99, algorithm: 1 };
+const WRONG_HASH = '0'.repeat(32);
+const OTHER_VERSIONS = { engine: 99, algorithm: 1 };
 
 function hashAt(events: number): string {
-  const kernel = new Kernel(assemble(SCENARIO, raft));
+  const kernel = new Kernel(buildRunSpec(SCENARIO, raft));
   while (kernel.events < events) kernel.step();
   return kernel.hash();
 }
 
 /** Runs a subcommand on a share link to the scenario, and returns its output and exit code. */
-async function sim(
-  verb: 'open' | 'run',
+async function runOnLink(
+  subcommand: 'open' | 'run',
   content: Partial<LinkContent>,
   ...options: readonly string[]
 ): Promise<{ readonly code: number; readonly said: string; readonly out: string }> {
-  const link = encodeLink({ scenario: SCENARIO, made: versionsNow(raft), ...content });
+  const link = encodeLink({ scenario: SCENARIO, made: getCurrentVersions(raft), ...content });
   if (!link.ok) throw new Error('The link cannot be made');
   const said: string[] = [];
   const out: string[] = [];
   const nothing = () => Promise.reject(new Error('no files here'));
-  const code = await command([verb, link.value, ...options], {
+  const code = await runCommandLine([subcommand, link.value, ...options], {
     out: (text) => out.push(text),
     say: (line) => said.push(line),
     read: nothing,
@@ -49,9 +49,9 @@ async function sim(
   return { code, said: said.join('\n'), out: out.join('') };
 }
 
-describe.each(['open', 'run'] as const)('%s', (verb) => {
+describe.each(['open', 'run'] as const)('%s', (subcommand) => {
   it("reports that the link's run is reproduced", async () => {
-    const { code, said } = await sim(verb, { at: { event: EVENT, hash: hashAt(EVENT) } });
+    const { code, said } = await runOnLink(subcommand, { at: { event: EVENT, hash: hashAt(EVENT) } });
     expect({ code, said }).toEqual({
       code: 0,
       said: 'The shared run was reproduced up to event 150.',
@@ -59,12 +59,12 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
   });
 
   it("reports nothing for a link without an event position", async () => {
-    const { code, said } = await sim(verb, {});
+    const { code, said } = await runOnLink(subcommand, {});
     expect({ code, said }).toEqual({ code: 0, said: '' });
   });
 
   it("exits 13 if the hash differs although the versions match", async () => {
-    const { code, said, out } = await sim(verb, { at: { event: EVENT, hash: WRONG } });
+    const { code, said, out } = await runOnLink(subcommand, { at: { event: EVENT, hash: WRONG_HASH } });
     expect(code).toBe(13);
     expect(said).toMatch(
       /diverges from the shared run before event 150, although the versions match/,
@@ -75,13 +75,13 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
   });
 
   it("exits 13 if the run ends before the linked event", async () => {
-    const { code, said } = await sim(verb, { at: { event: 99_999, hash: WRONG } });
+    const { code, said } = await runOnLink(subcommand, { at: { event: 99_999, hash: WRONG_HASH } });
     expect(code).toBe(13);
     expect(said).toMatch(/points to event 99999, but the run ends before/);
   });
 
   it("reports a divergence but succeeds if the versions differ", async () => {
-    const { code, said } = await sim(verb, { made: OLDER, at: { event: EVENT, hash: WRONG } });
+    const { code, said } = await runOnLink(subcommand, { made: OTHER_VERSIONS, at: { event: EVENT, hash: WRONG_HASH } });
     expect(code).toBe(0);
     expect(said).toMatch(
       /^The link was created with engine 99, algorithm 1\. This version of Conclave has engine \d+, algorithm \d+\.$/m,
@@ -91,7 +91,7 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
 
   it("reports that a link from other versions is reproduced", async () => {
     const at = { event: EVENT, hash: hashAt(EVENT) };
-    const { code, said } = await sim(verb, { made: OLDER, at });
+    const { code, said } = await runOnLink(subcommand, { made: OTHER_VERSIONS, at });
     expect(code).toBe(0);
     expect(said).toMatch(
       /created with engine 99.*\nThe shared run was reproduced up to event 150\.$/,
@@ -102,7 +102,7 @@ describe.each(['open', 'run'] as const)('%s', (verb) => {
 describe('run', () => {
   it("verifies the link's run regardless of --until", async () => {
     const at = { event: EVENT, hash: hashAt(EVENT) };
-    const { code, said } = await sim('run', { at }, '--until', '50');
+    const { code, said } = await runOnLink('run', { at }, '--until', '50');
     expect({ code, said }).toEqual({
       code: 0,
       said: 'The shared run was reproduced up to event 150.',
@@ -110,7 +110,7 @@ describe('run', () => {
   });
 
   it("skips the verification if --seed is given", async () => {
-    const { code, said } = await sim('run', { at: { event: EVENT, hash: WRONG } }, '--seed', '8');
+    const { code, said } = await runOnLink('run', { at: { event: EVENT, hash: WRONG_HASH } }, '--seed', '8');
     expect({ code, said }).toEqual({ code: 0, said: '' });
   });
 });

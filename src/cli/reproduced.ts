@@ -2,18 +2,18 @@
  * Checks for `run` and `open` that a share link copied at an event reproduces the same run. A
  * difference is allowed only if the link was created by other versions.
  */
-import type { Loaded } from '../scenario/load';
+import type { LoadedScenario } from '../scenario/load';
 import type { Versions } from '../scenario/types';
-import { otherVersions, versionsNow } from '../scenario/versions';
-import { assemble } from '../scenario/assemble';
-import { comparedRecord, divergenceText, firstDivergence, recordRun } from '../session/divergence';
-import { reproduce } from '../session/reproduce';
-import type { Io } from './io';
+import { hasDifferentVersions, getCurrentVersions } from '../scenario/versions';
+import { buildRunSpec } from '../scenario/assemble';
+import { toComparableRecording, formatDivergence, findFirstDivergence, recordRun } from '../session/divergence';
+import { checkReproduction } from '../session/reproduce';
+import type { CliIo } from './io';
 
 /** Longer runs are too expensive to record twice for comparison. */
-const RECORDED_MAX = 200_000;
+const MAX_RECORDED_EVENTS = 200_000;
 
-function versions({ engine, algorithm, workload }: Versions): string {
+function formatVersions({ engine, algorithm, workload }: Versions): string {
   const on = workload === undefined ? '' : `, workload ${workload}`;
   return `engine ${engine}, algorithm ${algorithm}${on}`;
 }
@@ -22,14 +22,14 @@ function versions({ engine, algorithm, workload }: Versions): string {
  * Runs the scenario twice to distinguish a nondeterministic simulator from an edited link, and
  * reports which it is.
  */
-function sayWhere({ scenario, algorithm }: Loaded, events: number, io: Io): void {
-  if (events > RECORDED_MAX) return;
-  const again = () => comparedRecord(recordRun(assemble(scenario, algorithm), events));
-  const divergence = firstDivergence(again(), again());
+function reportLocalDivergence({ scenario, algorithm }: LoadedScenario, events: number, io: CliIo): void {
+  if (events > MAX_RECORDED_EVENTS) return;
+  const record = () => toComparableRecording(recordRun(buildRunSpec(scenario, algorithm), events));
+  const divergence = findFirstDivergence(record(), record());
   io.say(
     divergence === null
       ? 'Two local runs gave identical results, so the link was probably edited or created by a modified version of Conclave.'
-      : `Two local runs gave different results, which is a bug in Conclave. ${divergenceText(divergence)}`,
+      : `Two local runs gave different results, which is a bug in Conclave. ${formatDivergence(divergence)}`,
   );
 }
 
@@ -37,26 +37,26 @@ function sayWhere({ scenario, algorithm }: Loaded, events: number, io: Io): void
  * Reports whether the link's run is reproduced. Returns false only if the run differs although the
  * versions match.
  */
-export function compareWithLink(loaded: Loaded, io: Io): boolean {
+export function verifyLinkReproduces(loaded: LoadedScenario, io: CliIo): boolean {
   const { scenario, algorithm, at, made } = loaded;
   if (at === undefined || made === null) return true;
   const { event } = at;
-  const isForeign = otherVersions(made, algorithm);
-  if (isForeign) {
+  const hasOtherVersions = hasDifferentVersions(made, algorithm);
+  if (hasOtherVersions) {
     io.say(
-      `The link was created with ${versions(made)}. This version of Conclave has ${versions(versionsNow(algorithm))}.`,
+      `The link was created with ${formatVersions(made)}. This version of Conclave has ${formatVersions(getCurrentVersions(algorithm))}.`,
     );
   }
-  const came = reproduce(scenario, algorithm, at);
-  if (came === 'reproduced') {
+  const outcome = checkReproduction(scenario, algorithm, at);
+  if (outcome === 'reproduced') {
     io.say(`The shared run was reproduced up to event ${event}.`);
     return true;
   }
   io.say(
-    came === 'ended'
+    outcome === 'ended'
       ? `The link points to event ${event}, but the run ends before that event.`
-      : `The run diverges from the shared run before event ${event}${isForeign ? '' : ', although the versions match'}.`,
+      : `The run diverges from the shared run before event ${event}${hasOtherVersions ? '' : ', although the versions match'}.`,
   );
-  if (!isForeign) sayWhere(loaded, event, io);
-  return isForeign;
+  if (!hasOtherVersions) reportLocalDivergence(loaded, event, io);
+  return hasOtherVersions;
 }

@@ -2,23 +2,23 @@
  * Prints batch reports as JSON with one line per row, so that reports of thousands of runs stay
  * readable and can be searched with grep.
  */
-import type { Io } from './io';
+import type { CliIo } from './io';
 
 /** Rows are serialized in chunks, because all of them could exceed the maximum string length. */
-const ROWS_AT_ONCE = 1000;
+const ROWS_PER_CHUNK = 1000;
 
 /** Prints `head` with `rows` appended under `key`. `margin` indents every line. */
-export function printWithRows(
+export function printJsonWithRows(
   head: object,
   key: string,
   rows: readonly object[],
-  io: Io,
+  io: CliIo,
   margin = '',
 ): void {
   const before = JSON.stringify(head, null, 2).slice(0, -2).replaceAll('\n', `\n${margin}`);
   io.out(`${margin}${before},\n${margin}  "${key}": [`);
-  for (let from = 0; from < rows.length; from += ROWS_AT_ONCE) {
-    const lines = rows.slice(from, from + ROWS_AT_ONCE).map((row) => JSON.stringify(row));
+  for (let from = 0; from < rows.length; from += ROWS_PER_CHUNK) {
+    const lines = rows.slice(from, from + ROWS_PER_CHUNK).map((row) => JSON.stringify(row));
     io.out(`${from === 0 ? '' : ','}\n${margin}    ${lines.join(`,\n${margin}    `)}`);
   }
   io.out(`\n${margin}  ]\n${margin}}`);

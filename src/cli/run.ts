@@ -1,39 +1,39 @@
 /** The `run` subcommand: runs a scenario or share link to its end and prints the summary. */
 import type { Scenario } from '../scenario/types';
-import type { Loaded } from '../scenario/load';
+import type { LoadedScenario } from '../scenario/load';
 import type { Summary } from '../session/summary';
 import type { Session } from '../session/types';
 import { loadProperties } from '../properties/registry';
-import { LABEL_POINTS_MAX, TIME_MS_MAX, TIME_MS_MIN } from '../scenario/limits';
-import { validate } from '../scenario/schema';
-import { GUARD_TEXT, isGuardReason } from '../session/runEnd';
+import { MAX_LABEL_CODE_POINTS, MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
+import { validateScenario } from '../scenario/schema';
+import { RUN_LIMIT_TEXT, isRunLimitReason } from '../session/runEnd';
 import { runToEnd } from '../session/runToEnd';
-import { exitCodeOf, summarise } from '../session/summary';
-import { eventsOf } from '../session/traceEvents';
-import type { Args } from './args';
+import { getSummaryExitCode, buildRunSummary } from '../session/summary';
+import { iterateTraceEvents } from '../session/traceEvents';
+import type { CliArgs } from './args';
 import type { ExitCode } from './exit';
-import type { Io } from './io';
+import type { CliIo } from './io';
 import { printOutput } from './output';
 import { summarizeRun } from './summaries';
-import { numberOption } from './args';
-import { EXIT, usage } from './exit';
-import { compareWithLink } from './reproduced';
-import { openSource } from './source';
+import { parseNumberOption } from './args';
+import { EXIT_CODES, createUsageError } from './exit';
+import { verifyLinkReproduces } from './reproduced';
+import { openScenarioSource } from './source';
 import { writeLines } from './written';
 
 /** Applies `--seed` and `--until` to the scenario. */
-export function withOptions({ scenario, algorithm }: Loaded, options: Args['options']): Scenario {
+export function applyRunOptions({ scenario, algorithm }: LoadedScenario, options: CliArgs['options']): Scenario {
   const { seed, until } = options;
   const changed = {
     ...scenario,
     ...(seed !== undefined && { seed }),
     ...(until !== undefined && {
-      untilMs: numberOption('until', until, TIME_MS_MIN, TIME_MS_MAX),
+      untilMs: parseNumberOption('until', until, MIN_TIME_MS, MAX_TIME_MS),
     }),
   };
-  const checked = validate(changed, algorithm, 'link');
+  const checked = validateScenario(changed, algorithm, 'link');
   if (checked.ok) return checked.value;
-  throw usage(`--seed must be plain text of at most ${LABEL_POINTS_MAX} characters.`);
+  throw createUsageError(`--seed must be plain text of at most ${MAX_LABEL_CODE_POINTS} characters.`);
 }
 
 function formatFindings(summary: Summary, { deviations, ended }: Session): string[] {
@@ -49,34 +49,34 @@ function formatFindings(summary: Summary, { deviations, ended }: Session): strin
     if (verdict === 'bug' || verdict === 'stalled')
       lines.push(`Property ${id} was violated: ${why}`);
   }
-  if (ended !== null && isGuardReason(ended.reason)) {
+  if (ended !== null && isRunLimitReason(ended.reason)) {
     lines.push(
-      `The run stopped at ${ended.us / 1000} ms because it reached the limit of ${GUARD_TEXT[ended.reason]}.`,
+      `The run stopped at ${ended.us / 1000} ms because it reached the limit of ${RUN_LIMIT_TEXT[ended.reason]}.`,
     );
   }
   return lines;
 }
 
 function* traceLines(session: Session): Generator<string> {
-  for (const event of eventsOf(session)) yield JSON.stringify(event);
+  for (const event of iterateTraceEvents(session)) yield JSON.stringify(event);
 }
 
 /** `run FILE-or-LINK [--seed S] [--until MS] [--trace OUT.ndjson]`: prints the summary. */
-export async function run(args: Args, io: Io): Promise<ExitCode> {
+export async function runScenarioCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const { given, options } = args;
   const [source = ''] = given;
-  const loaded = await openSource(source, io);
-  const scenario = withOptions(loaded, options);
+  const loaded = await openScenarioSource(source, io);
+  const scenario = applyRunOptions(loaded, options);
   await loadProperties(loaded.algorithm.id, loaded.algorithm.workload?.id);
   const session = runToEnd(scenario, loaded.algorithm);
   if (options['trace'] !== undefined) await writeLines(options['trace'], traceLines(session), io);
-  const isSame = options['seed'] !== undefined || compareWithLink(loaded, io);
-  const summary = summarise(session);
+  const isSame = options['seed'] !== undefined || verifyLinkReproduces(loaded, io);
+  const summary = buildRunSummary(session);
   printOutput(args, io, {
     json: summary,
     summarize: (width) => summarizeRun(summary, width),
     findings: formatFindings(summary, session),
   });
-  const code = exitCodeOf(summary);
-  return isSame || code === EXIT.crash ? code : EXIT.nondeterminism;
+  const code = getSummaryExitCode(summary);
+  return isSame || code === EXIT_CODES.crash ? code : EXIT_CODES.nondeterminism;
 }

@@ -7,7 +7,7 @@ import { symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { openSink } from './sink';
+import { openAtomicWriter } from './sink';
 
 const folder = mkdtempSync(join(tmpdir(), 'sink-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -17,7 +17,7 @@ it("replaces a file only when the new one is complete", async () => {
   writeFileSync(join(folder, 'old.csv'), 'old');
   chmodSync(join(folder, 'old.csv'), 0o640);
   symlinkSync('old.csv', join(folder, 'link.csv'));
-  const sink = await openSink(join(folder, 'link.csv'));
+  const sink = await openAtomicWriter(join(folder, 'link.csv'));
   expect(readdirSync(folder).sort()).toEqual(['link.csv', 'old.csv']);
   await sink.line('new');
   expect(read('old.csv')).toBe('old');
@@ -30,15 +30,15 @@ it("replaces a file only when the new one is complete", async () => {
 });
 
 it("creates an empty file and writes directly to a device", async () => {
-  await (await openSink(join(folder, 'empty.csv'))).close();
+  await (await openAtomicWriter(join(folder, 'empty.csv'))).close();
   expect(read('empty.csv')).toBe('');
-  const device = await openSink('/dev/null');
+  const device = await openAtomicWriter('/dev/null');
   await device.line('x');
   await device.close();
   expect(statSync('/dev/null').isFile()).toBe(false);
 });
 
 it("rejects an unwritable path when it is opened", async () => {
-  await expect(openSink(join(folder, 'none', 'x.csv'))).rejects.toMatchObject({ code: 'ENOENT' });
-  await expect(openSink(folder)).rejects.toMatchObject({ code: 'EISDIR' });
+  await expect(openAtomicWriter(join(folder, 'none', 'x.csv'))).rejects.toMatchObject({ code: 'ENOENT' });
+  await expect(openAtomicWriter(folder)).rejects.toMatchObject({ code: 'EISDIR' });
 });

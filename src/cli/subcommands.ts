@@ -1,23 +1,23 @@
 /** Every subcommand with its arguments, options, help text and examples. */
-import { CLUSTERS_MAX } from '../scenario/limits';
-import type { Args } from './args';
-import { check } from './check';
-import { compare } from './compare';
-import { algorithms, describe } from './describe';
+import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
+import type { CliArgs } from './args';
+import { runCheckCommand } from './check';
+import { runCompareCommand } from './compare';
+import { runAlgorithmsCommand, runDescribeCommand } from './describe';
 import type { ExitCode } from './exit';
-import { grade } from './grade';
-import type { Io } from './io';
-import { lab } from './lab';
+import { runGradeCommand } from './grade';
+import type { CliIo } from './io';
+import { runLabCommand } from './lab';
 import { lesson } from './lesson';
-import { link, open } from './links';
-import { list } from './list';
-import { merge } from './merge';
-import { run } from './run';
-import { sweep } from './sweep';
-import { events, picture } from './takeAlong';
+import { runLinkCommand, runOpenCommand } from './links';
+import { runListCommand } from './list';
+import { runMergeCommand } from './merge';
+import { runScenarioCommand } from './run';
+import { runSweepCommand } from './sweep';
+import { runEventsCommand, runPictureCommand } from './takeAlong';
 
 /** An argument or option in commander's syntax, and its help text. */
-export type Parameter = readonly [syntax: string, help: string];
+export type ParameterSpec = readonly [syntax: string, help: string];
 
 export interface Subcommand {
   readonly name: string;
@@ -25,43 +25,43 @@ export interface Subcommand {
   readonly group: string;
   readonly summary: string;
   readonly description: string;
-  readonly arguments: readonly Parameter[];
-  readonly options: readonly Parameter[];
+  readonly arguments: readonly ParameterSpec[];
+  readonly options: readonly ParameterSpec[];
   /** Command lines without the program name. */
   readonly examples: readonly string[];
-  readonly perform: (args: Args, io: Io) => Promise<ExitCode>;
+  readonly perform: (args: CliArgs, io: CliIo) => Promise<ExitCode>;
 }
 
-const SCENARIO: Parameter = [
+const SCENARIO: ParameterSpec = [
   '<scenario>',
   'a scenario file, a library ID, a share link in quotes, or - for stdin',
 ];
-const LESSON: Parameter = [
+const LESSON: ParameterSpec = [
   '<lesson>',
   'a lesson file, a library ID, a share link in quotes, or - for stdin',
 ];
 
-export const REPORT_FORMAT: Parameter = [
+export const REPORT_FORMAT_OPTION: ParameterSpec = [
   '--format <format>',
   'json, or text for a readable summary (default: json)',
 ];
-const SEED: Parameter = ['--seed <seed>', "use this seed instead of the scenario's seed"];
-const UNTIL: Parameter = [
+const SEED: ParameterSpec = ['--seed <seed>', "use this seed instead of the scenario's seed"];
+const UNTIL: ParameterSpec = [
   '--until <ms>',
   "stop at this simulated time (default: the scenario's untilMs, or 10000)",
 ];
-const RUNS: Parameter = ['--runs <n>', 'number of runs, each with its own seed (required)'];
-const FIRST_SEED: Parameter = ['--first-seed <k>', 'use the seeds k, k+1, and so on (default: 1)'];
-const JOBS: Parameter = ['--jobs <n>', 'number of worker threads (default: one per CPU core)'];
-const ELECTION: Parameter = [
+const RUNS: ParameterSpec = ['--runs <n>', 'number of runs, each with its own seed (required)'];
+const FIRST_SEED: ParameterSpec = ['--first-seed <k>', 'use the seeds k, k+1, and so on (default: 1)'];
+const JOBS: ParameterSpec = ['--jobs <n>', 'number of worker threads (default: one per CPU core)'];
+const ELECTION: ParameterSpec = [
   '--election <which>',
   'the election to measure in each run: fault (the first one after the first fault), first, last, all, or a number (default: fault, or last if there are no faults)',
 ];
-const VARY: Parameter = [
+const VARY: ParameterSpec = [
   '--vary',
   'delay the faults by a random offset for each seed, so that they occur at different points in the heartbeat or ping interval',
 ];
-const OUT: Parameter = ['--out <file>', 'write to this file instead of stdout'];
+const OUT: ParameterSpec = ['--out <file>', 'write to this file instead of stdout'];
 
 const SINGLE_RUNS = 'Single runs:';
 const EXPERIMENTS = 'Experiments:';
@@ -80,14 +80,14 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       SEED,
       UNTIL,
       ['--trace <file>', 'write every event to this file as newline-delimited JSON'],
-      REPORT_FORMAT,
+      REPORT_FORMAT_OPTION,
     ],
     examples: [
       'run raft/split-vote --format text',
       'run examples/leader-crash.json --seed 7 --until 5000',
       'run examples/bully.json --trace trace.ndjson',
     ],
-    perform: run,
+    perform: runScenarioCommand,
   },
   {
     name: 'events',
@@ -114,7 +114,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'events examples/leader-crash.json --out election.mmd',
       'events examples/bully.json --format ndjson --from 0 --to 500',
     ],
-    perform: events,
+    perform: runEventsCommand,
   },
   {
     name: 'picture',
@@ -142,7 +142,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       'picture raft/split-vote --wide --out split-vote.svg',
       'picture examples/leader-crash.json --what timeline --out timeline.svg',
     ],
-    perform: picture,
+    perform: runPictureCommand,
   },
   {
     name: 'link',
@@ -152,13 +152,13 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [SCENARIO],
     options: [
       ['--base <url>', 'the URL where Conclave is hosted (default: print only the #s= fragment)'],
-      REPORT_FORMAT,
+      REPORT_FORMAT_OPTION,
     ],
     examples: [
       'link examples/leader-crash.json',
       'link raft/split-vote --base http://127.0.0.1:4173/ --format text',
     ],
-    perform: link,
+    perform: runLinkCommand,
   },
   {
     name: 'open',
@@ -167,9 +167,9 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description:
       'Print the scenario for a share link or library ID as a file that you can edit. If the link points to an event, also verify that the run is reproduced up to that event.',
     arguments: [SCENARIO],
-    options: [REPORT_FORMAT],
+    options: [REPORT_FORMAT_OPTION],
     examples: ['open raft/split-vote > split-vote.json', 'open raft/split-vote --format text'],
-    perform: open,
+    perform: runOpenCommand,
   },
   {
     name: 'lab',
@@ -188,13 +188,13 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--csv <file>', 'also write the results of the individual runs to this CSV file'],
       ['--shard <i/n>', 'split the seeds into n ranges and run only range i (see merge)'],
       JOBS,
-      REPORT_FORMAT,
+      REPORT_FORMAT_OPTION,
     ],
     examples: [
       'lab examples/leader-crash.json --runs 100 --format text',
       'lab examples/bully.json --runs 100 --vary --csv runs.csv',
     ],
-    perform: lab,
+    perform: runLabCommand,
   },
   {
     name: 'compare',
@@ -203,11 +203,11 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description:
       'Run several clusters with many seeds and compare their metrics. The faults defined in the first scenario are applied to every cluster.',
     arguments: [
-      ['<scenarios...>', `2 to ${CLUSTERS_MAX} scenario files, library IDs or share links`],
+      ['<scenarios...>', `2 to ${MAX_COMPARED_CLUSTERS} scenario files, library IDs or share links`],
     ],
-    options: [RUNS, FIRST_SEED, VARY, JOBS, REPORT_FORMAT],
+    options: [RUNS, FIRST_SEED, VARY, JOBS, REPORT_FORMAT_OPTION],
     examples: ['compare examples/leader-crash.json examples/bully.json --runs 50 --format text'],
-    perform: compare,
+    perform: runCompareCommand,
   },
   {
     name: 'sweep',
@@ -226,13 +226,13 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       VARY,
       UNTIL,
       JOBS,
-      REPORT_FORMAT,
+      REPORT_FORMAT_OPTION,
     ],
     examples: [
       'sweep examples/leader-crash.json --over nodes=3,5,7 --runs 50 --format text',
       'sweep examples/leader-crash.json --over loss=0,0.1,0.2 --runs 50',
     ],
-    perform: sweep,
+    perform: runSweepCommand,
   },
   {
     name: 'merge',
@@ -241,13 +241,13 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description:
       "Combine the reports from 'lab --shard' into one. The result is identical to the report of an unsharded experiment.",
     arguments: [['<reports...>', 'the JSON report of each shard, in any order']],
-    options: [REPORT_FORMAT],
+    options: [REPORT_FORMAT_OPTION],
     examples: [
       'lab raft/split-vote --runs 100 --shard 1/2 > shard-1.json',
       'lab raft/split-vote --runs 100 --shard 2/2 > shard-2.json',
       'merge shard-1.json shard-2.json --format text',
     ],
-    perform: merge,
+    perform: runMergeCommand,
   },
   {
     name: 'check',
@@ -262,13 +262,13 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--workload <kind>', 'run this workload on top of each algorithm'],
       FIRST_SEED,
       JOBS,
-      REPORT_FORMAT,
+      REPORT_FORMAT_OPTION,
     ],
     examples: [
       'check --algorithm raft --runs 20 --format text',
       'check --algorithm bully --first-seed 17 --runs 1',
     ],
-    perform: check,
+    perform: runCheckCommand,
   },
   {
     name: 'lesson',
@@ -279,7 +279,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     arguments: [LESSON],
     options: [
       ['--solutions <file>', 'also verify that the solutions in this JSON file solve the tasks'],
-      REPORT_FORMAT,
+      REPORT_FORMAT_OPTION,
     ],
     examples: ['lesson examples/lesson.json', 'lesson course/1-start-here --format text'],
     perform: lesson,
@@ -295,13 +295,13 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--csv', 'print CSV instead of JSON'],
       ['--out <file>', 'write the grades to this CSV file'],
       ['--base <url>', 'the URL where Conclave is hosted, which makes the answer links clickable'],
-      REPORT_FORMAT,
+      REPORT_FORMAT_OPTION,
     ],
     examples: [
       'grade examples/lesson.json examples/answers.csv --format text',
       'grade examples/lesson.json examples/answers.csv --out grades.csv',
     ],
-    perform: grade,
+    perform: runGradeCommand,
   },
   {
     name: 'list',
@@ -310,9 +310,9 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     description:
       'List the built-in scenarios and lessons. You can use their library IDs in place of file names. If a file with the same name exists, the file takes precedence.',
     arguments: [['[group]', "an algorithm, a workload, or 'course' (default: all)"]],
-    options: [REPORT_FORMAT],
+    options: [REPORT_FORMAT_OPTION],
     examples: ['list --format text', 'list raft'],
-    perform: list,
+    perform: runListCommand,
   },
   {
     name: 'algorithms',
@@ -320,9 +320,9 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     summary: 'list the algorithms',
     description: 'List the algorithms, each with its ID and a short description.',
     arguments: [],
-    options: [REPORT_FORMAT],
+    options: [REPORT_FORMAT_OPTION],
     examples: ['algorithms --format text'],
-    perform: algorithms,
+    perform: runAlgorithmsCommand,
   },
   {
     name: 'describe',
@@ -330,8 +330,8 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     summary: 'show the details of an algorithm or workload',
     description: 'Show the parameters, messages, rules and properties of an algorithm or workload.',
     arguments: [['<id>', 'an algorithm or a workload, such as raft or payments']],
-    options: [REPORT_FORMAT],
+    options: [REPORT_FORMAT_OPTION],
     examples: ['describe raft --format text', 'describe payments'],
-    perform: describe,
+    perform: runDescribeCommand,
   },
 ];

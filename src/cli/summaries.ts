@@ -1,7 +1,7 @@
 /** Readable summaries of a scenario, of one run, and of many runs. */
-import type { LabReport, Measure } from '../lab/measures';
-import type { LabFile } from '../lab/merge';
-import type { Selection } from '../lab/selection';
+import type { LabReport, MetricDistribution } from '../lab/measures';
+import type { LabReportFile } from '../lab/merge';
+import type { ElectionSelection } from '../lab/selection';
 import { DEFAULT_SEED } from '../scenario/defaults';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/summary';
@@ -12,7 +12,7 @@ import {
   formatNumberTable,
   formatSection,
   formatTable,
-  wrap,
+  wrapText,
 } from './text';
 
 /** Longer lists are cut off. The JSON report has every entry. */
@@ -39,15 +39,15 @@ export function summarizeScenario(scenario: Scenario, width: number): string[] {
     ...(untilMs === undefined ? [] : [['Duration', formatMs(untilMs)]]),
     ...Object.entries(params).map(([name, value]) => [name, JSON.stringify(value)]),
   ];
-  const rows = commands.map(({ atMs, do: verb, ...fields }) => [
+  const rows = commands.map(({ atMs, do: commandName, ...fields }) => [
     [atMs].flat().map(formatMs).join(' to '),
-    [verb, ...Object.entries(fields).map(([key, value]) => `${key}=${JSON.stringify(value)}`)].join(
+    [commandName, ...Object.entries(fields).map(([key, value]) => `${key}=${JSON.stringify(value)}`)].join(
       ' ',
     ),
   ]);
   return [
     formatTitle(scenario),
-    ...(about ? wrap(about, width) : []),
+    ...(about ? wrapText(about, width) : []),
     '',
     ...formatTable(settings, width),
     ...formatSection('Commands', limitRows(rows), width),
@@ -101,7 +101,7 @@ export function summarizeRun(summary: Summary, width: number): string[] {
 
 type Measures = LabReport['measures'];
 
-function listMetrics(measures: Measures): (readonly [label: string, measure: Measure])[] {
+function listMetrics(measures: Measures): (readonly [label: string, measure: MetricDistribution])[] {
   const { leaderlessMs, splitBrainMs } = measures.compared ?? measures;
   return [
     ['Downtime (ms)', measures.downtimeMs],
@@ -116,7 +116,7 @@ function listMetrics(measures: Measures): (readonly [label: string, measure: Mea
 
 const NEVER = 'never';
 
-function formatStatistic(measure: Measure, key: keyof Measure): string {
+function formatStatistic(measure: MetricDistribution, key: keyof MetricDistribution): string {
   const value = measure[key];
   if (value !== null) return formatNumber(value);
   return measure.neverRecovered > 0 ? NEVER : '-';
@@ -128,14 +128,14 @@ function formatStatistics(rows: readonly (readonly string[])[]): string[] {
   return [...formatNumberTable(rows), ...(hasNever ? ['', legend] : [])];
 }
 
-function formatSelection(election: Selection): string {
+function formatSelection(election: ElectionSelection): string {
   if (election === 'fault') return 'the first election after the first fault';
   if (election === 'all') return 'every election';
   return typeof election === 'number' ? `election ${election}` : `the ${election} election`;
 }
 
 export function summarizeLab(
-  { scenario, runs, election, measures, claims }: LabFile,
+  { scenario, runs, election, measures, claims }: LabReportFile,
   width: number,
 ): string[] {
   const keys = ['min', 'p50', 'p95', 'p99', 'max'] as const;
@@ -150,7 +150,7 @@ export function summarizeLab(
       `${formatCount(broken, 'run')} (${formatNumber(lessons)} expected), first with seed ${firstSeed}`,
     ]);
   return [
-    ...wrap(
+    ...wrapText(
       `${formatTitle(scenario)}: ${formatCount(runs, 'run')}, measuring ${formatSelection(election)}`,
       width,
     ),
@@ -166,7 +166,7 @@ interface Series {
   readonly measures: Measures;
 }
 
-const formatSpread = (measure: Measure): string =>
+const formatSpread = (measure: MetricDistribution): string =>
   `${formatStatistic(measure, 'p50')} / ${formatStatistic(measure, 'p95')}`;
 
 /** One column per cluster. */

@@ -1,15 +1,15 @@
 /** Formatting for the readable output of the CLI: numbers, tables and wrapped paragraphs. */
-import type { Io } from './io';
+import type { CliIo } from './io';
 
 const MIN_WIDTH = 60;
 const MAX_WIDTH = 100;
 
-export function getWidth({ terminal }: Io): number {
+export function getOutputWidth({ terminal }: CliIo): number {
   return Math.max(MIN_WIDTH, Math.min(MAX_WIDTH, terminal?.columns ?? MAX_WIDTH));
 }
 
 /** Titles and student names come from files, and must not be able to send escape sequences to the terminal. */
-export function stripControls(text: string): string {
+export function stripControlCharacters(text: string): string {
   return text.replaceAll(/\p{Cc}+/gu, ' ');
 }
 
@@ -28,7 +28,7 @@ export function formatCount(count: number, noun: string, plural = `${noun}s`): s
 }
 
 /** Breaks text at spaces. The first line starts with `prefix`, and the others are indented to match. */
-export function wrap(text: string, width: number, prefix = ''): string[] {
+export function wrapText(text: string, width: number, prefix = ''): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const last = lines.at(-1);
@@ -62,7 +62,7 @@ export function formatNumberTable(rows: Rows): string[] {
 export function formatTable(rows: Rows, width: number, indent = ''): string[] {
   return padCells(rows, () => false).flatMap((row) => {
     const prefix = indent + [...row.slice(0, -1), ''].join('  ');
-    return wrap(row.at(-1)?.trimEnd() ?? '', Math.max(width, prefix.length + 30), prefix);
+    return wrapText(row.at(-1)?.trimEnd() ?? '', Math.max(width, prefix.length + 30), prefix);
   });
 }
 

@@ -1,12 +1,12 @@
 /** The CLI warns about scenarios that another version saved, and records the versions in what it writes. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { pack } from '../scenario/link';
-import { versionsNow } from '../scenario/versions';
+import { packScenarioFragment } from '../scenario/link';
+import { getCurrentVersions } from '../scenario/versions';
 import { runCli } from './testing/runCli';
 
 const SCENARIO = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 600 };
-const NOW = versionsNow(raft);
+const NOW = getCurrentVersions(raft);
 const OLDER = { ...NOW, algorithm: 1 };
 const CORRECTED = `the raft algorithm (version 1, now ${raft.version}) has been corrected`;
 const ONE_RUN = ['--runs', '1', '--jobs', '1'];
@@ -17,7 +17,7 @@ const FILES = {
   'older.json': { ...SCENARIO, made: OLDER },
   'format1.json': { ...SCENARIO, v: 1 },
 };
-const OLDER_LINK = pack(JSON.stringify({ scenario: SCENARIO, made: OLDER }));
+const OLDER_LINK = packScenarioFragment(JSON.stringify({ scenario: SCENARIO, made: OLDER }));
 
 const parse = (json: string): Record<string, unknown> =>
   JSON.parse(json) as Record<string, unknown>;

@@ -2,28 +2,28 @@
  * The kernel's record of one simulated node: its protocol layers with their states and timers, its
  * clock, its inbox and any pending disk write. Contains no protocol behavior.
  */
-import { Stream } from '../lib/random';
-import type { StreamState } from '../lib/random';
-import { localTime } from './clock';
-import type { Clock } from './clock';
-import { compileSchema, textWord } from './hashing';
+import { RandomStream } from '../lib/random';
+import type { RandomStreamState } from '../lib/random';
+import { toLocalTime } from './clock';
+import type { NodeClock } from './clock';
+import { compileSchema, hashTextCached } from './hashing';
 import type { CompiledSchema } from './hashing';
-import type { BareReason } from './context';
+import type { LayerRuleDecision } from './context';
 import type {
   AnyMessage,
   Attempt,
-  Env,
+  NodeEnv,
   Json,
   NodeId,
-  Op,
-  Part,
-  PartState,
+  ClientOperation,
+  ProtocolLayer,
+  LayerState,
   Micros,
 } from './protocol';
 import type { ActorSpec, DiskSpec, RunSpec } from './spec';
 
 /** A protocol layer's message type, precompiled for sending and hashing. */
-export interface MessageType {
+export interface CompiledMessageType {
   /** The type name without a layer prefix. */
   readonly name: string;
   /** The type name on the wire, which has a prefix for embedded layers. */
@@ -34,18 +34,18 @@ export interface MessageType {
    * The sending layer and its own handler for this type. Cached because most messages go to the
    * same layer on another node.
    */
-  readonly part: Part;
-  readonly handler: Part['on'][string] | undefined;
+  readonly part: ProtocolLayer;
+  readonly handler: ProtocolLayer['on'][string] | undefined;
 }
 
 /** A message in flight with its routing and timing data. Immutable, so snapshots can share it. */
-export interface Flying {
+export interface MessageEnvelope {
   readonly sent: number;
   readonly from: number;
   readonly to: number;
   /** Index of the destination layer among the actor's layers. */
   readonly part: number;
-  readonly type: MessageType;
+  readonly type: CompiledMessageType;
   readonly message: AnyMessage;
   readonly number: number;
   readonly copy: boolean;
@@ -55,7 +55,7 @@ export interface Flying {
    * `FATE.lost`, `FATE.byHand` or `FATE.crashed` if the message will be dropped instead of
    * delivered; otherwise 0.
    */
-  readonly doom: number;
+  readonly plannedFate: number;
   /** True if the user or a hold determined when the message arrives or is dropped. */
   readonly byHand: boolean;
 }
@@ -87,14 +87,14 @@ export interface TimerSlot {
 }
 
 /** A protocol layer instantiated on one actor. */
-export interface PartRuntime {
+export interface LayerRuntime {
   readonly name: string;
-  readonly part: Part;
-  readonly env: Env;
-  readonly types: readonly MessageType[];
-  readonly net: Stream;
-  readonly own: Stream;
-  state: PartState;
+  readonly part: ProtocolLayer;
+  readonly env: NodeEnv;
+  readonly types: readonly CompiledMessageType[];
+  readonly net: RandomStream;
+  readonly own: RandomStream;
+  state: LayerState;
   /** The most recent copy of `stable` that reached the disk. */
   durable: object;
 }
@@ -113,16 +113,16 @@ export interface PendingWrite {
   readonly turn: number;
   readonly writeUs: Micros;
   /** For each layer: the state after the step, and the `stable` being written. */
-  readonly states: readonly PartState[];
+  readonly states: readonly LayerState[];
   readonly durables: readonly object[];
-  readonly effects: readonly Deferred[];
+  readonly effects: readonly DeferredEffect[];
 }
 
 /**
  * An effect that is deferred until a disk write completes. `part` is the index of the layer that
  * requested it.
  */
-export type Deferred =
+export type DeferredEffect =
   | {
       readonly do: 'send';
       readonly part: number;
@@ -151,21 +151,21 @@ export type Deferred =
     }
   | { readonly do: 'attempt'; readonly part: number; readonly key: Attempt }
   | { readonly do: 'rule'; readonly part: number; readonly id: string }
-  | { readonly do: 'reason'; readonly part: number; readonly reason: BareReason }
+  | { readonly do: 'reason'; readonly part: number; readonly reason: LayerRuleDecision }
   | { readonly do: 'note'; readonly part: number; readonly text: string }
   | { readonly do: 'spawn'; readonly node: NodeId; readonly us: Micros };
 
 /** A client request or named action that a user or a workload sends to a node. */
-export type Asked = {
+export type ExternalRequest = {
   /** Index of the command that issued the request. */
   readonly command: number;
-} & ({ readonly op: Op } | { readonly action: string; readonly args: Json });
+} & ({ readonly op: ClientOperation } | { readonly action: string; readonly args: Json });
 
 /** An item queued in the inbox of a busy or paused actor. */
-export type Inboxed =
-  | { readonly what: 'message'; readonly flying: Flying }
+export type InboxItem =
+  | { readonly what: 'message'; readonly flying: MessageEnvelope }
   | { readonly what: 'timer'; readonly slot: number; readonly seq: number }
-  | { readonly what: 'asked'; readonly asked: Asked }
+  | { readonly what: 'asked'; readonly asked: ExternalRequest }
   | { readonly what: 'written' };
 
 export interface Actor {
@@ -174,10 +174,10 @@ export interface Actor {
   readonly kind: string;
   readonly candidate: boolean;
   readonly priority: number;
-  readonly parts: readonly PartRuntime[];
-  readonly disk: Stream;
+  readonly parts: readonly LayerRuntime[];
+  readonly disk: RandomStream;
   readonly slots: TimerSlot[];
-  clock: Clock;
+  clock: NodeClock;
   up: boolean;
   /**
    * True if the last crash killed only the process, so the host refuses connections while the actor
@@ -202,16 +202,16 @@ export interface Actor {
   role: string;
   leader: NodeId | null;
   attempt: Attempt | null;
-  inbox: Inboxed[];
+  inbox: InboxItem[];
   /** True if the queue already has an entry to handle the next inbox item. */
   draining: boolean;
 }
 
 /** A snapshot of an actor's mutable state. */
 export interface ActorState {
-  readonly states: readonly PartState[];
+  readonly states: readonly LayerState[];
   readonly durables: readonly object[];
-  readonly streams: readonly StreamState[];
+  readonly streams: readonly RandomStreamState[];
   readonly slots: readonly TimerSlot[];
   readonly rest: Pick<
     Actor,
@@ -232,30 +232,30 @@ export interface ActorState {
     | 'attempt'
     | 'draining'
   >;
-  readonly inbox: readonly Inboxed[];
+  readonly inbox: readonly InboxItem[];
 }
 
 /**
  * Compiled message types by layer and prefix. Layers are constants, so each is compiled only once.
  */
-const compiled = new WeakMap<Part, Map<string, readonly MessageType[]>>();
+const compiledTypesCache = new WeakMap<ProtocolLayer, Map<string, readonly CompiledMessageType[]>>();
 
-function typesOf(part: Part, prefix: string): readonly MessageType[] {
-  let byPrefix = compiled.get(part);
-  if (byPrefix === undefined) compiled.set(part, (byPrefix = new Map()));
+function getMessageTypes(part: ProtocolLayer, prefix: string): readonly CompiledMessageType[] {
+  let byPrefix = compiledTypesCache.get(part);
+  if (byPrefix === undefined) compiledTypesCache.set(part, (byPrefix = new Map()));
   let types = byPrefix.get(prefix);
   if (types === undefined) byPrefix.set(prefix, (types = compileTypes(part, prefix)));
   return types;
 }
 
-function compileTypes(part: Part, prefix: string): readonly MessageType[] {
-  const types: MessageType[] = [];
+function compileTypes(part: ProtocolLayer, prefix: string): readonly CompiledMessageType[] {
+  const types: CompiledMessageType[] = [];
   // The result is only a lookup table, so key order cannot affect the run.
   // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
   for (const [type, fields] of Object.entries({ ...part.messages, ...part.sends })) {
     const wire = prefix + type;
     const schema = compileSchema(fields);
-    types.push({ name: type, wire, word: textWord(wire), schema, part, handler: part.on[type] });
+    types.push({ name: type, wire, word: hashTextCached(wire), schema, part, handler: part.on[type] });
   }
   return types;
 }
@@ -270,11 +270,11 @@ interface Roster {
 
 const rosters = new WeakMap<readonly ActorSpec[], Roster>();
 
-function rosterOf(actors: readonly ActorSpec[]): Roster {
-  return rosters.get(actors) ?? newRoster(actors);
+function getRoster(actors: readonly ActorSpec[]): Roster {
+  return rosters.get(actors) ?? createRoster(actors);
 }
 
-function newRoster(actors: readonly ActorSpec[]): Roster {
+function createRoster(actors: readonly ActorSpec[]): Roster {
   const all = new Map<string, NodeId[]>();
   for (const { id, kind } of actors) all.set(kind, [...(all.get(kind) ?? []), id]);
   const ranks = new Map(actors.map((actor) => [actor.id, actor.priority]));
@@ -294,7 +294,7 @@ function newRoster(actors: readonly ActorSpec[]): Roster {
  * A class rather than an object literal, because each literal with a getter would get its own
  * hidden class.
  */
-class ActorEnv implements Env {
+class ActorEnv implements NodeEnv {
   readonly peers: readonly NodeId[];
   readonly all: readonly NodeId[];
   readonly rank: (id: NodeId) => number;
@@ -318,7 +318,7 @@ class ActorEnv implements Env {
 }
 
 /** Creates an actor in its state before `onStart`. `live` holds the current parameters. */
-export function makeActor(
+export function createActor(
   spec: RunSpec,
   of: ActorSpec,
   index: number,
@@ -328,8 +328,8 @@ export function makeActor(
   if (kind === undefined) {
     throw new Error(`Algorithm ${spec.algorithm.id} has no kind of node named ${of.kind}`);
   }
-  const env = new ActorEnv(rosterOf(spec.actors), of.id, of.kind, live);
-  const parts = kind.order.map((name, position): PartRuntime => {
+  const env = new ActorEnv(getRoster(spec.actors), of.id, of.kind, live);
+  const parts = kind.order.map((name, position): LayerRuntime => {
     const part = kind.parts[name];
     if (part === undefined) throw new Error(`Kind ${of.kind} lists no part named ${name}`);
     const state = part.init(env);
@@ -337,9 +337,9 @@ export function makeActor(
       name,
       part,
       env,
-      types: typesOf(part, position === 0 || part.plain === true ? '' : `${name}/`),
-      net: new Stream(`${spec.seed}/net:${of.id}:${name}`),
-      own: new Stream(`${spec.seed}/node:${of.id}:${name}`),
+      types: getMessageTypes(part, position === 0 || part.plain === true ? '' : `${name}/`),
+      net: new RandomStream(`${spec.seed}/net:${of.id}:${name}`),
+      own: new RandomStream(`${spec.seed}/node:${of.id}:${name}`),
       state,
       durable: { ...state.stable },
     };
@@ -352,8 +352,8 @@ export function makeActor(
     candidate: of.candidate,
     priority: of.priority,
     parts,
-    disk: new Stream(`${spec.seed}/disk:${of.id}`),
-    slots: slotsOf(parts),
+    disk: new RandomStream(`${spec.seed}/disk:${of.id}`),
+    slots: createTimerSlots(parts),
     clock: { trueUs: 0, localUs: 0, aheadUs: clock?.offsetUs ?? 0, ppm: clock?.ppm ?? 0 },
     up: true,
     isHostUp: true,
@@ -378,22 +378,22 @@ export function makeActor(
  * Creates a slot for each timer that the layers declare. Uses plain loops because it runs for every
  * node of every run.
  */
-function slotsOf(parts: readonly PartRuntime[]): TimerSlot[] {
+function createTimerSlots(parts: readonly LayerRuntime[]): TimerSlot[] {
   const slots: TimerSlot[] = [];
   for (let part = 0; part < parts.length; part++) {
-    const { timers } = (parts[part] as PartRuntime).part;
-    for (const name of timers) slots.push(unarmed(part, name, ''));
+    const { timers } = (parts[part] as LayerRuntime).part;
+    for (const name of timers) slots.push(createUnarmedTimer(part, name, ''));
   }
   return slots;
 }
 
-export function unarmed(part: number, name: string, key: string): TimerSlot {
+export function createUnarmedTimer(part: number, name: string, key: string): TimerSlot {
   // A single literal without a spread gives the fastest object shape. Nearly every event arms a
   // timer.
   return {
     part,
     name,
-    word: textWord(name),
+    word: hashTextCached(name),
     key,
     armed: false,
     setUs: 0,
@@ -406,8 +406,8 @@ export function unarmed(part: number, name: string, key: string): TimerSlot {
   };
 }
 
-export function localNow(actor: Actor, us: Micros): Micros {
-  return localTime(actor.clock, us);
+export function getLocalTime(actor: Actor, us: Micros): Micros {
+  return toLocalTime(actor.clock, us);
 }
 
 /** True if the actor cannot handle events now: it is writing, paused or not yet started. */
@@ -454,11 +454,11 @@ export function loadActor(actor: Actor, saved: ActorState): void {
   actor.slots.length = 0;
   for (const slot of saved.slots) actor.slots.push({ ...slot });
   const streams = saved.streams.slice();
-  actor.disk.load(streams.shift() as StreamState);
+  actor.disk.load(streams.shift() as RandomStreamState);
   actor.parts.forEach((runtime, part) => {
-    runtime.state = runtime.part.copyState(saved.states[part] as PartState);
+    runtime.state = runtime.part.copyState(saved.states[part] as LayerState);
     runtime.durable = saved.durables[part] as object;
-    runtime.net.load(streams.shift() as StreamState);
-    runtime.own.load(streams.shift() as StreamState);
+    runtime.net.load(streams.shift() as RandomStreamState);
+    runtime.own.load(streams.shift() as RandomStreamState);
   });
 }

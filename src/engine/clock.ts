@@ -9,7 +9,7 @@ import type { Micros } from './protocol';
 const MILLION = 1_000_000;
 
 /** Clock state from the true time `trueUs` onward, when the monotonic clock reads `localUs`. */
-export interface Clock {
+export interface NodeClock {
   readonly trueUs: Micros;
   readonly localUs: Micros;
   /** Offset of the wall clock from the monotonic clock. Negative if the wall clock is behind. */
@@ -18,7 +18,7 @@ export interface Clock {
   readonly ppm: number;
 }
 
-export function localTime(clock: Clock, trueUs: Micros): Micros {
+export function toLocalTime(clock: NodeClock, trueUs: Micros): Micros {
   const dt = trueUs - clock.trueUs;
   if (clock.ppm === 0) return clock.localUs + dt;
   return clock.localUs + dt + Math.floor((dt * clock.ppm) / MILLION);
@@ -27,12 +27,12 @@ export function localTime(clock: Clock, trueUs: Micros): Micros {
 /**
  * Returns the earliest true time, not before `nowUs`, at which the clock reads at least `localDue`.
  */
-export function trueDue(clock: Clock, localDue: Micros, nowUs: Micros): Micros {
+export function toTrueDueTime(clock: NodeClock, localDue: Micros, nowUs: Micros): Micros {
   const wanted = localDue - clock.localUs;
   let due = clock.trueUs + wanted;
   if (clock.ppm !== 0) {
     due = clock.trueUs + Math.floor((wanted * MILLION) / (MILLION + clock.ppm)) - 2;
-    while (localTime(clock, due) < localDue) due++;
+    while (toLocalTime(clock, due) < localDue) due++;
   }
   return due > nowUs ? due : nowUs;
 }

@@ -4,33 +4,33 @@
  * commands have their own files.
  */
 import type { Actor, TimerSlot } from './actor';
-import { localNow, unarmed } from './actor';
-import { trueDue } from './clock';
+import { getLocalTime, createUnarmedTimer } from './actor';
+import { toTrueDueTime } from './clock';
 import { HoldCommands } from './holdCommands';
 import { writeInitialDisk } from './initialDisk';
 import { LinkCommands } from './linkCommands';
 import { MessageCommands } from './messageCommands';
-import { changedParams } from './params';
+import { applyParamChanges } from './params';
 import type { Json } from './protocol';
 import type { CommandSpec } from './spec';
-import type { Deed, DiskChange } from '../scenario/types';
-import type { Stepper } from './stepper';
-import { TargetFinder } from './targets';
-import type { Missed } from './missed';
-import type { Outcome } from './targets';
-import { FATE, KIND } from './trace';
+import type { CommandAction, DiskChange } from '../scenario/types';
+import type { EventStepper } from './stepper';
+import { TargetResolver } from './targets';
+import type { SkipReason } from './missed';
+import type { CommandResult } from './targets';
+import { FATE, EVENT_KIND } from './trace';
 import type { World } from './world';
 
-type DeedOf<W extends Deed['do']> = Extract<Deed, { do: W }>;
+type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 
-export class Commands {
+export class CommandExecutor {
   private readonly links: LinkCommands;
   private readonly messages: MessageCommands;
   private readonly holds: HoldCommands;
 
   constructor(
     private readonly world: World,
-    private readonly stepper: Stepper,
+    private readonly stepper: EventStepper,
   ) {
     this.links = new LinkCommands(world);
     this.messages = new MessageCommands(world, stepper.effects);
@@ -40,73 +40,73 @@ export class Commands {
   /** Executes a command as one event. `index` is its position in the command list. */
   fire(spec: CommandSpec, index: number): void {
     const { world, stepper } = this;
-    stepper.begin(KIND.command, null, index);
+    stepper.begin(EVENT_KIND.command, null, index);
     world.hash.word(index);
-    const outcome = this.perform(spec, new TargetFinder(world, spec), index);
-    const deed = spec.command;
+    const outcome = this.perform(spec, new TargetResolver(world, spec), index);
+    const command = spec.command;
     if (typeof outcome === 'string') {
-      world.fact({ fact: 'command', index, deed, targets: [], effect: 'missed', why: outcome });
+      world.fact({ fact: 'command', index, deed: command, targets: [], effect: 'missed', why: outcome });
     } else {
       const { actors, message } = outcome;
       const targets = actors.map((actor) => actor.id);
-      const about = message === undefined ? {} : { message };
-      world.fact({ fact: 'command', index, deed, targets, effect: 'done', why: '', ...about });
+      const messageField = message === undefined ? {} : { message };
+      world.fact({ fact: 'command', index, deed: command, targets, effect: 'done', why: '', ...messageField });
     }
     stepper.finish();
   }
 
-  private perform(spec: CommandSpec, finder: TargetFinder, index: number): Outcome {
+  private perform(spec: CommandSpec, finder: TargetResolver, index: number): CommandResult {
     if (spec.command.unsupportedTarget !== undefined) return 'unsupportedTarget';
-    const deed: Deed = spec.command;
-    switch (deed.do) {
+    const command: CommandAction = spec.command;
+    switch (command.do) {
       case 'crash':
-        return finder.each(deed.node, (actor) => this.crash(actor, deed.how));
+        return finder.each(command.node, (actor) => this.crash(actor, command.how));
       case 'wipe':
-        return finder.each(deed.node, (actor) => this.wipe(actor, deed.keep ?? []));
+        return finder.each(command.node, (actor) => this.wipe(actor, command.keep ?? []));
       case 'restart':
-        return finder.each(deed.node, (actor) => this.restart(actor));
+        return finder.each(command.node, (actor) => this.restart(actor));
       case 'pause':
-        return finder.each(deed.node, (actor) => this.pause(actor, deed, index));
+        return finder.each(command.node, (actor) => this.pause(actor, command, index));
       case 'resume':
-        return finder.each(deed.node, (actor) => this.resume(actor));
+        return finder.each(command.node, (actor) => this.resume(actor));
       case 'clock':
-        return finder.each(deed.node, (actor) => this.clock(actor, deed));
+        return finder.each(command.node, (actor) => this.clock(actor, command));
       case 'timeout':
-        return finder.each(deed.node, (actor) => this.timeout(actor, deed.timer, deed.key));
+        return finder.each(command.node, (actor) => this.timeout(actor, command.timer, command.key));
       case 'request':
-        return finder.each(deed.node, (actor) => {
+        return finder.each(command.node, (actor) => {
           if (!actor.up) return 'down';
           if (actor.parts[0]?.part.onRequest === undefined) return 'noRequests';
-          this.world.soon('asked', actor, { command: index, op: deed.op });
+          this.world.scheduleImmediate('asked', actor, { command: index, op: command.op });
           return null;
         });
       case 'act':
-        return finder.each(deed.node, (actor) => this.act(actor, deed, index));
+        return finder.each(command.node, (actor) => this.act(actor, command, index));
       case 'partition':
-        return this.links.partition(deed.groups, finder);
+        return this.links.partition(command.groups, finder);
       case 'heal':
         return this.links.heal();
       case 'cut':
       case 'join':
-        return this.links.cutOrJoin(deed, finder);
+        return this.links.cutOrJoin(command, finder);
       case 'block':
       case 'unblock':
-        return this.links.block(deed, finder);
+        return this.links.block(command, finder);
       case 'set':
-        if ('params' in deed) return this.setParams(deed.params);
-        if ('disk' in deed) {
-          return finder.each(deed.disk.node, (actor) => this.setDisk(actor, deed.disk, spec.disk));
+        if ('params' in command) return this.setParams(command.params);
+        if ('disk' in command) {
+          return finder.each(command.disk.node, (actor) => this.setDisk(actor, command.disk, spec.disk));
         }
-        return this.links.set(deed, spec.rules ?? {}, finder);
+        return this.links.set(command, spec.rules ?? {}, finder);
       case 'drop':
       case 'duplicate':
       case 'delay':
       case 'deliver':
-        return this.messages.perform(deed, finder);
+        return this.messages.perform(command, finder);
       case 'hold':
-        return this.holds.hold(deed, finder);
+        return this.holds.hold(command, finder);
       case 'choose':
-        return this.holds.choose(deed, finder);
+        return this.holds.choose(command, finder);
       case 'unhold':
         return this.holds.unhold();
     }
@@ -114,7 +114,7 @@ export class Commands {
 
 
   /** Connected peers are notified when a process crashes, but not when its machine loses power. */
-  private crash(actor: Actor, how: DeedOf<'crash'>['how']): Missed | null {
+  private crash(actor: Actor, how: CommandOf<'crash'>['how']): SkipReason | null {
     if (!actor.up) return 'alreadyDown';
     const { world } = this;
     const kept = world.spec.crashedInbox === 'kept';
@@ -127,9 +127,9 @@ export class Commands {
     actor.role = 'down';
     actor.leader = null;
     actor.attempt = null;
-    this.world.forget(actor);
+    this.world.resetVolatileState(actor);
     actor.slots.forEach((slot: TimerSlot, index) => {
-      actor.slots[index] = unarmed(slot.part, slot.name, slot.key);
+      actor.slots[index] = createUnarmedTimer(slot.part, slot.name, slot.key);
     });
     world.holding.forget(actor.index);
     world.earlyTimeouts = world.earlyTimeouts.filter((early) => early.actor !== actor.index);
@@ -140,14 +140,14 @@ export class Commands {
       for (const item of waiting) {
         if (item.what !== 'message') continue;
         // The messages are lost even if the node restarts at the same timestamp.
-        world.messageReleased(actor, { ...item.flying, doom: FATE.crashed });
+        world.releaseMessage(actor, { ...item.flying, plannedFate: FATE.crashed });
       }
     }
     world.links.breakAll(actor.index);
     actor.isHostUp = how !== 'power';
     if (actor.isHostUp) this.stepper.effects.closeConnections(actor);
     world.lastCrashed = actor.index;
-    world.seatsDirty = true;
+    world.leadershipDirty = true;
     world.fact({ fact: 'crashed', node: actor.id });
     return null;
   }
@@ -170,7 +170,7 @@ export class Commands {
   }
 
   /** Resets the disk to its contents at first start, except for the variables in `keep`. */
-  private wipe(actor: Actor, keep: readonly string[]): Missed | null {
+  private wipe(actor: Actor, keep: readonly string[]): SkipReason | null {
     const isKnown = (name: string): boolean =>
       actor.parts.some(({ durable }) => Object.hasOwn(durable, name));
     if (!keep.every(isKnown)) return 'noVariable';
@@ -199,7 +199,7 @@ export class Commands {
     actor: Actor,
     { stuck = actor.stuck }: DiskChange,
     writeTime = actor.writeTime,
-  ): Missed | null {
+  ): SkipReason | null {
     const { world } = this;
     const { writing } = actor;
     actor.writeTime = writeTime;
@@ -219,46 +219,46 @@ export class Commands {
     return null;
   }
 
-  private restart(actor: Actor): Missed | null {
+  private restart(actor: Actor): SkipReason | null {
     if (actor.up) return 'notDown';
     this.world.revive(actor);
-    this.world.soon('restart', actor);
+    this.world.scheduleImmediate('restart', actor);
     return null;
   }
 
 
-  private pause(actor: Actor, deed: DeedOf<'pause'>, index: number): Missed | null {
+  private pause(actor: Actor, command: CommandOf<'pause'>, index: number): SkipReason | null {
     if (!actor.up) return 'down';
     if (actor.paused) return 'paused';
     const { world } = this;
     actor.paused = true;
-    actor.resumeFirst = deed.resumeFirst ?? 'timers';
+    actor.resumeFirst = command.resumeFirst ?? 'timers';
     actor.pauses++;
     world.fact({ fact: 'paused', node: actor.id });
-    if (deed.forMs !== undefined) {
-      const until = world.us + Math.round(deed.forMs * 1000);
+    if (command.forMs !== undefined) {
+      const until = world.us + Math.round(command.forMs * 1000);
       world.schedule(until, 'resume', actor, actor.pauses, index);
     }
     return null;
   }
 
-  private resume(actor: Actor): Missed | null {
+  private resume(actor: Actor): SkipReason | null {
     if (!actor.paused) return 'notPaused';
     this.stepper.resume(actor);
     return null;
   }
 
   /** A rate change reschedules timers that are not yet due. A jump changes only the wall clock. */
-  private clock(actor: Actor, deed: DeedOf<'clock'>): Missed | null {
+  private clock(actor: Actor, command: CommandOf<'clock'>): SkipReason | null {
     const { world, stepper } = this;
     const { us } = world;
-    const jumpUs = Math.round((deed.jumpMs ?? 0) * 1000);
+    const jumpUs = Math.round((command.jumpMs ?? 0) * 1000);
     const { ppm: before, aheadUs } = actor.clock;
-    const ppm = deed.ppm ?? before;
-    actor.clock = { trueUs: us, localUs: localNow(actor, us), aheadUs: aheadUs + jumpUs, ppm };
+    const ppm = command.ppm ?? before;
+    actor.clock = { trueUs: us, localUs: getLocalTime(actor, us), aheadUs: aheadUs + jumpUs, ppm };
     for (const [index, slot] of actor.slots.entries()) {
       if (!slot.armed || ppm === before || slot.dueUs <= us) continue;
-      stepper.effects.arm(actor, index, trueDue(actor.clock, slot.localUs, us), slot.localUs);
+      stepper.effects.arm(actor, index, toTrueDueTime(actor.clock, slot.localUs, us), slot.localUs);
     }
     const readsWall = actor.parts.some(({ part }) => part.wallClock?.(world.params) === true);
     world.fact({ fact: 'clock', node: actor.id, ppm, jumpUs, readsWall });
@@ -267,7 +267,7 @@ export class Commands {
 
 
   /** Fires a timer now, whether or not it is armed. Defaults to the failure detection timer. */
-  private timeout(actor: Actor, timer: string | undefined, key: string | undefined): Missed | null {
+  private timeout(actor: Actor, timer: string | undefined, key: string | undefined): SkipReason | null {
     if (!actor.up) return 'down';
     if (actor.paused) return 'paused';
     const { effects } = this.stepper;
@@ -277,28 +277,28 @@ export class Commands {
     if (place < 0) return 'noTimer';
     const { world } = this;
     const slot = effects.slotOf(actor, place, name, key ?? '');
-    if (actor.started) world.timerNow(actor, slot);
+    if (actor.started) world.fireTimerNow(actor, slot);
     else world.earlyTimeouts = [...world.earlyTimeouts, { actor: actor.index, slot }];
     return null;
   }
 
   private act(
     actor: Actor,
-    { action, args = null }: DeedOf<'act'>,
+    { action, args = null }: CommandOf<'act'>,
     command: number,
-  ): Missed | null {
+  ): SkipReason | null {
     if (!actor.up) return 'down';
     if (!Object.hasOwn(actor.parts[0]?.part.actions ?? {}, action)) return 'noAction';
-    this.world.soon('asked', actor, { command, action, args });
+    this.world.scheduleImmediate('asked', actor, { command, action, args });
     return null;
   }
 
   /**
    * Handlers see the new parameter values from their next step. Armed timers keep their due times.
    */
-  private setParams(change: { readonly [name: string]: Json }): Outcome {
+  private setParams(change: { readonly [name: string]: Json }): CommandResult {
     const { world } = this;
-    world.given = changedParams(world.spec.algorithm, world.given, change);
+    world.given = applyParamChanges(world.spec.algorithm, world.given, change);
     world.params = world.spec.algorithm.resolveParams(world.given);
     world.fact({ fact: 'params', params: world.given });
     return { actors: world.actors };

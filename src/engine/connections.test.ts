@@ -1,12 +1,12 @@
 /** Tests when connections break, which nodes are notified, and how new connections are reported. */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
-import type { Algorithm, Context, MessageContext, Part, PartState } from './protocol';
-import { Driver, specOf } from './testing/driver';
-import { commands } from './testing/runs';
-import { toy } from './testing/toy';
+import type { Algorithm, Context, MessageContext, ProtocolLayer, LayerState } from './protocol';
+import { ClusterDriver, createTestSpec } from './testing/driver';
+import { createTimedCommands } from './testing/runs';
+import { toyAlgorithm } from './testing/toy';
 
-interface State extends PartState {
+interface State extends LayerState {
   readonly heard: string[];
 }
 
@@ -14,7 +14,7 @@ type Messages = { Hello: object; Gone: object };
 type Ctx = MessageContext<Messages, 'hello'>;
 
 /** A layer that broadcasts `Hello` when its timer fires, and logs what it receives. */
-const part: Part<State, Messages, 'hello'> = {
+const part: ProtocolLayer<State, Messages, 'hello'> = {
   messages: { Hello: {}, Gone: {} },
   timers: ['hello'],
   suspect: 'hello',
@@ -34,87 +34,87 @@ const part: Part<State, Messages, 'hello'> = {
   onConnect: (s, ctx) => void s.heard.push(`new ${ctx.from}`),
 };
 
-const talkers: Algorithm = {
-  ...toy,
-  kinds: { node: { parts: { toy: part as unknown as Part }, order: ['toy'] } },
+const greeterAlgorithm: Algorithm = {
+  ...toyAlgorithm,
+  kinds: { node: { parts: { toy: part as unknown as ProtocolLayer }, order: ['toy'] } },
 };
 
-const heardBy = (driver: Driver, node: string): readonly string[] =>
+const getReceived = (driver: ClusterDriver, node: string): readonly string[] =>
   driver.state<State>(node).heard;
 
 describe("a process crash", () => {
   it("notifies only connected nodes, after one network delay", () => {
-    const driver = new Driver(talkers, { nodes: 3, delayUs: 1000 });
+    const driver = new ClusterDriver(greeterAlgorithm, { nodes: 3, delayUs: 1000 });
     driver.cut('n1', 'n3').fire('n1', 'hello').settle().heal();
     driver.do({ do: 'crash', node: 'n1' });
-    expect(heardBy(driver, 'n2')).toEqual(['hello n1']);
+    expect(getReceived(driver, 'n2')).toEqual(['hello n1']);
     driver.advance(1000);
-    expect(heardBy(driver, 'n2')).toEqual(['hello n1', 'gone n1']);
-    expect(heardBy(driver, 'n3')).toEqual([]);
+    expect(getReceived(driver, 'n2')).toEqual(['hello n1', 'gone n1']);
+    expect(getReceived(driver, 'n3')).toEqual([]);
   });
 
   it("notifies no node after a power loss or disk wipe, or across a cut link", () => {
-    for (const deed of [
+    for (const command of [
       { do: 'crash', node: 'n1', how: 'power' } as const,
       { do: 'wipe', node: 'n1' } as const,
     ]) {
-      const driver = new Driver(talkers, { nodes: 2 }).fire('n1', 'hello').settle();
-      driver.do(deed).settle();
-      expect(heardBy(driver, 'n2')).toEqual(['hello n1']);
+      const driver = new ClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle();
+      driver.do(command).settle();
+      expect(getReceived(driver, 'n2')).toEqual(['hello n1']);
     }
-    const cut = new Driver(talkers, { nodes: 2 }).fire('n1', 'hello').settle().cut('n1', 'n2');
+    const cut = new ClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle().cut('n1', 'n2');
     cut.do({ do: 'crash', node: 'n1' }).settle();
-    expect(heardBy(cut, 'n2')).toEqual(['hello n1']);
+    expect(getReceived(cut, 'n2')).toEqual(['hello n1']);
   });
 });
 
 describe('a message to a crashed process', () => {
-  const refusing: Part = {
-    ...(part as unknown as Part),
+  const refusing: ProtocolLayer = {
+    ...(part as unknown as ProtocolLayer),
     refuse: ({ type }) => (type === 'Hello' ? { type: 'Gone' } : null),
   };
-  const algorithm = { ...toy, kinds: { node: { parts: { toy: refusing }, order: ['toy'] } } };
+  const algorithm = { ...toyAlgorithm, kinds: { node: { parts: { toy: refusing }, order: ['toy'] } } };
 
   it('is refused after one round trip', () => {
-    const driver = new Driver(algorithm, { nodes: 2, delayUs: 1000 });
+    const driver = new ClusterDriver(algorithm, { nodes: 2, delayUs: 1000 });
     driver.do({ do: 'crash', node: 'n1' }).fire('n2', 'hello').advance(1999);
-    expect(heardBy(driver, 'n2')).toEqual([]);
+    expect(getReceived(driver, 'n2')).toEqual([]);
     driver.advance(1);
-    expect(heardBy(driver, 'n2')).toEqual(['gone n1']);
+    expect(getReceived(driver, 'n2')).toEqual(['gone n1']);
   });
 
   it("gets no reply after a power loss, across a cut link, or from a layer without a refuse handler", () => {
     const crash = { do: 'crash', node: 'n1' } as const;
     for (const driver of [
-      new Driver(algorithm, { nodes: 2 }).do({ ...crash, how: 'power' }),
-      new Driver(algorithm, { nodes: 2 }).do(crash).cut('n1', 'n2'),
-      new Driver(talkers, { nodes: 2 }).do(crash),
+      new ClusterDriver(algorithm, { nodes: 2 }).do({ ...crash, how: 'power' }),
+      new ClusterDriver(algorithm, { nodes: 2 }).do(crash).cut('n1', 'n2'),
+      new ClusterDriver(greeterAlgorithm, { nodes: 2 }).do(crash),
     ]) {
-      expect(heardBy(driver.fire('n2', 'hello').settle(), 'n2')).toEqual([]);
+      expect(getReceived(driver.fire('n2', 'hello').settle(), 'n2')).toEqual([]);
     }
   });
 });
 
 describe('a new connection', () => {
   it("is reported once to each end, with the first message after a loss", () => {
-    const driver = new Driver(talkers, { nodes: 2 });
+    const driver = new ClusterDriver(greeterAlgorithm, { nodes: 2 });
     driver.fire('n1', 'hello').settle().cut('n1', 'n2').fire('n1', 'hello').settle().heal();
     driver.fire('n1', 'hello').settle().fire('n1', 'hello').settle().fire('n2', 'hello').settle();
-    expect(heardBy(driver, 'n2')).toEqual(['hello n1', 'new n1', 'hello n1', 'hello n1']);
-    expect(heardBy(driver, 'n1')).toEqual(['new n2', 'hello n2']);
+    expect(getReceived(driver, 'n2')).toEqual(['hello n1', 'new n1', 'hello n1', 'hello n1']);
+    expect(getReceived(driver, 'n1')).toEqual(['new n2', 'hello n2']);
   });
 
   it("follows a crash, while the close notification still uses the old connection", () => {
-    const driver = new Driver(talkers, { nodes: 2 }).fire('n1', 'hello').settle();
+    const driver = new ClusterDriver(greeterAlgorithm, { nodes: 2 }).fire('n1', 'hello').settle();
     driver.do({ do: 'crash', node: 'n1' }).settle().do({ do: 'restart', node: 'n1' });
     driver.fire('n1', 'hello').settle();
-    expect(heardBy(driver, 'n2')).toEqual(['hello n1', 'gone n1', 'new n1', 'hello n1']);
+    expect(getReceived(driver, 'n2')).toEqual(['hello n1', 'gone n1', 'new n1', 'hello n1']);
   });
 
   it("is still reported after restoring a snapshot", () => {
     const spec = {
-      ...specOf(talkers, { nodes: 2 }),
-      commands: commands([
+      ...createTestSpec(greeterAlgorithm, { nodes: 2 }),
+      commands: createTimedCommands([
         { atMs: 1, do: 'cut', from: 'n1', to: 'n2' },
         { atMs: 2, do: 'timeout', node: 'n1' },
         { atMs: 9, do: 'heal' },

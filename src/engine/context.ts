@@ -2,31 +2,31 @@
  * The `ctx` object passed to handlers, created once per layer of each actor. It only forwards calls
  * to the kernel's `HandlerHost`.
  */
-import { localNow } from './actor';
-import type { Actor, PartRuntime } from './actor';
+import { getLocalTime } from './actor';
+import type { Actor, LayerRuntime } from './actor';
 import type {
   AnyMessage,
   Attempt,
   Json,
   MessageContext,
   MessageMap,
-  Missed,
+  SkipReason,
   NodeId,
-  PartCall,
+  LayerCall,
   Micros,
-  Reason,
-  Values,
+  RuleDecision,
+  ConditionValues,
 } from './protocol';
 
 /** A rule decision before the kernel adds the name of its layer. */
-export type BareReason = Omit<Reason, 'part'>;
+export type LayerRuleDecision = Omit<RuleDecision, 'part'>;
 
-const NO_VALUES: Values = {};
+const NO_VALUES: ConditionValues = {};
 
 /**
  * The operations that the kernel provides to handlers. `part` is the index of the calling layer.
  */
-export interface Host {
+export interface HandlerHost {
   readonly us: Micros;
   readonly params: object;
   send(actor: Actor, part: number, to: NodeId, message: AnyMessage): void;
@@ -42,31 +42,31 @@ export interface Host {
    * then.
    */
   readonly wantsReasons: boolean;
-  reason(actor: Actor, part: number, reason: BareReason): void;
+  reason(actor: Actor, part: number, reason: LayerRuleDecision): void;
   note(actor: Actor, part: number, text: string): void;
-  refuse(actor: Actor, part: number, why: Missed): void;
-  down(actor: Actor, part: number, call: PartCall): Json;
-  up(actor: Actor, part: number, event: PartCall): void;
+  refuse(actor: Actor, part: number, why: SkipReason): void;
+  down(actor: Actor, part: number, call: LayerCall): Json;
+  up(actor: Actor, part: number, event: LayerCall): void;
   spawn(actor: Actor, node: NodeId, us: Micros): void;
 }
 
 /** The handler context for one layer of one actor. */
-export class PartContext implements MessageContext {
+export class LayerContext implements MessageContext {
   readonly self: NodeId;
   readonly peers: readonly NodeId[];
   readonly all: readonly NodeId[];
   readonly rank: (id: NodeId) => number;
   readonly of: (kind: string) => readonly NodeId[];
   readonly random: { between(lo: number, hi: number): number };
-  private readonly readsWall: PartRuntime['part']['wallClock'];
+  private readonly readsWall: LayerRuntime['part']['wallClock'];
   /** Sender of the message being handled; set by the kernel before a message handler runs. */
   from: NodeId = '';
 
   constructor(
-    private readonly host: Host,
+    private readonly host: HandlerHost,
     private readonly actor: Actor,
     private readonly part: number,
-    runtime: PartRuntime,
+    runtime: LayerRuntime,
   ) {
     this.self = runtime.env.self;
     this.peers = runtime.env.peers;
@@ -79,11 +79,11 @@ export class PartContext implements MessageContext {
 
   get now(): Micros {
     // Fast path: nearly every step reads the time, and most layers never use the wall clock.
-    if (this.readsWall === undefined) return localNow(this.actor, this.host.us);
-    return this.readsWall(this.host.params) ? this.wallTime : localNow(this.actor, this.host.us);
+    if (this.readsWall === undefined) return getLocalTime(this.actor, this.host.us);
+    return this.readsWall(this.host.params) ? this.wallTime : getLocalTime(this.actor, this.host.us);
   }
   get wallTime(): Micros {
-    return localNow(this.actor, this.host.us) + this.actor.clock.aheadUs;
+    return getLocalTime(this.actor, this.host.us) + this.actor.clock.aheadUs;
   }
   /** The current parameters, which a `set` command may have changed since the last step. */
   get params(): object {
@@ -117,34 +117,34 @@ export class PartContext implements MessageContext {
   persist(): void {
     this.host.persist(this.actor);
   }
-  rule(id: string, values?: Values): void {
+  rule(id: string, values?: ConditionValues): void {
     if (this.host.wantsReasons) this.reason(id, 'rule', true, values);
     this.host.rule(this.actor, this.part, id);
   }
   // Kept small enough to be inlined, so that the compiler can skip allocating `values` when nothing
   // records them.
-  when(id: string, holds: boolean, values?: Values): boolean {
+  when(id: string, holds: boolean, values?: ConditionValues): boolean {
     if (this.host.wantsReasons) this.reason(id, 'when', holds, values);
     if (holds) this.host.rule(this.actor, this.part, id);
     return holds;
   }
-  given(id: string, holds: boolean, values?: Values): boolean {
+  given(id: string, holds: boolean, values?: ConditionValues): boolean {
     if (this.host.wantsReasons) this.reason(id, 'given', holds, values);
     return holds;
   }
-  private reason(rule: string, as: Reason['as'], holds: boolean, values = NO_VALUES): void {
+  private reason(rule: string, as: RuleDecision['as'], holds: boolean, values = NO_VALUES): void {
     this.host.reason(this.actor, this.part, { rule, as, holds, values });
   }
   note(text: string): void {
     this.host.note(this.actor, this.part, text);
   }
-  refuse(why: Missed): void {
+  refuse(why: SkipReason): void {
     this.host.refuse(this.actor, this.part, why);
   }
-  down(call: PartCall): Json {
+  down(call: LayerCall): Json {
     return this.host.down(this.actor, this.part, call);
   }
-  up(event: PartCall): void {
+  up(event: LayerCall): void {
     this.host.up(this.actor, this.part, event);
   }
   spawn(node: NodeId, us: Micros): void {

@@ -1,16 +1,16 @@
 /** Tests the bounds, medians and percentiles of the delay distributions. */
 import { expect, it } from 'vitest';
-import { Stream } from '../lib/random';
-import { delayBounds, delayOf } from './delay';
+import { RandomStream } from '../lib/random';
+import { getDelayBounds, sampleDelay } from './delay';
 import type { DelaySpec } from './spec';
 
-function drawn(spec: DelaySpec): number[] {
-  const stream = new Stream('delays');
-  return Array.from({ length: 20_000 }, () => delayOf(spec, stream.draw())).sort((a, b) => a - b);
+function sampleSortedDelays(spec: DelaySpec): number[] {
+  const stream = new RandomStream('delays');
+  return Array.from({ length: 20_000 }, () => sampleDelay(spec, stream.draw())).sort((a, b) => a - b);
 }
 
 it.each(['normal', 'longTail'] as const)("%s matches its configured median and 99th percentile", (dist) => {
-  const delays = drawn({ dist, p50Us: 10_000, p99Us: 40_000, minUs: 1000 });
+  const delays = sampleSortedDelays({ dist, p50Us: 10_000, p99Us: 40_000, minUs: 1000 });
   const median = delays[10_000] as number;
   const tail = delays[19_800] as number;
   expect(Math.abs(median - 10_000)).toBeLessThan(600);
@@ -20,9 +20,9 @@ it.each(['normal', 'longTail'] as const)("%s matches its configured median and 9
 });
 
 it("gives longTail a higher maximum than normal for the same 99th percentile", () => {
-  const worst = (dist: 'normal' | 'longTail'): number =>
-    drawn({ dist, p50Us: 10_000, p99Us: 40_000, minUs: 1000 }).at(-1) as number;
-  expect(worst('longTail')).toBeGreaterThan(worst('normal') * 1.3);
+  const getMaxDelay = (dist: 'normal' | 'longTail'): number =>
+    sampleSortedDelays({ dist, p50Us: 10_000, p99Us: 40_000, minUs: 1000 }).at(-1) as number;
+  expect(getMaxDelay('longTail')).toBeGreaterThan(getMaxDelay('normal') * 1.3);
 });
 
 it("samples only delays within the reported bounds", () => {
@@ -32,8 +32,8 @@ it("samples only delays within the reported bounds", () => {
     { dist: 'longTail', p50Us: 100, p99Us: 900, minUs: 50 },
   ];
   for (const spec of specs) {
-    const delays = drawn(spec);
-    const { min, max } = delayBounds(spec);
+    const delays = sampleSortedDelays(spec);
+    const { min, max } = getDelayBounds(spec);
     expect(delays[0]).toBeGreaterThanOrEqual(min);
     expect(delays.at(-1)).toBeLessThanOrEqual(max);
   }

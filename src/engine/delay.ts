@@ -12,7 +12,7 @@ import type { DelaySpec } from './spec';
  * that the median is 0 and the 99th percentile is 65,536.
  */
 // prettier-ignore
-const NORMAL: readonly number[] = [
+const NORMAL_QUANTILES: readonly number[] = [
   -87254, -74937, -68106, -63842, -60677, -58132, -55988, -54127, -52475, -50987, -49628, -48376,
   -47213, -46125, -45102, -44135, -43218, -42344, -41509, -40709, -39941, -39201, -38488, -37798,
   -37130, -36482, -35853, -35242, -34647, -34066, -33500, -32947, -32407, -31878, -31360, -30853,
@@ -40,7 +40,7 @@ const NORMAL: readonly number[] = [
  * `NORMAL_QUANTILES`.
  */
 // prettier-ignore
-const LONG_TAIL: readonly number[] = [
+const LONG_TAIL_QUANTILES: readonly number[] = [
   -6772, -6596, -6460, -6357, -6269, -6192, -6120, -6054, -5991, -5931, -5874, -5819, -5765,
   -5713, -5662, -5612, -5563, -5515, -5467, -5420, -5374, -5328, -5283, -5238, -5194, -5150,
   -5106, -5062, -5019, -4976, -4933, -4890, -4847, -4805, -4762, -4720, -4678, -4636, -4593,
@@ -63,16 +63,16 @@ const LONG_TAIL: readonly number[] = [
 ];
 
 /** The quantile at `fraction` in [0, 1), between two entries by linear interpolation. */
-function quantile(table: readonly number[], fraction: number): number {
-  const place = fraction * 256;
-  const index = Math.floor(place);
+function interpolateQuantile(table: readonly number[], fraction: number): number {
+  const position = fraction * 256;
+  const index = Math.floor(position);
   const low = table[index] as number;
   const high = table[index + 1] as number;
-  return low + (high - low) * (place - index);
+  return low + (high - low) * (position - index);
 }
 
 /** Maps a random number in [0, 1) to a delay in microseconds. */
-export function delayOf(spec: DelaySpec, draw: number): Micros {
+export function sampleDelay(spec: DelaySpec, draw: number): Micros {
   switch (spec.dist) {
     case 'fixed':
       return spec.us;
@@ -80,15 +80,15 @@ export function delayOf(spec: DelaySpec, draw: number): Micros {
       return spec.loUs + Math.floor(draw * (spec.hiUs - spec.loUs + 1));
     case 'normal':
     case 'longTail': {
-      const table = spec.dist === 'normal' ? NORMAL : LONG_TAIL;
-      const spread = (spec.p99Us - spec.p50Us) * quantile(table, draw);
+      const table = spec.dist === 'normal' ? NORMAL_QUANTILES : LONG_TAIL_QUANTILES;
+      const spread = (spec.p99Us - spec.p50Us) * interpolateQuantile(table, draw);
       return Math.max(spec.minUs, spec.p50Us + Math.floor(spread / 65536));
     }
   }
 }
 
 /** Returns the minimum, median (as `mean`) and maximum delay of a distribution, in microseconds. */
-export function delayBounds(spec: DelaySpec): { min: Micros; mean: Micros; max: Micros } {
+export function getDelayBounds(spec: DelaySpec): { min: Micros; mean: Micros; max: Micros } {
   switch (spec.dist) {
     case 'fixed':
       return { min: spec.us, mean: spec.us, max: spec.us };
@@ -97,9 +97,9 @@ export function delayBounds(spec: DelaySpec): { min: Micros; mean: Micros; max: 
     case 'normal':
     case 'longTail':
       return {
-        min: delayOf(spec, 0),
+        min: sampleDelay(spec, 0),
         mean: spec.p50Us,
-        max: delayOf(spec, 4294967295 / 4294967296),
+        max: sampleDelay(spec, 4294967295 / 4294967296),
       };
   }
 }

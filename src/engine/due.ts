@@ -4,10 +4,10 @@
  * become events later.
  */
 import { isBusy } from './actor';
-import type { Actor, Flying, TimerSlot } from './actor';
-import type { Item, World } from './world';
+import type { Actor, MessageEnvelope, TimerSlot } from './actor';
+import type { QueueItem, World } from './world';
 
-export class DueCheck {
+export class DueItemFilter {
   constructor(private readonly world: World) {}
 
   /**
@@ -15,11 +15,11 @@ export class DueCheck {
    * repeated. Otherwise the item was stale (a canceled timer, an earlier incarnation) or has been
    * moved to an inbox or a hold, and the caller must remove it.
    */
-  isLive(item: Item): boolean {
+  isLive(item: QueueItem): boolean {
     const actor = this.world.actors[item.actor] as Actor;
     switch (item.due) {
       case 'message':
-        return this.messageIsLive(item, item.flying as Flying);
+        return this.messageIsLive(item, item.flying as MessageEnvelope);
       case 'timer':
         return this.timerIsLive(actor, item);
       case 'inbox':
@@ -30,7 +30,7 @@ export class DueCheck {
       case 'written':
         if (item.incarnation !== actor.incarnation || !actor.up) return false;
         if (item.slot !== actor.writing?.turn) return false;
-        if (this.world.holding.keeps('writes', item)) return false;
+        if (this.world.holding.tryHold('writes', item)) return false;
         if (!actor.paused) return true;
         actor.inbox.unshift({ what: 'written' });
         return false;
@@ -46,15 +46,15 @@ export class DueCheck {
     }
   }
 
-  private messageIsLive(item: Item, flying: Flying): boolean {
+  private messageIsLive(item: QueueItem, flying: MessageEnvelope): boolean {
     const { voided, holding } = this.world;
     if (voided.size > 0 && voided.delete(item.seq)) return false;
     // Holds apply neither to a node's messages to itself nor to messages that the network loses.
-    if (flying.sent < 0 || flying.doom !== 0) return true;
-    return !holding.keeps('messages', item);
+    if (flying.sent < 0 || flying.plannedFate !== 0) return true;
+    return !holding.tryHold('messages', item);
   }
 
-  private timerIsLive(actor: Actor, item: Item): boolean {
+  private timerIsLive(actor: Actor, item: QueueItem): boolean {
     const slot = actor.slots[item.slot];
     if (slot === undefined || slot.entrySeq !== item.seq) return false;
     if (!slot.armed) {
@@ -68,7 +68,7 @@ export class DueCheck {
       this.world.scheduleTimer(slot.dueUs, actor, item.slot, slot.seq);
       return false;
     }
-    if (this.world.holding.keeps('timers', item)) {
+    if (this.world.holding.tryHold('timers', item)) {
       slot.entrySeq = -1;
       return false;
     }

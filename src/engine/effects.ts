@@ -2,27 +2,27 @@
  * Applies the effects that handlers request: sends, timers, disk writes, roles and beliefs. After a
  * `persist()` with nonzero latency, all further effects are deferred until the write completes.
  */
-import { localNow, unarmed } from './actor';
+import { getLocalTime, createUnarmedTimer } from './actor';
 import type {
   Actor,
-  Deferred,
-  Flying,
-  MessageType,
-  PartRuntime,
+  DeferredEffect,
+  MessageEnvelope,
+  CompiledMessageType,
+  LayerRuntime,
   PendingWrite,
   TimerSlot,
 } from './actor';
-import { trueDue } from './clock';
-import { PartContext } from './context';
-import type { BareReason, Host } from './context';
-import { delayOf } from './delay';
-import { hashFields, textWord } from './hashing';
-import type { AnyMessage, Attempt, Json, Missed, NodeId, PartCall, Micros } from './protocol';
+import { toTrueDueTime } from './clock';
+import { LayerContext } from './context';
+import type { LayerRuleDecision, HandlerHost } from './context';
+import { sampleDelay } from './delay';
+import { hashMessageFields, hashTextCached } from './hashing';
+import type { AnyMessage, Attempt, Json, SkipReason, NodeId, LayerCall, Micros } from './protocol';
 import { FATE } from './trace';
 import type { World } from './world';
 
 /** Tags that identify each kind of effect in the trace hash. Append only. */
-const HASH = {
+const EFFECT_HASH_TAGS = {
   send: 101,
   timer: 102,
   persist: 103,
@@ -32,51 +32,51 @@ const HASH = {
 } as const;
 
 /** A disk write started by the handler that is still running. */
-interface Begun {
+interface StartedWrite {
   readonly untilUs: Micros;
   readonly writeUs: Micros;
-  readonly shown: PendingWrite['states'];
+  readonly visibleStates: PendingWrite['states'];
   readonly durables: PendingWrite['durables'];
-  readonly effects: Deferred[];
+  readonly effects: DeferredEffect[];
 }
 
 /**
  * Creating all envelopes from one literal gives them one object shape, which keeps the hot path
  * fast.
  */
-function flyingOf(
+function createEnvelope(
   sent: number,
   sender: Actor,
   to: number,
   part: number,
-  type: MessageType,
+  type: CompiledMessageType,
   message: AnyMessage,
   number: number,
   copy: boolean,
   sentUs: Micros,
   arrivesUs: Micros,
-  doom: number,
-): Flying {
+  plannedFate: number,
+): MessageEnvelope {
   const from = sender.index;
   const byHand = false;
-  return { sent, from, to, part, type, message, number, copy, sentUs, arrivesUs, doom, byHand };
+  return { sent, from, to, part, type, message, number, copy, sentUs, arrivesUs, plannedFate, byHand };
 }
 
-function typeOf({ types }: PartRuntime, name: string): MessageType | undefined {
+function findMessageType({ types }: LayerRuntime, name: string): CompiledMessageType | undefined {
   for (const type of types) if (type.name === name) return type;
   return undefined;
 }
 
 /** Returns -1 for an unknown ID. With so few actors, a linear search is faster than a map. */
-function positionOf(actors: readonly Actor[], id: NodeId): number {
+function findActorIndex(actors: readonly Actor[], id: NodeId): number {
   let at = actors.length - 1;
   while (at >= 0 && (actors[at] as Actor).id !== id) at--;
   return at;
 }
 
-export class Effects implements Host {
-  private readonly contexts: readonly (readonly PartContext[])[];
-  private begun: Begun | null = null;
+export class EffectExecutor implements HandlerHost {
+  private readonly contexts: readonly (readonly LayerContext[])[];
+  private startedWrite: StartedWrite | null = null;
   private persisted = false;
   wantsReasons = false;
   /** Index of the `request` or `act` command whose handler is running; null otherwise. */
@@ -84,7 +84,7 @@ export class Effects implements Host {
 
   constructor(private readonly world: World) {
     this.contexts = world.actors.map((actor) =>
-      actor.parts.map((runtime, part) => new PartContext(this, actor, part, runtime)),
+      actor.parts.map((runtime, part) => new LayerContext(this, actor, part, runtime)),
     );
   }
 
@@ -95,8 +95,8 @@ export class Effects implements Host {
     return this.world.params;
   }
 
-  contextOf(actor: Actor, part: number): PartContext {
-    return (this.contexts[actor.index] as readonly PartContext[])[part] as PartContext;
+  contextOf(actor: Actor, part: number): LayerContext {
+    return (this.contexts[actor.index] as readonly LayerContext[])[part] as LayerContext;
   }
 
   /**
@@ -104,7 +104,7 @@ export class Effects implements Host {
    * states.
    */
   open(actor: Actor): void {
-    this.begun = null;
+    this.startedWrite = null;
     this.persisted = false;
     this.command = null;
     this.wantsReasons = this.world.reasons !== null;
@@ -117,22 +117,22 @@ export class Effects implements Host {
    * until the write completes.
    */
   close(actor: Actor): void {
-    const begun = this.begun;
-    if (begun === null) return;
-    this.begun = null;
+    const startedWrite = this.startedWrite;
+    if (startedWrite === null) return;
+    this.startedWrite = null;
     actor.writeTurns++;
     actor.writing = {
-      untilUs: begun.untilUs,
+      untilUs: startedWrite.untilUs,
       turn: actor.writeTurns,
-      writeUs: begun.writeUs,
+      writeUs: startedWrite.writeUs,
       states: actor.parts.map((runtime) => runtime.state),
-      durables: begun.durables,
-      effects: begun.effects,
+      durables: startedWrite.durables,
+      effects: startedWrite.effects,
     };
     actor.parts.forEach((runtime, part) => {
-      runtime.state = begun.shown[part] as (typeof begun.shown)[number];
+      runtime.state = startedWrite.visibleStates[part] as (typeof startedWrite.visibleStates)[number];
     });
-    this.awaitWrite(actor, begun.untilUs);
+    this.awaitWrite(actor, startedWrite.untilUs);
   }
 
   /** Schedules the completion of the current write, unless the disk is stuck. */
@@ -155,7 +155,7 @@ export class Effects implements Host {
     for (const effect of writing.effects) this.apply(actor, effect);
   }
 
-  private apply(actor: Actor, effect: Deferred): void {
+  private apply(actor: Actor, effect: DeferredEffect): void {
     switch (effect.do) {
       case 'send':
         return this.send(actor, effect.part, effect.to, effect.message);
@@ -181,77 +181,77 @@ export class Effects implements Host {
   }
 
 
-  send(actor: Actor, part: number, to: NodeId, bare: AnyMessage): void {
-    if (this.begun !== null) {
-      this.begun.effects.push({ do: 'send', part, to, message: bare });
+  send(actor: Actor, part: number, to: NodeId, unprefixedMessage: AnyMessage): void {
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'send', part, to, message: unprefixedMessage });
       return;
     }
     const { world } = this;
     const runtime = actor.parts[part] as Actor['parts'][number];
-    const type = typeOf(runtime, bare.type);
-    const target = positionOf(world.actors, to);
+    const type = findMessageType(runtime, unprefixedMessage.type);
+    const target = findActorIndex(world.actors, to);
     if (type === undefined || target < 0) {
-      throw new Error(`${actor.id} sent ${bare.type} to ${to}: no such message type or node`);
+      throw new Error(`${actor.id} sent ${unprefixedMessage.type} to ${to}: no such message type or node`);
     }
     // Messages of embedded layers carry their prefixed wire name as their type.
-    const message = part === 0 ? bare : { ...bare, type: type.wire };
+    const message = part === 0 ? unprefixedMessage : { ...unprefixedMessage, type: type.wire };
     const { hash, us } = world;
-    hash.word(HASH.send);
+    hash.word(EFFECT_HASH_TAGS.send);
     hash.word(target);
     hash.word(type.word);
-    hashFields(hash, type.schema, message);
+    hashMessageFields(hash, type.schema, message);
     if (target === actor.index) {
-      world.messageNow(
+      world.scheduleMessageNow(
         actor,
-        flyingOf(-1, actor, target, part, type, message, 0, false, us, us, 0),
+        createEnvelope(-1, actor, target, part, type, message, 0, false, us, us, 0),
       );
       world.effects?.push({ do: 'send', sent: -1, to, message });
       return;
     }
-    this.travel(actor, runtime, target, this.partAt(target, part, runtime.name), type, message);
+    this.transmit(actor, runtime, target, this.findReceivingLayer(target, part, runtime.name), type, message);
   }
 
   /** Notifies every node connected to a crashed process that the connection has closed. */
-  closeConnections(dead: Actor): void {
+  closeConnections(crashed: Actor): void {
     const { world } = this;
     for (const other of world.actors) {
       for (const [at, runtime] of other.parts.entries()) {
         const { connection } = runtime.part;
-        if (other === dead || !other.up || connection === undefined) continue;
+        if (other === crashed || !other.up || connection === undefined) continue;
         const isOpen =
-          connection.isOpen(runtime.state, dead.id) || this.startsConnected(other, runtime, dead);
+          connection.isOpen(runtime.state, crashed.id) || this.startsConnected(other, runtime, crashed);
         if (!isOpen) continue;
-        const type = typeOf(runtime, connection.closed) as MessageType;
-        world.hash.word(HASH.send);
+        const type = findMessageType(runtime, connection.closed) as CompiledMessageType;
+        world.hash.word(EFFECT_HASH_TAGS.send);
         world.hash.word(other.index);
         world.hash.word(type.word);
-        const sender = dead.parts.find(({ name }) => name === runtime.name) ?? dead.parts[0]!;
-        this.travel(dead, sender, other.index, at, type, { type: type.wire });
+        const sender = crashed.parts.find(({ name }) => name === runtime.name) ?? crashed.parts[0]!;
+        this.transmit(crashed, sender, other.index, at, type, { type: type.wire });
       }
     }
   }
 
   /** An initial leader and its followers are connected at 0 ms, even before their states say so. */
-  private startsConnected(actor: Actor, { part }: PartRuntime, peer: Actor): boolean {
-    if (actor.started || actor.incarnation > 1 || part.onSeat === undefined) return false;
-    const leader = this.world.spec.initial.seating?.leader;
+  private startsConnected(actor: Actor, { part }: LayerRuntime, peer: Actor): boolean {
+    if (actor.started || actor.incarnation > 1 || part.onInitialState === undefined) return false;
+    const leader = this.world.spec.initial.state?.leader;
     return leader === actor.id || leader === peer.id;
   }
 
   /** Sends the reply, if any, of a crashed process's host to a message that has just arrived. */
-  refuseConnection(dead: Actor, { from, part, type, message }: Flying): void {
-    const reply = dead.parts[part]?.part.refuse?.({ ...message, type: type.name }) ?? null;
-    if (reply === null || from === dead.index) return;
-    this.send(dead, part, (this.world.actors[from] as Actor).id, reply);
+  refuseConnection(crashed: Actor, { from, part, type, message }: MessageEnvelope): void {
+    const reply = crashed.parts[part]?.part.refuse?.({ ...message, type: type.name }) ?? null;
+    if (reply === null || from === crashed.index) return;
+    this.send(crashed, part, (this.world.actors[from] as Actor).id, reply);
   }
 
   /** Sends a message over its link. `at` is the index of the receiving layer. */
-  private travel(
+  private transmit(
     actor: Actor,
-    runtime: PartRuntime,
+    runtime: LayerRuntime,
     target: number,
     at: number,
-    type: MessageType,
+    type: CompiledMessageType,
     message: AnyMessage,
   ): void {
     const { world } = this;
@@ -266,23 +266,23 @@ export class Effects implements Host {
     const delayDraw = net.draw();
     const lateDraw = net.draw();
     const ordered = runtime.part.ordered === true;
-    const planned = us + delayOf(rules.delay, delayDraw);
+    const planned = us + sampleDelay(rules.delay, delayDraw);
     const inOrder = rules.fifo || ordered;
     const due = inOrder ? world.links.inOrder(link, planned) : world.links.noteDue(link, planned);
     const number = world.links.nextNumber(link);
-    const doom = lossDraw < rules.loss ? FATE.lost : 0;
+    const plannedFate = lossDraw < rules.loss ? FATE.lost : 0;
     const sent = world.sendCount++;
     world.observer?.sends?.add(world.events - 1, type.wire);
-    this.launch(flyingOf(sent, actor, target, at, type, message, number, false, us, due, doom));
+    this.launch(createEnvelope(sent, actor, target, at, type, message, number, false, us, due, plannedFate));
     if (ordered || duplicateDraw >= rules.duplicate) return;
-    const late = us + delayOf(rules.delay, lateDraw);
+    const late = us + sampleDelay(rules.delay, lateDraw);
     const copyDue = inOrder ? world.links.inOrder(link, late) : world.links.noteDue(link, late);
     const copy = world.sendCount++;
-    this.launch(flyingOf(copy, actor, target, at, type, message, number, true, us, copyDue, 0));
+    this.launch(createEnvelope(copy, actor, target, at, type, message, number, true, us, copyDue, 0));
   }
 
   /** Finds the receiver's layer with the sender's layer name, falling back to the same index. */
-  private partAt(target: number, part: number, name: string): number {
+  private findReceivingLayer(target: number, part: number, name: string): number {
     const { parts } = this.world.actors[target] as Actor;
     if (parts[part]?.name === name) return part;
     const named = parts.findIndex((other) => other.name === name);
@@ -293,12 +293,12 @@ export class Effects implements Host {
    * Schedules a message's arrival. A lost message is dropped halfway, which is when the loss
    * becomes visible.
    */
-  launch(flying: Flying): void {
+  launch(flying: MessageEnvelope): void {
     const { world } = this;
     const { sentUs, arrivesUs, from, to, type, number, copy } = flying;
     const receiver = world.actors[to] as Actor;
     const endsUs =
-      flying.doom === FATE.lost ? sentUs + Math.floor((arrivesUs - sentUs) / 2) : arrivesUs;
+      flying.plannedFate === FATE.lost ? sentUs + Math.floor((arrivesUs - sentUs) / 2) : arrivesUs;
     world.scheduleMessage(endsUs, receiver, flying);
     world.inFlight++;
     world.observer?.trace?.addSend(from, to, type.wire, number, copy, arrivesUs);
@@ -317,13 +317,13 @@ export class Effects implements Host {
     }
     const known = actor.parts[part]?.part.timers.includes(name) ?? false;
     if (!known) throw new Error(`${actor.id} has no timer named ${name}`);
-    slots.push(unarmed(part, name, key));
+    slots.push(createUnarmedTimer(part, name, key));
     return slots.length - 1;
   }
 
   setTimer(actor: Actor, part: number, name: string, duration: Micros, key: string): void {
-    if (this.begun !== null) {
-      this.begun.effects.push({ do: 'setTimer', part, name, us: duration, key });
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'setTimer', part, name, us: duration, key });
       return;
     }
     const { world } = this;
@@ -335,15 +335,15 @@ export class Effects implements Host {
     const first = world.starting && world.spec.initial.timers === 'random';
     const us = first ? world.init.between(0, duration) : duration;
     const { clock } = actor;
-    const localDue = localNow(actor, world.us) + us;
-    const due = clock.ppm === 0 ? world.us + us : trueDue(clock, localDue, world.us);
+    const localDue = getLocalTime(actor, world.us) + us;
+    const due = clock.ppm === 0 ? world.us + us : toTrueDueTime(clock, localDue, world.us);
     const index = this.slotOf(actor, part, name, key);
     const slot = actor.slots[index] as TimerSlot;
     slot.setUs = world.us;
     this.arm(actor, index, due, localDue);
-    world.hash.word(HASH.timer);
+    world.hash.word(EFFECT_HASH_TAGS.timer);
     world.hash.word(slot.word);
-    if (key !== '') world.hash.word(textWord(key));
+    if (key !== '') world.hash.word(hashTextCached(key));
     world.hash.number(us);
     world.effects?.push({ do: 'setTimer', name, key, us });
   }
@@ -360,7 +360,7 @@ export class Effects implements Host {
     slot.dueUs = due;
     slot.localUs = localDue;
     slot.seq = world.nextSeq();
-    if (world.spec.timersNeverRing === true) return;
+    if (world.spec.manualTimers === true) return;
     if (slot.entrySeq >= 0 && slot.entryUs <= due) return;
     slot.entryUs = due;
     slot.entrySeq = slot.seq;
@@ -368,8 +368,8 @@ export class Effects implements Host {
   }
 
   cancelTimer(actor: Actor, part: number, name: string, key: string): void {
-    if (this.begun !== null) {
-      this.begun.effects.push({ do: 'cancelTimer', part, name, key });
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'cancelTimer', part, name, key });
       return;
     }
     const slot = actor.slots[this.slotOf(actor, part, name, key)] as TimerSlot;
@@ -388,30 +388,30 @@ export class Effects implements Host {
     // A zero-latency write completes within its step, which must not happen on a stuck disk.
     const writeUs = actor.stuck ? Math.max(1, drawnUs) : drawnUs;
     // A leader's write may change the set of voters.
-    if (actor.leader === actor.id && world.spec.algorithm.voters) world.seatsDirty = true;
-    world.hash.word(HASH.persist);
+    if (actor.leader === actor.id && world.spec.algorithm.voters) world.leadershipDirty = true;
+    world.hash.word(EFFECT_HASH_TAGS.persist);
     world.effects?.push({ do: 'persist', writeUs });
     if (writeUs === 0) {
       for (const runtime of actor.parts) runtime.durable = { ...runtime.state.stable };
       return;
     }
     const durables = actor.parts.map((runtime) => ({ ...runtime.state.stable }));
-    const shown = actor.parts.map((runtime) => runtime.part.copyState(runtime.state));
+    const visibleStates = actor.parts.map((runtime) => runtime.part.copyState(runtime.state));
     const untilUs = actor.stuck ? Infinity : world.us + writeUs;
-    this.begun = { untilUs, writeUs, shown, durables, effects: [] };
+    this.startedWrite = { untilUs, writeUs, visibleStates, durables, effects: [] };
     // Always record rule decisions from here on, because an observer may attach before the write
     // completes.
     this.wantsReasons = true;
   }
 
   becomes(actor: Actor, part: number, role: string, why: string): void {
-    if (this.begun !== null) {
-      this.begun.effects.push({ do: 'becomes', part, role, why });
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'becomes', part, role, why });
       return;
     }
     const { world } = this;
-    world.hash.word(HASH.becomes);
-    world.hash.word(textWord(role));
+    world.hash.word(EFFECT_HASH_TAGS.becomes);
+    world.hash.word(hashTextCached(role));
     if (part !== 0) return;
     world.effects?.push({ do: 'becomes', role, why });
     if (actor.role === role) return;
@@ -420,20 +420,20 @@ export class Effects implements Host {
   }
 
   believes(actor: Actor, part: number, leader: NodeId | null, attempt: Attempt | null): void {
-    if (this.begun !== null) {
-      this.begun.effects.push({ do: 'believes', part, leader, attempt });
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'believes', part, leader, attempt });
       return;
     }
     const { world } = this;
-    world.hash.word(HASH.believes);
-    world.hash.word(leader === null ? -1 : positionOf(world.actors, leader));
+    world.hash.word(EFFECT_HASH_TAGS.believes);
+    world.hash.word(leader === null ? -1 : findActorIndex(world.actors, leader));
     world.hash.number(attempt ?? -1);
     if (part !== 0) return;
     world.effects?.push({ do: 'believes', leader, attempt });
     if (actor.leader === leader && actor.attempt === attempt) return;
     actor.leader = leader;
     actor.attempt = attempt;
-    world.seatsDirty = true;
+    world.leadershipDirty = true;
     world.fact({ fact: 'belief', node: actor.id, leader, attempt });
     const last = actor.parts.length - 1;
     const { part: app, state } = actor.parts[last] as Actor['parts'][number];
@@ -442,8 +442,8 @@ export class Effects implements Host {
   }
 
   attempt(actor: Actor, part: number, key: Attempt): void {
-    if (this.begun !== null) {
-      this.begun.effects.push({ do: 'attempt', part, key });
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'attempt', part, key });
       return;
     }
     if (part !== 0) return;
@@ -453,15 +453,15 @@ export class Effects implements Host {
 
 
   rule(actor: Actor, part: number, id: string): void {
-    if (this.begun !== null) this.begun.effects.push({ do: 'rule', part, id });
+    if (this.startedWrite !== null) this.startedWrite.effects.push({ do: 'rule', part, id });
     else if (this.world.effects !== null) {
       const name = actor.parts[part]?.name ?? '';
       this.world.effects.push({ do: 'rule', id: part === 0 ? id : `${name}:${id}`, part: name });
     }
   }
 
-  reason(actor: Actor, part: number, reason: BareReason): void {
-    if (this.begun !== null) this.begun.effects.push({ do: 'reason', part, reason });
+  reason(actor: Actor, part: number, reason: LayerRuleDecision): void {
+    if (this.startedWrite !== null) this.startedWrite.effects.push({ do: 'reason', part, reason });
     else {
       const name = actor.parts[part]?.name ?? '';
       const rule = part === 0 ? reason.rule : `${name}:${reason.rule}`;
@@ -470,7 +470,7 @@ export class Effects implements Host {
   }
 
   note(actor: Actor, part: number, text: string): void {
-    if (this.begun !== null) this.begun.effects.push({ do: 'note', part, text });
+    if (this.startedWrite !== null) this.startedWrite.effects.push({ do: 'note', part, text });
     else this.world.effects?.push({ do: 'note', text });
   }
 
@@ -478,12 +478,12 @@ export class Effects implements Host {
    * Only the outermost layer can refuse a command. An embedded layer's refusal concerns only the
    * layer above it.
    */
-  refuse(actor: Actor, part: number, why: Missed): void {
+  refuse(actor: Actor, part: number, why: SkipReason): void {
     if (part !== 0 || this.command === null) return;
     this.world.fact({ fact: 'refused', index: this.command, node: actor.id, why });
   }
 
-  down(actor: Actor, part: number, call: PartCall): Json {
+  down(actor: Actor, part: number, call: LayerCall): Json {
     const below = actor.parts[part + 1];
     const handler = below?.part.calls?.[call.call];
     if (below === undefined || handler === undefined) {
@@ -492,7 +492,7 @@ export class Effects implements Host {
     return handler(below.state, call, this.contextOf(actor, part + 1));
   }
 
-  up(actor: Actor, part: number, event: PartCall): void {
+  up(actor: Actor, part: number, event: LayerCall): void {
     const above = actor.parts[part - 1];
     // Having no layer above is not an error: the outermost layer emits `applies` whether or not
     // anything listens.
@@ -500,14 +500,14 @@ export class Effects implements Host {
   }
 
   spawn(actor: Actor, node: NodeId, us: Micros): void {
-    if (this.begun !== null) {
-      this.begun.effects.push({ do: 'spawn', node, us });
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'spawn', node, us });
       return;
     }
     const { world } = this;
     const target = world.actors[world.view.indexOf(node)];
     if (target === undefined) throw new Error(`${actor.id} spawned ${node}: there is no such node`);
-    world.hash.word(HASH.spawn);
+    world.hash.word(EFFECT_HASH_TAGS.spawn);
     world.hash.word(target.index);
     world.hash.number(us);
     // A running node is not respawned. If it goes down in the meantime, another node must detect

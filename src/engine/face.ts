@@ -8,7 +8,7 @@ import type {
   Fact,
   Json,
   NodeId,
-  PartState,
+  LayerState,
   Step,
   Micros,
   WorldView,
@@ -25,19 +25,19 @@ export type RoleGlyph = 'crown' | 'hand' | 'plain' | 'waiting' | 'electing' | 'k
 export type MessageShape = 'request' | 'grant' | 'refusal' | 'answer' | 'announce' | 'routine';
 
 /** Semantic color names that map to design tokens. Algorithms never specify literal colors. */
-export type ColourRole = 'ask' | 'yes' | 'no' | 'lead' | 'quiet';
+export type ColorRole = 'ask' | 'yes' | 'no' | 'lead' | 'quiet';
 
 /**
  * The appearance of one message. It can depend on the message's fields, such as whether a vote is
  * granted.
  */
-export interface MessageFace {
+export interface MessageStyle {
   /** Text key of the label on the message's pill. */
   readonly word: string;
   /** One or two letters shown when there is no room for the label. */
   readonly initial: string;
   readonly shape: MessageShape;
-  readonly colour: ColourRole;
+  readonly color: ColorRole;
   /**
    * A payload value worth following, such as a ring token's ID, a fencing token or a ballot. Shown
    * after the label, or alone when the label does not fit. At most 4 characters are drawn.
@@ -51,38 +51,38 @@ export interface MessageFace {
  * `person` a customer, `bank` a resource whose operations must not be repeated, and `gateway` a
  * server that answers users.
  */
-export type KindGlyph = 'server' | 'store' | 'client' | 'person' | 'bank' | 'gateway';
+export type NodeKindGlyph = 'server' | 'store' | 'client' | 'person' | 'bank' | 'gateway';
 
 /**
  * Where nodes of a kind are placed. `main`: the layout's ring, circle or lower tier. `service`: the
  * upper tier. `callers`: nodes that send requests to the leader, at one side (below on a phone).
  * `resource`: nodes that the leader acts on, at the other side (above on a phone).
  */
-export type KindPlace = 'main' | 'service' | 'callers' | 'resource';
+export type NodeKindPlacement = 'main' | 'service' | 'callers' | 'resource';
 
 /**
  * The appearance of one kind of node. Kinds without a style are drawn as servers in the `main`
  * area.
  */
-export interface KindFace {
-  readonly glyph: KindGlyph;
+export interface NodeKindStyle {
+  readonly glyph: NodeKindGlyph;
   /** Text key of the name for one node of this kind (replica, client, bank). */
   readonly word: string;
-  readonly place: KindPlace;
+  readonly place: NodeKindPlacement;
   /** Override the presentation's `badge` and `variables`, which expect a different state type. */
-  readonly badge?: Face['badge'];
-  readonly variables?: Face['variables'];
+  readonly badge?: Presentation['badge'];
+  readonly variables?: Presentation['variables'];
   /**
    * Variables of embedded layers, by layer name. They are listed after the node's own variables.
    */
-  readonly parts?: { readonly [part: string]: Pick<Face, 'variables'> };
+  readonly parts?: { readonly [part: string]: Pick<Presentation, 'variables'> };
 }
 
 /**
  * An expiry time: either the due time of an armed timer, or a timestamp stored in a state and read
  * on the given node's clock (its `ctx.now`).
  */
-export type Until =
+export type Deadline =
   | { readonly timer: string; readonly of: NodeId; readonly key?: string }
   | { readonly untilUs: Micros; readonly clock: NodeId };
 
@@ -90,7 +90,7 @@ export type Until =
  * The decorations that the scene can draw on a node. `label` is always a key in the presentation's
  * texts, and explains the decoration in the legend.
  */
-export type Ornament =
+export type Decoration =
   /**
    * One segment per voter, placed in the voter's direction. `notch` is the number of votes needed
    * to win.
@@ -123,7 +123,7 @@ export type Ornament =
    */
   | {
       readonly kind: 'arc';
-      readonly until: Until;
+      readonly until: Deadline;
       readonly wholeUs: Micros;
       readonly label: string;
       readonly danger?: boolean;
@@ -136,8 +136,8 @@ export type Ornament =
   | {
       readonly kind: 'lease';
       readonly wholeUs: Micros;
-      readonly holder: Until | null;
-      readonly service: Until | null;
+      readonly holder: Deadline | null;
+      readonly service: Deadline | null;
       readonly label: string;
     }
   /**
@@ -206,17 +206,17 @@ export interface Phrase {
 }
 
 /** Describes which node sends to which in a ring layout. */
-export interface RingFace {
+export interface RingPresentation {
   /** The order around the ring, if it is not the order of `nodes`. */
   readonly order?: (world: WorldView) => readonly NodeId[];
   /** Returns the node's current successor. Defaults to the next running node in ring order. */
-  readonly next?: (state: PartState, world: WorldView, node: NodeId) => NodeId | null;
+  readonly next?: (state: LayerState, world: WorldView, node: NodeId) => NodeId | null;
   /** Returns true if messages travel in both directions around the ring. */
   readonly bothWays?: (params: object) => boolean;
 }
 
 /** A lease or session of a former leader that must expire before a new leader can take over. */
-export interface Held {
+export interface BlockingLease {
   /** Text key of its name, such as "lease". */
   readonly what: string;
   /** The node that holds the lease; null if it blocks every node. */
@@ -231,25 +231,25 @@ export interface Held {
    * time is unknown.
    */
   readonly endedBy?: string;
-  readonly until: Until;
+  readonly until: Deadline;
   readonly wholeUs: Micros;
   /** Text key of the legend entry for the lease's arc. */
   readonly label: string;
 }
 
 /** An algorithm-specific sentence that explains why there is no leader yet. */
-export interface Awaited extends Phrase {
+export interface LeaderlessExplanation extends Phrase {
   /** The end of the wait, if known. Fills `{{left}}` in the sentence. */
-  readonly until?: Until;
+  readonly until?: Deadline;
 }
 
 /**
  * Describes nodes that the only leader will never reach without intervention, and the action that
  * fixes it.
  */
-export interface Stranded {
+export interface StrandedNodes {
   readonly phrase: Phrase;
-  readonly wayOn: 'restart' | 'timeout' | 'heal' | 'replay';
+  readonly remedy: 'restart' | 'timeout' | 'heal' | 'replay';
   /** The node to restart, or the node that should start an election. */
   readonly node?: NodeId;
 }
@@ -270,7 +270,7 @@ export interface Deviation {
  * Describes how an algorithm is drawn and narrated. The scene and the narration do the actual
  * rendering.
  */
-export interface Face {
+export interface Presentation {
   readonly roles: {
     readonly [role: string]: {
       readonly glyph: RoleGlyph;
@@ -289,8 +289,8 @@ export interface Face {
     };
   };
   /** Styles by node kind, covering `Algorithm.kinds` and the kinds that workloads add. */
-  readonly kinds?: { readonly [kind: string]: KindFace };
-  readonly messages: { readonly [type: string]: (message: AnyMessage) => MessageFace };
+  readonly kinds?: { readonly [kind: string]: NodeKindStyle };
+  readonly messages: { readonly [type: string]: (message: AnyMessage) => MessageStyle };
   /** True for traffic that recurs when nothing is wrong (heartbeats, pings). */
   readonly routine: (message: AnyMessage) => boolean;
   /**
@@ -337,12 +337,12 @@ export interface Face {
     readonly began: boolean;
   }) => string | null;
   /** While there is no leader, returns the lease or session that blocks a takeover, or null. */
-  readonly heldBy?: (world: WorldView) => Held | null;
+  readonly heldBy?: (world: WorldView) => BlockingLease | null;
   /**
    * While there is no leader, returns an algorithm-specific explanation of what is missing, or
    * null.
    */
-  readonly awaits?: (world: WorldView) => Awaited | null;
+  readonly awaits?: (world: WorldView) => LeaderlessExplanation | null;
   /**
    * While there is one leader, describes anything unusual, or returns null. Replaces the usual
    * reason for its leadership.
@@ -357,7 +357,7 @@ export interface Face {
    * Called while there is one leader and only routine messages are in flight. Returns null if the
    * cluster is healthy or will recover by itself.
    */
-  readonly stranded?: (world: WorldView, leader: NodeId) => Stranded | null;
+  readonly stranded?: (world: WorldView, leader: NodeId) => StrandedNodes | null;
   /**
    * Leader actions that take another node's ID, such as adding or removing a member. Each predicate
    * says whether the action currently applies to that node.
@@ -366,7 +366,7 @@ export interface Face {
     readonly [action: string]: (world: WorldView, node: NodeId) => boolean;
   };
   /** Returns the text key and value of a node's badge (such as term 2), or null. */
-  readonly badge: (state: PartState) => { readonly word: string; readonly value: number } | null;
+  readonly badge: (state: LayerState) => { readonly word: string; readonly value: number } | null;
   /**
    * Captions by rule ID, used when that rule is the most significant in a step. Null selects the
    * generic caption.
@@ -375,13 +375,13 @@ export interface Face {
   /**
    * Returns the variables to list in the Node panel, named as in the paper and in display order.
    */
-  readonly variables: (state: PartState) => readonly {
+  readonly variables: (state: LayerState) => readonly {
     readonly name: string;
     readonly value: Json;
     readonly durable: boolean;
     readonly help?: string;
   }[];
-  readonly ornaments: (state: PartState, world: WorldView, node: NodeId) => readonly Ornament[];
+  readonly decorations: (state: LayerState, world: WorldView, node: NodeId) => readonly Decoration[];
   /**
    * Text keys for the algorithm's assumptions, and for the differences between this implementation
    * and its source.
@@ -394,7 +394,7 @@ export interface Face {
    * than 25 `main` nodes, the scene may use a grid instead of a circle.
    */
   readonly layout: 'ring' | 'circle' | 'tiers';
-  readonly ring?: RingFace;
+  readonly ring?: RingPresentation;
   /** All texts of this algorithm by language, then key. i18next templates: `{{name}}`. */
   readonly texts: { readonly en: { readonly [key: string]: string } };
 }

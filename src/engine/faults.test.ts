@@ -2,15 +2,15 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { Step } from './protocol';
-import { Driver, specOf } from './testing/driver';
-import { commands, run, spec } from './testing/runs';
-import { toy } from './testing/toy';
+import { ClusterDriver, createTestSpec } from './testing/driver';
+import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/runs';
+import { toyAlgorithm } from './testing/toy';
 import type { ToyState } from './testing/toy';
 import { Trace } from './trace';
 
 describe('messages', () => {
   it("accounts for every send as delivered, dropped with a reason, or in flight (E3)", () => {
-    const { trace, kernel } = run(spec());
+    const { trace, kernel } = runKernelToEnd(createFaultyToySpec());
     const fates = new Map<string, number>();
     for (let sent = 0; sent < trace.sends; sent++) {
       const { fate } = trace.sent(sent);
@@ -23,7 +23,7 @@ describe('messages', () => {
   });
 
   it("drops a lost message halfway to its arrival time", () => {
-    const { trace } = run(spec({ link: { ...spec().link, loss: 0.5 } }));
+    const { trace } = runKernelToEnd(createFaultyToySpec({ link: { ...createFaultyToySpec().link, loss: 0.5 } }));
     let lost = 0;
     for (let index = 0; index < trace.sends; index++) {
       const sent = trace.sent(index);
@@ -35,7 +35,7 @@ describe('messages', () => {
   });
 
   it("applies cuts and crashes at delivery time (E4)", () => {
-    const driver = new Driver(toy, { nodes: 3, delayUs: 1000 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 1000 });
     driver.do({ do: 'timeout', node: 'n1' }).cut('n1', 'n2').settle();
     const fate = (to: string): string | undefined =>
       Array.from({ length: driver.trace.sends }, (_, index) => driver.trace.sent(index)).find(
@@ -46,13 +46,13 @@ describe('messages', () => {
   });
 
   it("delivers a message whose link was cut and restored while it was in flight", () => {
-    const driver = new Driver(toy, { nodes: 3 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.hup('n1').cut('n1', 'n2').heal().settle();
     expect(driver.state<ToyState>('n2').leader).toBe('n1');
   });
 
   it("blocks message types until they are unblocked", () => {
-    const driver = new Driver(toy, { nodes: 3 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver
       .do({ do: 'block', types: ['Claim'], to: 'n3' })
       .hup('n1')
@@ -67,7 +67,7 @@ describe('messages', () => {
   });
 
   it("unblocks only the named messages and keeps blocking the rest", () => {
-    const driver = new Driver(toy, { nodes: 3 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     const reached = (): readonly string[] =>
       ['n2', 'n3'].filter((id) => driver.state<ToyState>(id).leader === 'n1');
     driver
@@ -90,7 +90,7 @@ describe('messages', () => {
   });
 
   it("removes message blocks on heal", () => {
-    const driver = new Driver(toy, { nodes: 3 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver
       .do({ do: 'block', types: ['Claim'] })
       .heal()
@@ -101,10 +101,10 @@ describe('messages', () => {
 
   it("drops messages to a crashed node unless crashedInbox is kept", () => {
     for (const crashedInbox of ['lost', 'kept'] as const) {
-      const base = { ...specOf(toy, { nodes: 3 }), crashedInbox };
+      const base = { ...createTestSpec(toyAlgorithm, { nodes: 3 }), crashedInbox };
       const kernel = new Kernel({
         ...base,
-        commands: commands([
+        commands: createTimedCommands([
           { atMs: 1, do: 'timeout', node: 'n1' },
           { atMs: 1, after: 2, do: 'crash', node: 'n2' },
           { atMs: 9, do: 'restart', node: 'n2' },
@@ -119,78 +119,78 @@ describe('messages', () => {
 });
 
 describe('disks', () => {
-  const claims = (driver: Driver): number => driver.state<ToyState>('n1').stable.claims;
+  const getClaims = (driver: ClusterDriver): number => driver.state<ToyState>('n1').stable.claims;
   // n1 considers itself the leader only after its disk write completes.
-  const leads = (driver: Driver): boolean => driver.state<ToyState>('n1').leader === 'n1';
+  const isLeader = (driver: ClusterDriver): boolean => driver.state<ToyState>('n1').leader === 'n1';
 
   it("blocks a node at its next write while the disk is stuck, and completes the write afterward", () => {
-    const driver = new Driver(toy, { nodes: 3, writeUs: 700 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
     driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
     expect(driver.kernel.view.node('n1').writingUntilUs).toBeNull();
     driver.hup('n1').advance(50_000);
     expect(driver.kernel.view.node('n1').writingUntilUs).toBe(Infinity);
-    expect(leads(driver)).toBe(false);
+    expect(isLeader(driver)).toBe(false);
     const beganUs = 50_000;
     driver.do({ do: 'set', disk: { node: 'n1', stuck: false } });
     expect(driver.kernel.view.node('n1').writingUntilUs).toBe(beganUs + 700);
     driver.settle();
-    expect(leads(driver)).toBe(true);
+    expect(isLeader(driver)).toBe(true);
   });
 
   it("ignores earlier scheduled completions when the disk gets stuck during a write", () => {
-    const driver = new Driver(toy, { nodes: 3, writeUs: 700 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
     driver.hup('n1');
     driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
     driver.do({ do: 'set', disk: { node: 'n1', stuck: false } });
     driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
     driver.advance(50_000);
-    expect(leads(driver)).toBe(false);
+    expect(isLeader(driver)).toBe(false);
   });
 
   it.each([
     ['a hold', { do: 'hold', kinds: ['writes'] }, { do: 'unhold' }],
     ['a pause', { do: 'pause', node: 'n1' }, { do: 'resume', node: 'n1' }],
-  ] as const)("does not complete a write deferred by %s if the disk gets stuck meanwhile", (_, stop, goOn) => {
-    const driver = new Driver(toy, { nodes: 3, writeUs: 700 });
+  ] as const)("does not complete a write deferred by %s if the disk gets stuck meanwhile", (_, stop, resume) => {
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 700 });
     driver.hup('n1');
     driver.do(stop);
     driver.advance(5000);
     driver.do({ do: 'set', disk: { node: 'n1', stuck: true } });
-    driver.do(goOn);
+    driver.do(resume);
     driver.advance(5000);
-    expect(leads(driver)).toBe(false);
+    expect(isLeader(driver)).toBe(false);
     driver.do({ do: 'set', disk: { node: 'n1', stuck: false } });
     driver.settle();
-    expect(leads(driver)).toBe(true);
+    expect(isLeader(driver)).toBe(true);
   });
 
   it("applies a new write latency to later writes", () => {
-    const list = commands([
+    const list = createTimedCommands([
       { atMs: 1, do: 'set', disk: { node: 'n1', writeMs: 3 } },
       { atMs: 2, do: 'timeout', node: 'n1' },
     ]).map((command) => ({ ...command, disk: { loUs: 3000, hiUs: 3000 } }));
-    const kernel = new Kernel({ ...specOf(toy, { nodes: 3 }), commands: list });
+    const kernel = new Kernel({ ...createTestSpec(toyAlgorithm, { nodes: 3 }), commands: list });
     while (kernel.us < 2000) kernel.step();
     while (kernel.nextUs() === 2000) kernel.step();
     expect(kernel.view.node('n1').writingUntilUs).toBe(5000);
   });
 
   it("wipes all but the kept variables, and is skipped for an unknown variable", () => {
-    const driver = new Driver(toy, { nodes: 3 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.hup('n1').settle();
     driver.do({ do: 'wipe', node: 'n1', keep: ['claim'] });
     expect(driver.facts.at(-1)).toMatchObject({ effect: 'missed', why: 'noVariable' });
     expect(driver.kernel.view.node('n1').up).toBe(true);
     driver.do({ do: 'wipe', node: 'n1', keep: ['claims'] }).do({ do: 'restart', node: 'n1' });
-    expect(claims(driver)).toBe(1);
+    expect(getClaims(driver)).toBe(1);
     driver.do({ do: 'wipe', node: 'n1' }).do({ do: 'restart', node: 'n1' });
-    expect(claims(driver)).toBe(0);
+    expect(getClaims(driver)).toBe(0);
   });
 });
 
 describe('crash and restart', () => {
   it("keeps only persisted state and cancels old timers (E5)", () => {
-    const driver = new Driver(toy, { nodes: 3, timers: true });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, timers: true });
     driver.hup('n1').settle();
     driver.do({ do: 'crash', node: 'n1' });
     expect(driver.kernel.view.node('n1').up).toBe(false);
@@ -208,7 +208,7 @@ describe('crash and restart', () => {
   });
 
   it("skips an inapplicable command with a reason", () => {
-    const driver = new Driver(toy, { nodes: 3 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.do({ do: 'restart', node: 'n1' }).do({ do: 'crash', node: 'leader' }).do({ do: 'heal' });
     const outcomes = driver.facts.filter((fact) => fact.fact === 'command');
     expect(outcomes.map((fact) => fact.why)).toEqual(['notDown', 'noLeader', 'nothingCut']);
@@ -217,7 +217,7 @@ describe('crash and restart', () => {
 
 describe('disk writes', () => {
   it("defers everything after persist() until the write completes", () => {
-    const driver = new Driver(toy, { nodes: 3, writeUs: 5000 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
     driver.hup('n1');
     expect(driver.role('n1')).toBe('follower');
     expect(driver.kernel.view.node('n1').writingUntilUs).toBe(5000);
@@ -228,13 +228,13 @@ describe('disk writes', () => {
   });
 
   it('keeps the last durable copy if the node crashes before the write ends', () => {
-    const driver = new Driver(toy, { nodes: 3, writeUs: 5000 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
     driver.hup('n1').do({ do: 'crash', node: 'n1' }).do({ do: 'restart', node: 'n1' });
     expect(driver.state<ToyState>('n1').stable.claims).toBe(0);
   });
 
   it("queues messages in the inbox while a write is in progress", () => {
-    const driver = new Driver(toy, { nodes: 3, writeUs: 5000 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, writeUs: 5000 });
     driver.hup('n1').hup('n2').settle();
     const arrives = driver.steps.filter((step) => step.event.kind === 'arrive');
     expect(arrives.length).toBeGreaterThan(0);
@@ -250,8 +250,8 @@ describe('pause', () => {
   it("queues timers and messages, and handles them in the requested order on resume (E11)", () => {
     const order = (resumeFirst: 'timers' | 'messages'): string[] => {
       const kernel = new Kernel({
-        ...specOf(toy, { nodes: 3, timers: true, params: { waitMs: 50 } }),
-        commands: commands([
+        ...createTestSpec(toyAlgorithm, { nodes: 3, timers: true, params: { waitMs: 50 } }),
+        commands: createTimedCommands([
           { atMs: 1, do: 'pause', node: 'n2', forMs: 80, resumeFirst },
           { atMs: 2, do: 'timeout', node: 'n1' },
         ]),
@@ -272,7 +272,7 @@ describe('pause', () => {
 
 describe('links', () => {
   it("cuts and restores one direction of a link", () => {
-    const driver = new Driver(toy, { nodes: 3 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 });
     driver.do({ do: 'cut', from: 'n1', to: ['n2', 'n3'], oneWay: true });
     expect(driver.kernel.view.linked('n1', 'n2')).toBe(false);
     expect(driver.kernel.view.linked('n2', 'n1')).toBe(true);
@@ -282,7 +282,7 @@ describe('links', () => {
   });
 
   it("puts nodes not named in a partition into one additional group", () => {
-    const driver = new Driver(toy, { nodes: 5 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 5 });
     driver.do({ do: 'partition', groups: [['n2'], ['n4']] });
     expect(driver.kernel.view.groups).toEqual([['n1', 'n3', 'n5'], ['n2'], ['n4']]);
   });

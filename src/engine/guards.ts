@@ -1,6 +1,6 @@
 /** The limits at which the kernel stops a run, so that no scenario exhausts time or memory. */
 
-export const GUARD = {
+export const RUN_LIMITS = {
   instantEvents: 10_000,
   runEvents: 5_000_000,
   /** Sent and not yet delivered or dropped: includes messages that are held or wait in an inbox. */
@@ -8,14 +8,14 @@ export const GUARD = {
 } as const;
 
 /** User-facing text for each limit, keyed by the end reason that it produces. */
-export const GUARD_TEXT = {
+export const RUN_LIMIT_TEXT = {
   guardInstant: '10,000 events at one instant',
   guardEvents: '5,000,000 events',
   guardMessages: '50,000 messages in flight',
 } as const;
 
-export type GuardReason = keyof typeof GUARD_TEXT;
+export type RunLimitReason = keyof typeof RUN_LIMIT_TEXT;
 
-export function isGuardReason(reason: string | undefined): reason is GuardReason {
-  return reason !== undefined && Object.hasOwn(GUARD_TEXT, reason);
+export function isRunLimitReason(reason: string | undefined): reason is RunLimitReason {
+  return reason !== undefined && Object.hasOwn(RUN_LIMIT_TEXT, reason);
 }

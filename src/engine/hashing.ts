@@ -3,109 +3,109 @@
  * hash that is computed only once.
  */
 import { hashText } from '../lib/hash';
-import type { Sink } from '../lib/hash';
-import type { FieldKind, Schema } from './protocol';
+import type { RollingHash } from '../lib/hash';
+import type { FieldKind, MessageSchema } from './protocol';
 
 /** Represents null in the hash. No small number or boolean produces this value. */
 const NULL_WORD = 0x6e756c6c;
-const texts = new Map<string, number>();
+const textHashCache = new Map<string, number>();
 
 /**
  * Returns the 32-bit hash of a string. Cached because names, types and IDs recur millions of times.
  */
-export function textWord(text: string): number {
-  let word = texts.get(text);
+export function hashTextCached(text: string): number {
+  let word = textHashCache.get(text);
   if (word === undefined) {
     word = hashText(text) | 0;
     // Requests can contain arbitrary user text, so bound the cache to keep long sessions from
     // growing forever.
-    if (texts.size > 10_000) texts.clear();
-    texts.set(text, word);
+    if (textHashCache.size > 10_000) textHashCache.clear();
+    textHashCache.set(text, word);
   }
   return word;
 }
 
-type HashField = (sink: Sink, value: unknown) => void;
+type FieldHasher = (hasher: RollingHash, value: unknown) => void;
 
 /** A precompiled message schema: field names with their hash functions. */
 export interface CompiledSchema {
   readonly fields: readonly string[];
-  readonly hash: readonly HashField[];
+  readonly hash: readonly FieldHasher[];
   /** Number of leading fields up to the last required one. All later fields are optional. */
   readonly needed: number;
 }
 
-function hashInt(sink: Sink, value: unknown): void {
-  if (value === null) sink.word(NULL_WORD);
-  else sink.number(value as number);
+function hashInt(hasher: RollingHash, value: unknown): void {
+  if (value === null) hasher.word(NULL_WORD);
+  else hasher.number(value as number);
 }
 
-function hashBool(sink: Sink, value: unknown): void {
-  sink.word(value === null ? NULL_WORD : value === true ? 1 : 2);
+function hashBool(hasher: RollingHash, value: unknown): void {
+  hasher.word(value === null ? NULL_WORD : value === true ? 1 : 2);
 }
 
-function hashTextField(sink: Sink, value: unknown): void {
-  sink.word(value === null ? NULL_WORD : textWord(value as string));
+function hashTextField(hasher: RollingHash, value: unknown): void {
+  hasher.word(value === null ? NULL_WORD : hashTextCached(value as string));
 }
 
-function hashList(items: FieldKind | Schema): HashField {
-  const item = hashAny(items);
-  return (sink, value) => {
+function createListHasher(items: FieldKind | MessageSchema): FieldHasher {
+  const item = createFieldHasher(items);
+  return (hasher, value) => {
     if (value === null) {
-      sink.word(NULL_WORD);
+      hasher.word(NULL_WORD);
       return;
     }
     const list = value as readonly unknown[];
-    sink.word(list.length);
-    for (const entry of list) item(sink, entry);
+    hasher.word(list.length);
+    for (const entry of list) item(hasher, entry);
   };
 }
 
 /** An absent optional field contributes nothing to the hash. */
-function hashMaybe(kind: FieldKind): HashField {
-  const present = hashAny(kind);
-  return (sink, value) => {
-    if (value !== undefined) present(sink, value);
+function createOptionalHasher(kind: FieldKind): FieldHasher {
+  const present = createFieldHasher(kind);
+  return (hasher, value) => {
+    if (value !== undefined) present(hasher, value);
   };
 }
 
 /** Hashes any JSON value. Keys are sorted, so the order in which an object was written does not matter. */
-function hashJson(sink: Sink, value: unknown): void {
-  if (typeof value === 'number') return sink.number(value);
-  const word = plainWord(value ?? null);
-  if (word !== null) return sink.word(word);
-  if (Array.isArray(value)) return hashJsonList(sink, value);
+function hashJson(hasher: RollingHash, value: unknown): void {
+  if (typeof value === 'number') return hasher.number(value);
+  const word = hashSimpleValue(value ?? null);
+  if (word !== null) return hasher.word(word);
+  if (Array.isArray(value)) return hashJsonList(hasher, value);
   // oxlint-disable-next-line conclave/no-restricted-syntax -- the entries are sorted by key
   const entries = Object.entries(value as object).sort(([a], [b]) => (a < b ? -1 : 1));
-  hashJsonList(sink, entries);
+  hashJsonList(hasher, entries);
 }
 
-const hashJsonList = hashList('json');
+const hashJsonList = createListHasher('json');
 
-function hashAny(kind: FieldKind | Schema): HashField {
+function createFieldHasher(kind: FieldKind | MessageSchema): FieldHasher {
   if (kind === 'int') return hashInt;
   if (kind === 'bool') return hashBool;
   if (kind === 'json') return hashJson;
   if (kind === 'text' || kind === 'id') return hashTextField;
-  const { maybe, list } = kind as { maybe?: FieldKind; list?: FieldKind | Schema };
-  if (maybe !== undefined) return hashMaybe(maybe);
-  if (list !== undefined) return hashList(list);
-  const compiled = compileSchema(kind as Schema);
-  return (sink, value) => hashFields(sink, compiled, value as object);
+  const { maybe, list } = kind as { maybe?: FieldKind; list?: FieldKind | MessageSchema };
+  if (maybe !== undefined) return createOptionalHasher(maybe);
+  if (list !== undefined) return createListHasher(list);
+  const compiled = compileSchema(kind as MessageSchema);
+  return (hasher, value) => hashMessageFields(hasher, compiled, value as object);
 }
 
-const isMaybe = (kind: FieldKind): boolean => typeof kind === 'object' && 'maybe' in kind;
+const isOptional = (kind: FieldKind): boolean => typeof kind === 'object' && 'maybe' in kind;
 
 /** Compiles a message schema. Fields are hashed in the order in which they are declared. */
-export function compileSchema(schema: Schema): CompiledSchema {
+export function compileSchema(schema: MessageSchema): CompiledSchema {
   // Key order matters here, but is deterministic because a schema is a literal in the algorithm's
   // source.
   // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
   const entries = Object.entries(schema);
   return {
     fields: entries.map(([name]) => name),
-    hash: entries.map(([, kind]) => hashAny(kind)),
-    needed: entries.findLastIndex(([name, kind]) => name === 'type' || !isMaybe(kind)) + 1,
+    hash: entries.map(([, kind]) => createFieldHasher(kind)),
+    needed: entries.findLastIndex(([name, kind]) => name === 'type' || !isOptional(kind)) + 1,
   };
 }
 
@@ -113,19 +113,19 @@ export function compileSchema(schema: Schema): CompiledSchema {
  * Returns the single hash word for a boolean, string, null or empty array; null for any other
  * value.
  */
-function plainWord(value: unknown): number | null {
+function hashSimpleValue(value: unknown): number | null {
   if (typeof value === 'boolean') return value ? 1 : 2;
   if (value === null) return NULL_WORD;
-  if (typeof value === 'string') return textWord(value);
+  if (typeof value === 'string') return hashTextCached(value);
   return Array.isArray(value) && value.length === 0 ? 0 : null;
 }
 
 /** Adds the fields of a message, or of a list entry, to the hash. */
-export function hashFields(sink: Sink, schema: CompiledSchema, value: object): void {
+export function hashMessageFields(hasher: RollingHash, schema: CompiledSchema, value: object): void {
   const record = value as Readonly<Record<string, unknown>>;
   const { fields, hash } = schema;
   let at = 0;
-  let isPassedOver = false;
+  let hasSkippedKey = false;
   // Iterating over keys is much faster than looking them up by name, and most messages list their
   // fields in schema order.
   // oxlint-disable-next-line conclave/no-restricted-syntax -- a key out of its turn is passed over, and asked for below
@@ -133,17 +133,17 @@ export function hashFields(sink: Sink, schema: CompiledSchema, value: object): v
     if (at < fields.length && name === fields[at]) {
       const field = record[name];
       // Handle simple values directly to avoid an indirect call that V8 cannot inline.
-      const word = typeof field === 'number' ? null : plainWord(field);
-      if (typeof field === 'number') sink.number(field);
-      else if (word !== null) sink.word(word);
-      else (hash[at] as HashField)(sink, field);
+      const word = typeof field === 'number' ? null : hashSimpleValue(field);
+      if (typeof field === 'number') hasher.number(field);
+      else if (word !== null) hasher.word(word);
+      else (hash[at] as FieldHasher)(hasher, field);
       at++;
-    } else if (name !== 'type') isPassedOver = true;
+    } else if (name !== 'type') hasSkippedKey = true;
   }
-  if (!isPassedOver && at >= schema.needed) return;
+  if (!hasSkippedKey && at >= schema.needed) return;
   for (; at < fields.length; at++) {
     const field = fields[at] === '*' ? record : record[fields[at] as string];
-    if (typeof field === 'number') sink.number(field);
-    else (hash[at] as HashField)(sink, field);
+    if (typeof field === 'number') hasher.number(field);
+    else (hash[at] as FieldHasher)(hasher, field);
   }
 }

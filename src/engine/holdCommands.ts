@@ -2,17 +2,17 @@
  * The `hold`, `choose` and `unhold` commands, which let the user control the order of events. A
  * chosen event happens now or at its due time, whichever is later.
  */
-import type { Actor, Flying, TimerSlot } from './actor';
-import { writeEntry } from './outlook';
+import type { Actor, MessageEnvelope, TimerSlot } from './actor';
+import { findWriteEntry } from './outlook';
 import { findMessage } from './messageCommands';
-import type { Deed, HeldKind, OneMessage } from '../scenario/types';
-import type { Missed } from './missed';
-import type { Outcome, TargetFinder } from './targets';
-import type { Item, World } from './world';
+import type { CommandAction, HeldEventKind, MessageSelector } from '../scenario/types';
+import type { SkipReason } from './missed';
+import type { CommandResult, TargetResolver } from './targets';
+import type { QueueItem, World } from './world';
 
-type DeedOf<W extends Deed['do']> = Extract<Deed, { do: W }>;
+type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 
-const ALL_KINDS: readonly HeldKind[] = ['messages', 'timers', 'writes'];
+const ALL_KINDS: readonly HeldEventKind[] = ['messages', 'timers', 'writes'];
 
 export class HoldCommands {
   constructor(private readonly world: World) {}
@@ -21,72 +21,72 @@ export class HoldCommands {
    * Starts a hold. A second hold replaces the first and releases the events that it no longer
    * covers.
    */
-  hold(deed: DeedOf<'hold'>, finder: TargetFinder): Outcome {
+  hold(command: CommandOf<'hold'>, finder: TargetResolver): CommandResult {
     const { world } = this;
-    const found = deed.nodes === undefined ? null : finder.find(deed.nodes);
+    const found = command.nodes === undefined ? null : finder.find(command.nodes);
     if (typeof found === 'string') return found;
-    const kinds = deed.kinds ?? ALL_KINDS;
+    const kinds = command.kinds ?? ALL_KINDS;
     const nodes = found === null ? null : found.map((actor) => actor.index);
-    const kept = world.holding.change({ kinds, nodes });
-    for (const item of kept) {
-      if (world.holding.covers(kindOf(item), item.actor, item.seq)) world.holding.keepAgain(item);
+    const held = world.holding.change({ kinds, nodes });
+    for (const item of held) {
+      if (world.holding.covers(getHeldKind(item), item.actor, item.seq)) world.holding.holdAgain(item);
       else this.release(item);
     }
     world.fact({ fact: 'holding', kinds });
     return { actors: found ?? world.actors };
   }
 
-  unhold(): Outcome {
+  unhold(): CommandResult {
     const { world } = this;
     if (world.holding.kinds.length === 0) return 'notHolding';
-    const kept = [...world.holding.change(null)];
-    kept.sort((a, b) => a.time - b.time || a.seq - b.seq);
-    for (const item of kept) this.release(item);
-    world.instantBacklog += kept.length;
+    const held = [...world.holding.change(null)];
+    held.sort((a, b) => a.time - b.time || a.seq - b.seq);
+    for (const item of held) this.release(item);
+    world.instantBacklog += held.length;
     world.fact({ fact: 'holding', kinds: [] });
     return { actors: world.actors };
   }
 
-  choose(deed: DeedOf<'choose'>, finder: TargetFinder): Outcome {
+  choose(command: CommandOf<'choose'>, finder: TargetResolver): CommandResult {
     if (this.world.holding.kinds.length === 0) return 'notHolding';
-    if ('message' in deed) return this.chooseMessage(deed);
-    return finder.each(deed.node, (actor) =>
-      'timer' in deed
-        ? this.chooseTimer(actor, deed.timer, deed.key ?? '')
-        : this.chooseEntry(writeEntry(this.world, actor)),
+    if ('message' in command) return this.chooseMessage(command);
+    return finder.each(command.node, (actor) =>
+      'timer' in command
+        ? this.chooseTimer(actor, command.timer, command.key ?? '')
+        : this.chooseEntry(findWriteEntry(this.world, actor)),
     );
   }
 
-  private chooseMessage(wanted: OneMessage): Outcome {
+  private chooseMessage(wanted: MessageSelector): CommandResult {
     const { world } = this;
     const found = findMessage(world, wanted);
     if (typeof found === 'string') return found === 'notInFlight' ? 'notPending' : found;
-    const missed = this.chooseEntry(found.item);
-    if (missed !== null) return missed;
+    const skipReason = this.chooseEntry(found.item);
+    if (skipReason !== null) return skipReason;
     const { from, to, sent } = found.flying;
     return { actors: [world.actors[from] as Actor, world.actors[to] as Actor], message: sent };
   }
 
-  private chooseTimer(actor: Actor, name: string, key: string): Missed | null {
+  private chooseTimer(actor: Actor, name: string, key: string): SkipReason | null {
     const { world } = this;
     const slot = actor.slots.find((one) => one.armed && one.name === name && one.key === key);
     if (slot === undefined) return 'notPending';
-    const kept = world.holding.items.find(
+    const held = world.holding.items.find(
       (item) => item.due === 'timer' && item.actor === actor.index && item.seq === slot.seq,
     );
-    if (kept !== undefined) return this.chooseEntry(kept);
-    const waits = actor.inbox.some((item) => item.what === 'timer' && item.seq === slot.seq);
-    if (waits) return 'notPending';
-    world.holding.letGo(slot.seq);
+    if (held !== undefined) return this.chooseEntry(held);
+    const isInInbox = actor.inbox.some((item) => item.what === 'timer' && item.seq === slot.seq);
+    if (isInInbox) return 'notPending';
+    world.holding.exempt(slot.seq);
     return null;
   }
 
   /** Releases one queue entry: immediately if it is overdue, otherwise at its due time. */
-  private chooseEntry(item: Item | null): Missed | null {
+  private chooseEntry(item: QueueItem | null): SkipReason | null {
     const { world } = this;
     if (item === null) return 'notPending';
     if (!world.holding.items.includes(item)) {
-      world.holding.letGo(item.seq);
+      world.holding.exempt(item.seq);
       return null;
     }
     world.holding.take(item);
@@ -97,7 +97,7 @@ export class HoldCommands {
    * Makes a held item the next event, or requeues it if a lookahead put it on hold before its due
    * time. Returns false if the item is stale.
    */
-  private release(item: Item): boolean {
+  private release(item: QueueItem): boolean {
     const { world } = this;
     if (item.time > world.us) {
       world.putBack(item);
@@ -105,22 +105,22 @@ export class HoldCommands {
     }
     const actor = world.actors[item.actor] as Actor;
     if (item.due === 'message') {
-      world.messageReleased(actor, { ...(item.flying as Flying), byHand: true });
+      world.releaseMessage(actor, { ...(item.flying as MessageEnvelope), byHand: true });
       return true;
     }
     if (item.incarnation !== actor.incarnation || !actor.up) return false;
     if (item.due === 'timer') {
       const slot = actor.slots[item.slot] as TimerSlot;
       if (!slot.armed || slot.seq !== item.seq) return false;
-      world.timerNow(actor, item.slot);
+      world.fireTimerNow(actor, item.slot);
       return true;
     }
-    world.writtenReleased(item);
+    world.releaseWrite(item);
     return true;
   }
 }
 
-function kindOf(item: Item): HeldKind {
+function getHeldKind(item: QueueItem): HeldEventKind {
   if (item.due === 'message') return 'messages';
   return item.due === 'timer' ? 'timers' : 'writes';
 }

@@ -4,27 +4,27 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Fact } from './protocol';
-import { Driver } from './testing/driver';
-import { toy } from './testing/toy';
+import { ClusterDriver } from './testing/driver';
+import { toyAlgorithm } from './testing/toy';
 import type { ToyState } from './testing/toy';
 
 /** Creates a cluster with all events on hold and n1's two claims in flight (10 ms delay). */
-function held(more: { writeUs?: number; timers?: boolean } = {}): Driver {
-  const driver = new Driver(toy, { nodes: 3, delayUs: 10_000, ...more });
+function startWithHold(options: { writeUs?: number; timers?: boolean } = {}): ClusterDriver {
+  const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, ...options });
   return driver.do({ do: 'hold' }).hup('n1');
 }
 
-function lastCommand(driver: Driver): Extract<Fact, { fact: 'command' }> {
+function getLastCommand(driver: ClusterDriver): Extract<Fact, { fact: 'command' }> {
   const fact = driver.facts.findLast((one) => one.fact === 'command');
   if (fact?.fact !== 'command') throw new Error('no command was fired');
   return fact;
 }
 
-const heard = (driver: Driver): number[] =>
+const countReceived = (driver: ClusterDriver): number[] =>
   ['n1', 'n2', 'n3'].map((node) => driver.state<ToyState>(node).heard);
 
 /** Formats each pending event as a short string. */
-const pending = (driver: Driver): string[] =>
+const listPending = (driver: ClusterDriver): string[] =>
   driver.kernel.pending().map((one) => {
     const what =
       one.what === 'message' ? one.flight.name : one.what === 'timer' ? one.timer.name : 'write';
@@ -33,37 +33,37 @@ const pending = (driver: Driver): string[] =>
 
 describe('hold', () => {
   it("stops due events from happening and reports the run as held", () => {
-    const driver = held();
+    const driver = startWithHold();
     expect(driver.kernel.view.holding).toEqual(['messages', 'timers', 'writes']);
     const { events } = driver.kernel;
     driver.advance(1_000_000);
     expect(driver.kernel.events).toBe(events);
     expect(driver.kernel.ended).toMatchObject({ reason: 'held' });
-    expect(driver.kernel.flights().map(({ name, held: kept }) => [name, kept])).toEqual([
+    expect(driver.kernel.flights().map(({ name, held: isHeld }) => [name, isHeld])).toEqual([
       ['n1>n2#1', true],
       ['n1>n3#1', true],
     ]);
-    expect(heard(driver)).toEqual([0, 0, 0]);
+    expect(countReceived(driver)).toEqual([0, 0, 0]);
   });
 
   it('covers only the kinds and nodes it names', () => {
-    const driver = new Driver(toy, { nodes: 3, delayUs: 10_000 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 });
     driver
       .do({ do: 'hold', kinds: ['messages'], nodes: ['n2'] })
       .hup('n1')
       .advance(50_000);
-    expect(heard(driver)).toEqual([1, 0, 1]);
+    expect(countReceived(driver)).toEqual([1, 0, 1]);
   });
 
   it("releases events that a second hold does not cover", () => {
-    const driver = held().advance(20_000);
+    const driver = startWithHold().advance(20_000);
     driver.do({ do: 'hold', nodes: ['n2'] });
-    expect(heard(driver)).toEqual([0, 0, 1]);
-    expect(pending(driver)).toContain('n1>n2#1@n2 held');
+    expect(countReceived(driver)).toEqual([0, 0, 1]);
+    expect(listPending(driver)).toContain('n1>n2#1@n2 held');
   });
 
   it("holds due timers but still fires manually triggered ones", () => {
-    const driver = new Driver(toy, { nodes: 3, delayUs: 10_000, timers: true });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold', kinds: ['timers'] }).advance(1_000_000);
     expect(driver.trace.sends).toBe(0);
     driver.hup('n2');
@@ -73,34 +73,34 @@ describe('hold', () => {
 
 describe('choose', () => {
   it("delivers an overdue message immediately", () => {
-    const driver = held().advance(30_000);
+    const driver = startWithHold().advance(30_000);
     driver.do({ do: 'choose', message: 'n1>n3#1' });
     expect(driver.steps.at(-1)).toMatchObject({ node: 'n3', byHand: true, event: { us: 30_000 } });
-    expect(heard(driver)).toEqual([0, 0, 1]);
-    expect(lastCommand(driver).message).toBe(1);
+    expect(countReceived(driver)).toEqual([0, 0, 1]);
+    expect(getLastCommand(driver).message).toBe(1);
   });
 
   it("releases only the chosen event, at its due time", () => {
-    const driver = held();
+    const driver = startWithHold();
     const due = driver.kernel.us + 10_000;
     driver.do({ do: 'choose', message: 'n1>n2#1' }).advance(100_000);
-    expect(heard(driver)).toEqual([0, 1, 0]);
+    expect(countReceived(driver)).toEqual([0, 1, 0]);
     const step = driver.steps.at(-1);
     expect(step).toMatchObject({ node: 'n2', byHand: false, event: { us: due } });
   });
 
   it("fires a held timer, but not one that has since been canceled", () => {
-    const driver = new Driver(toy, { nodes: 3, delayUs: 10_000, timers: true });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold' }).advance(500_000);
     driver.do({ do: 'choose', node: 'n3', timer: 'wait' });
     expect(driver.role('n3')).toBe('leader');
     // Claiming canceled n3's `wait` timer. Its `beat` timer is armed but not yet due.
     driver.do({ do: 'choose', node: 'n3', timer: 'wait' });
-    expect(lastCommand(driver).why).toBe('notPending');
+    expect(getLastCommand(driver).why).toBe('notPending');
   });
 
   it("completes a held disk write", () => {
-    const driver = held({ writeUs: 2000 }).advance(20_000);
+    const driver = startWithHold({ writeUs: 2000 }).advance(20_000);
     expect(driver.kernel.view.node('n1').writingUntilUs).not.toBeNull();
     driver.do({ do: 'choose', node: 'n1', write: true });
     expect(driver.kernel.view.node('n1').writingUntilUs).toBeNull();
@@ -108,19 +108,19 @@ describe('choose', () => {
   });
 
   it("is skipped if the event is not pending or there is no hold", () => {
-    const driver = held();
+    const driver = startWithHold();
     driver.do({ do: 'choose', message: 'n1>n2#7' });
-    expect(lastCommand(driver).why).toBe('notPending');
+    expect(getLastCommand(driver).why).toBe('notPending');
     driver.do({ do: 'choose', node: 'n2', write: true });
-    expect(lastCommand(driver).why).toBe('notPending');
+    expect(getLastCommand(driver).why).toBe('notPending');
     driver.do({ do: 'unhold' }).do({ do: 'choose', message: 'n1>n2#1' });
-    expect(lastCommand(driver).why).toBe('notHolding');
+    expect(getLastCommand(driver).why).toBe('notHolding');
   });
 });
 
 describe('unhold', () => {
   it("releases all events in the order in which they became due", () => {
-    const driver = new Driver(toy, { nodes: 3, delayUs: 10_000, timers: true });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000, timers: true });
     driver.do({ do: 'hold' }).hup('n1').advance(15_000);
     driver.hup('n2').advance(500_000);
     const before = driver.steps.length;
@@ -134,28 +134,28 @@ describe('unhold', () => {
   });
 
   it("discards the timers and writes of a node that crashed during the hold", () => {
-    const driver = held({ writeUs: 2000 }).advance(20_000);
+    const driver = startWithHold({ writeUs: 2000 }).advance(20_000);
     driver.do({ do: 'crash', node: 'n1' });
-    expect(pending(driver).filter((one) => !one.startsWith('wait'))).toEqual([
+    expect(listPending(driver).filter((one) => !one.startsWith('wait'))).toEqual([
       'n1>n2#1@n2 held',
       'n1>n3#1@n3 held',
     ]);
     driver.do({ do: 'unhold' });
     expect(driver.kernel.view.node('n1').role).toBe('down');
     driver.settle();
-    expect(heard(driver)).toEqual([0, 1, 1]);
+    expect(countReceived(driver)).toEqual([0, 1, 1]);
   });
 });
 
 it("restores the hold and its held and chosen events from a snapshot", () => {
-  const driver = held({ timers: true }).advance(30_000);
+  const driver = startWithHold({ timers: true }).advance(30_000);
   driver.do({ do: 'choose', message: 'n1>n3#1' });
   const snapshot = driver.kernel.snapshot();
-  const seen = pending(driver);
+  const seen = listPending(driver);
   driver.do({ do: 'unhold' }).advance(300_000);
   driver.kernel.restore(snapshot);
-  expect(pending(driver)).toEqual(seen);
-  const names = driver.kernel.flights().map(({ name, held: kept }) => [name, kept]);
+  expect(listPending(driver)).toEqual(seen);
+  const names = driver.kernel.flights().map(({ name, held: isHeld }) => [name, isHeld]);
   expect(names).toEqual([
     ['n1>n2#1', true],
     ['n3>n1#1', true],

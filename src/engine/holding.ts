@@ -2,38 +2,38 @@
  * Tracks the deliveries, timers and disk writes that are due but on hold until the user releases
  * them. The hold commands decide what releasing does.
  */
-import type { HeldKind } from '../scenario/types';
-import type { Item } from './world';
+import type { HeldEventKind } from '../scenario/types';
+import type { QueueItem } from './world';
 
 /** The events that a hold covers. `nodes` lists actor indices; null means all nodes. */
-export interface Hold {
-  readonly kinds: readonly HeldKind[];
+export interface HoldScope {
+  readonly kinds: readonly HeldEventKind[];
   readonly nodes: readonly number[] | null;
 }
 
-export interface HoldingState {
-  readonly hold: Hold | null;
-  readonly items: readonly Item[];
+export interface HeldEventsState {
+  readonly hold: HoldScope | null;
+  readonly items: readonly QueueItem[];
   readonly free: ReadonlySet<number>;
 }
 
-const NOTHING: readonly HeldKind[] = [];
-const NONE: ReadonlySet<number> = new Set();
+const NO_KINDS: readonly HeldEventKind[] = [];
+const EMPTY_SET: ReadonlySet<number> = new Set();
 
-export class Holding {
-  private hold: Hold | null = null;
+export class HeldEvents {
+  private hold: HoldScope | null = null;
   /** Overdue items on hold, in the order in which they became due. */
-  items: Item[] = [];
+  items: QueueItem[] = [];
   /** Sequence numbers of released items, which are exempt from the hold. */
   private free = new Set<number>();
 
   /** The kinds of event currently on hold; empty if there is no hold. */
-  get kinds(): readonly HeldKind[] {
-    return this.hold?.kinds ?? NOTHING;
+  get kinds(): readonly HeldEventKind[] {
+    return this.hold?.kinds ?? NO_KINDS;
   }
 
   /** True if the hold covers an item of this kind and sequence number at this actor. */
-  covers(kind: HeldKind, actor: number, seq: number): boolean {
+  covers(kind: HeldEventKind, actor: number, seq: number): boolean {
     const { hold } = this;
     if (hold === null || !hold.kinds.includes(kind) || this.free.has(seq)) return false;
     return hold.nodes === null || hold.nodes.includes(actor);
@@ -43,33 +43,33 @@ export class Holding {
    * Puts a due item on hold if the hold covers it. Returns true if so, in which case the item is
    * not an event yet.
    */
-  keeps(kind: HeldKind, item: Item): boolean {
+  tryHold(kind: HeldEventKind, item: QueueItem): boolean {
     if (this.hold === null || !this.covers(kind, item.actor, item.seq)) return false;
     this.items.push(item);
     return true;
   }
 
   /** Exempts the item with this sequence number from the hold. */
-  letGo(seq: number): void {
+  exempt(seq: number): void {
     if (this.hold !== null) this.free.add(seq);
   }
 
   /** Starts, replaces or (with null) ends the hold. Returns the items that were on hold. */
-  change(hold: Hold | null): readonly Item[] {
-    const kept = this.items;
+  change(hold: HoldScope | null): readonly QueueItem[] {
+    const heldItems = this.items;
     this.hold = hold;
     this.items = [];
     this.free.clear();
-    return kept;
+    return heldItems;
   }
 
   /** Puts an item returned by `change` back on hold. */
-  keepAgain(item: Item): void {
+  holdAgain(item: QueueItem): void {
     this.items.push(item);
   }
 
   /** Removes one item from the hold. */
-  take(item: Item): void {
+  take(item: QueueItem): void {
     this.items = this.items.filter((other) => other !== item);
   }
 
@@ -79,15 +79,15 @@ export class Holding {
     this.items = this.items.filter((item) => item.actor !== actor || item.due === 'message');
   }
 
-  save(): HoldingState {
+  save(): HeldEventsState {
     return {
       hold: this.hold,
       items: this.items.slice(),
-      free: this.free.size === 0 ? NONE : new Set(this.free),
+      free: this.free.size === 0 ? EMPTY_SET : new Set(this.free),
     };
   }
 
-  load(state: HoldingState): void {
+  load(state: HeldEventsState): void {
     this.hold = state.hold;
     this.items = state.items.slice();
     this.free = new Set(state.free);

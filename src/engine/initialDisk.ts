@@ -2,9 +2,9 @@
  * Sets up the disk of a node that crashes at 0 ms, before its start handler has written the
  * scenario's `initial.logs`.
  */
-import type { Actor, PartRuntime } from './actor';
-import { PartContext } from './context';
-import type { Host } from './context';
+import type { Actor, LayerRuntime } from './actor';
+import { LayerContext } from './context';
+import type { HandlerHost } from './context';
 import type { World } from './world';
 
 const ignore = (): null => null;
@@ -14,11 +14,11 @@ const ignore = (): null => null;
  * sets up.
  */
 export function writeInitialDisk(world: World, actor: Actor): void {
-  const { seating } = world.spec.initial;
-  const runtime = actor.parts[0] as PartRuntime;
-  const { onSeat } = runtime.part;
-  if (seating === null || onSeat === undefined || !Object.hasOwn(seating.logs, actor.id)) return;
-  const host: Host = {
+  const { state: initialState } = world.spec.initial;
+  const runtime = actor.parts[0] as LayerRuntime;
+  const { onInitialState } = runtime.part;
+  if (initialState === null || onInitialState === undefined || !Object.hasOwn(initialState.logs, actor.id)) return;
+  const host: HandlerHost = {
     us: world.us,
     params: world.params,
     wantsReasons: false,
@@ -38,6 +38,6 @@ export function writeInitialDisk(world: World, actor: Actor): void {
     spawn: ignore,
   };
   const state = runtime.part.init(runtime.env);
-  onSeat(state, seating, new PartContext(host, actor, 0, runtime));
+  onInitialState(state, initialState, new LayerContext(host, actor, 0, runtime));
   runtime.durable = { ...state.stable };
 }

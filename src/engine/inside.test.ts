@@ -3,14 +3,14 @@
  * `getEmbeddedStep` removes it again.
  */
 import { describe, expect, it } from 'vitest';
-import type { Embedding } from './inside';
-import { inside, worldInside } from './inside';
+import type { LayerEmbedding } from './inside';
+import { getEmbeddedStep, getEmbeddedWorld } from './inside';
 import { Kernel } from './kernel';
-import type { Algorithm, Part, Step } from './protocol';
-import { specOf } from './testing/driver';
+import type { Algorithm, ProtocolLayer, Step } from './protocol';
+import { createTestSpec } from './testing/driver';
 import { Trace } from './trace';
 
-interface Counting {
+interface CounterState {
   stable: { readonly id: string };
   count: number;
 }
@@ -19,7 +19,7 @@ interface Counting {
  * A layer that broadcasts `Hello` on a timer, counts the messages it receives, and notifies the
  * layer above.
  */
-const inner: Part = {
+const inner: ProtocolLayer = {
   messages: { Hello: { word: 'text' } },
   timers: ['wait'],
   suspect: 'wait',
@@ -29,7 +29,7 @@ const inner: Part = {
   onRestart: () => undefined,
   on: {
     Hello: (s, _m, ctx) => {
-      (s as unknown as Counting).count += 1;
+      (s as unknown as CounterState).count += 1;
       ctx.rule('H1');
       ctx.up({ call: 'heard' });
     },
@@ -49,7 +49,7 @@ const inner: Part = {
   },
 };
 
-const outer: Part = {
+const outer: ProtocolLayer = {
   ...inner,
   messages: {},
   timers: [],
@@ -63,7 +63,7 @@ const outer: Part = {
   },
   ups: {
     heard: (s, _event, ctx) => {
-      (s as unknown as Counting).count += 10;
+      (s as unknown as CounterState).count += 10;
       ctx.rule('O1');
     },
   },
@@ -73,7 +73,7 @@ const host = {
   id: 'host',
   version: 1,
   idea: 'A toy.',
-  mandate: 'component',
+  leadershipRule: 'component',
   variantNames: [],
   params: [],
   kinds: { node: { parts: { outer, inner }, order: ['outer', 'inner'] } },
@@ -83,7 +83,7 @@ const host = {
   storeLeader: () => 'n2',
 } as unknown as Algorithm;
 
-const embedding: Embedding = {
+const embedding: LayerEmbedding = {
   kind: 'node',
   part: 'inner',
   place: 1,
@@ -92,11 +92,11 @@ const embedding: Embedding = {
   beliefOf: () => ({ leader: null, attempt: null }),
 };
 
-function played(commands: Parameters<typeof commandsOf>[0] = []): {
+function runHosts(commands: Parameters<typeof createCommandSpecs>[0] = []): {
   readonly steps: readonly Step[];
   readonly kernel: Kernel;
 } {
-  const spec = { ...specOf(host, { nodes: 2, timers: true }), commands: commandsOf(commands) };
+  const spec = { ...createTestSpec(host, { nodes: 2, timers: true }), commands: createCommandSpecs(commands) };
   const kernel = new Kernel({ ...spec, untilUs: 10_000 });
   const steps: Step[] = [];
   const trace = new Trace(['n1', 'n2']);
@@ -105,8 +105,8 @@ function played(commands: Parameters<typeof commandsOf>[0] = []): {
   return { steps, kernel };
 }
 
-function commandsOf(deeds: readonly object[]) {
-  return deeds.map((deed, index) => ({
+function createCommandSpecs(commandList: readonly object[]) {
+  return commandList.map((deed, index) => ({
     command: { atMs: 3, ...deed } as never,
     atLoUs: 3000,
     atHiUs: 3000,
@@ -116,12 +116,12 @@ function commandsOf(deeds: readonly object[]) {
 }
 
 describe("an embedded layer", () => {
-  const { steps, kernel } = played();
-  const heard = steps.filter(({ message }) => message?.type === 'inner/Hello');
+  const { steps, kernel } = runHosts();
+  const helloSteps = steps.filter(({ message }) => message?.type === 'inner/Hello');
 
   it("prefixes its messages and rules, and does not change the node's role or belief", () => {
-    expect(heard).toHaveLength(2);
-    const rules = heard[0]?.effects.flatMap((one) => (one.do === 'rule' ? [one.id] : []));
+    expect(helloSteps).toHaveLength(2);
+    const rules = helloSteps[0]?.effects.flatMap((one) => (one.do === 'rule' ? [one.id] : []));
     expect(rules).toEqual(['inner:H1', 'O1']);
     expect(kernel.view.node('n1').role).toBe('host');
     expect(kernel.view.node('n1').belief.leader).toBeNull();
@@ -131,22 +131,22 @@ describe("an embedded layer", () => {
   });
 
   it("is projected with unprefixed names and its own states", () => {
-    const [step] = heard;
+    const [step] = helloSteps;
     if (step === undefined) throw new Error('nothing was heard');
-    const seen = inside(step, embedding);
-    expect(seen.message?.type).toBe('Hello');
-    expect(seen.event.kind).toBe('deliver');
-    expect([seen.before, seen.after]).toMatchObject([{ count: 0 }, { count: 1 }]);
+    const embeddedStep = getEmbeddedStep(step, embedding);
+    expect(embeddedStep.message?.type).toBe('Hello');
+    expect(embeddedStep.event.kind).toBe('deliver');
+    expect([embeddedStep.before, embeddedStep.after]).toMatchObject([{ count: 0 }, { count: 1 }]);
     expect([step.before, step.after]).toMatchObject([{ count: 0 }, { count: 10 }]);
-    expect(seen.effects.flatMap((one) => (one.do === 'rule' ? [one.id] : []))).toEqual(['H1']);
-    expect(inside(step, embedding)).toBe(seen);
-    expect(worldInside(step.world, embedding).node('n1')).toMatchObject({ role: 'greeter' });
+    expect(embeddedStep.effects.flatMap((one) => (one.do === 'rule' ? [one.id] : []))).toEqual(['H1']);
+    expect(getEmbeddedStep(step, embedding)).toBe(embeddedStep);
+    expect(getEmbeddedWorld(step.world, embedding).node('n1')).toMatchObject({ role: 'greeter' });
   });
 
   it("handles a timeout for store-leader if the outer layer has no failure detection timer", () => {
-    const asked = played([{ do: 'timeout', node: 'store-leader' }]).steps;
-    const rung = asked.filter(({ event }) => event.timer?.name === 'wait');
-    expect(rung.map(({ node, event }) => [node, event.timer?.part, event.us])).toEqual([
+    const asked = runHosts([{ do: 'timeout', node: 'store-leader' }]).steps;
+    const timerSteps = asked.filter(({ event }) => event.timer?.name === 'wait');
+    expect(timerSteps.map(({ node, event }) => [node, event.timer?.part, event.us])).toEqual([
       ['n1', 'inner', 1000],
       ['n2', 'inner', 1000],
       ['n2', 'inner', 3000],

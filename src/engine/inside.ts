@@ -9,9 +9,9 @@ import type {
   Effect,
   NodeId,
   NodeView,
-  PartState,
-  Reason,
-  Seat,
+  LayerState,
+  RuleDecision,
+  Leadership,
   Step,
   WorldView,
 } from './protocol';
@@ -20,14 +20,14 @@ import type {
  * Says where a layer is embedded, and how to derive its role and belief, which the engine tracks
  * only for the outermost layer.
  */
-export interface Embedding {
+export interface LayerEmbedding {
   /** The kind of node that hosts the layer. */
   readonly kind: string;
   /** The layer's name, and its index among the host's layers (0 is the outermost). */
   readonly part: string;
   readonly place: number;
-  readonly roleOf: (state: PartState) => string;
-  readonly beliefOf: (state: PartState) => NodeView['belief'];
+  readonly roleOf: (state: LayerState) => string;
+  readonly beliefOf: (state: LayerState) => NodeView['belief'];
   /**
    * IDs of the rules that handle a call from the layer above. A step that applies one counts as a
    * request to this layer.
@@ -36,7 +36,7 @@ export interface Embedding {
 }
 
 /** Returns the nodes that host the embedded layer, in list order. */
-export function hostsOf(world: WorldView, { kind }: Embedding): readonly NodeId[] {
+export function getHostNodes(world: WorldView, { kind }: LayerEmbedding): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === kind);
 }
 
@@ -44,7 +44,7 @@ export function hostsOf(world: WorldView, { kind }: Embedding): readonly NodeId[
  * A view of a host node that shows the embedded layer as its outermost one. Getters compute only
  * what is read.
  */
-class HostInside implements NodeView {
+class EmbeddedNodeView implements NodeView {
   readonly id: NodeId;
   readonly index: number;
   readonly kind: string;
@@ -54,7 +54,7 @@ class HostInside implements NodeView {
   constructor(
     private readonly world: WorldView,
     node: NodeView,
-    private readonly is: Embedding,
+    private readonly embedding: LayerEmbedding,
   ) {
     this.id = node.id;
     this.index = node.index;
@@ -87,19 +87,19 @@ class HostInside implements NodeView {
     return this.node.inbox;
   }
   get timers(): NodeView['timers'] {
-    return this.node.timers.filter((timer) => timer.part === this.is.part);
+    return this.node.timers.filter((timer) => timer.part === this.embedding.part);
   }
-  get state(): PartState {
-    return this.world.part(this.id, this.is.part);
+  get state(): LayerState {
+    return this.world.part(this.id, this.embedding.part);
   }
   get role(): string {
-    return this.up ? this.is.roleOf(this.state) : 'down';
+    return this.up ? this.embedding.roleOf(this.state) : 'down';
   }
   get belief(): NodeView['belief'] {
-    return this.up ? this.is.beliefOf(this.state) : { leader: null, attempt: null };
+    return this.up ? this.embedding.beliefOf(this.state) : { leader: null, attempt: null };
   }
   get durable(): object {
-    return this.world.durable?.(this.id, this.is.part) ?? this.state.stable;
+    return this.world.durable?.(this.id, this.embedding.part) ?? this.state.stable;
   }
 }
 
@@ -107,17 +107,17 @@ class HostInside implements NodeView {
  * A host is an established leader if a majority of hosts are up, connected to it in both
  * directions, and follow it.
  */
-function seatsInside(world: WorldView, hosts: readonly NodeView[], is: Embedding): readonly Seat[] {
+function findEmbeddedLeaderships(world: WorldView, hosts: readonly NodeView[], embedding: LayerEmbedding): readonly Leadership[] {
   return hosts.flatMap(({ id, up, state }) => {
-    const { leader, attempt } = is.beliefOf(state);
+    const { leader, attempt } = embedding.beliefOf(state);
     if (!up || leader !== id || attempt === null) return [];
-    const behind = hosts.filter(
+    const supporters = hosts.filter(
       (one) =>
         (one.id === id || (world.linked(id, one.id) && world.linked(one.id, id))) &&
         one.up &&
-        is.beliefOf(one.state).leader === id,
+        embedding.beliefOf(one.state).leader === id,
     );
-    return behind.length * 2 > hosts.length ? [{ node: id, attempt, sinceUs: world.us }] : [];
+    return supporters.length * 2 > hosts.length ? [{ node: id, attempt, sinceUs: world.us }] : [];
   });
 }
 
@@ -125,7 +125,7 @@ function seatsInside(world: WorldView, hosts: readonly NodeView[], is: Embedding
  * A live view of the world from the embedded layer's perspective, in which only its hosts are
  * candidates.
  */
-class WorldInside implements WorldView {
+class EmbeddedWorldView implements WorldView {
   readonly ids: readonly NodeId[];
   readonly candidates: readonly NodeId[];
   readonly part: WorldView['part'];
@@ -135,12 +135,12 @@ class WorldInside implements WorldView {
 
   constructor(
     private readonly world: WorldView,
-    private readonly embedding: Embedding,
+    private readonly embedding: LayerEmbedding,
   ) {
     this.ids = world.ids;
-    this.candidates = hostsOf(world, embedding);
+    this.candidates = getHostNodes(world, embedding);
     this.hosts = new Map(
-      this.candidates.map((id) => [id, new HostInside(world, world.node(id), embedding)]),
+      this.candidates.map((id) => [id, new EmbeddedNodeView(world, world.node(id), embedding)]),
     );
     this.part = world.part;
     this.linked = world.linked;
@@ -162,30 +162,30 @@ class WorldInside implements WorldView {
   get params(): object {
     return this.world.params;
   }
-  get seats(): readonly Seat[] {
-    return seatsInside(this.world, this.candidates.map(this.node), this.embedding);
+  get leaderships(): readonly Leadership[] {
+    return findEmbeddedLeaderships(this.world, this.candidates.map(this.node), this.embedding);
   }
 
   readonly node = (id: NodeId): NodeView =>
-    this.hosts.get(id) ?? { ...asOtherNode(this.world.node(id)), candidate: false };
+    this.hosts.get(id) ?? { ...copyNodeView(this.world.node(id)), candidate: false };
 }
 
-const worlds = new WeakMap<WorldView, Map<Embedding, WorldView>>();
+const embeddedWorldCache = new WeakMap<WorldView, Map<LayerEmbedding, WorldView>>();
 
 /**
  * Returns the world from the embedded layer's perspective. The view is live, so one is cached per
  * run.
  */
-export function worldInside(world: WorldView, embedding: Embedding): WorldView {
-  let found = worlds.get(world);
-  if (found === undefined) worlds.set(world, (found = new Map()));
+export function getEmbeddedWorld(world: WorldView, embedding: LayerEmbedding): WorldView {
+  let found = embeddedWorldCache.get(world);
+  if (found === undefined) embeddedWorldCache.set(world, (found = new Map()));
   let seen = found.get(embedding);
-  if (seen === undefined) found.set(embedding, (seen = new WorldInside(world, embedding)));
+  if (seen === undefined) found.set(embedding, (seen = new EmbeddedWorldView(world, embedding)));
   return seen;
 }
 
 /** Copies field by field, because the kernel's node views use getters that a spread would miss. */
-function asOtherNode(node: NodeView): NodeView {
+function copyNodeView(node: NodeView): NodeView {
   return {
     id: node.id,
     index: node.index,
@@ -207,7 +207,7 @@ function asOtherNode(node: NodeView): NodeView {
   };
 }
 
-function bare(message: AnyMessage | null, { part }: Embedding): AnyMessage | null {
+function stripLayerPrefix(message: AnyMessage | null, { part }: LayerEmbedding): AnyMessage | null {
   if (message === null || !message.type.startsWith(`${part}/`)) return null;
   return { ...message, type: message.type.slice(part.length + 1) };
 }
@@ -216,86 +216,86 @@ function bare(message: AnyMessage | null, { part }: Embedding): AnyMessage | nul
  * Returns the embedded layer's own effects. Timer effects carry no layer name, so those of all
  * layers are included.
  */
-function effectsInside(effects: readonly Effect[], is: Embedding): readonly Effect[] {
+function getEmbeddedEffects(effects: readonly Effect[], embedding: LayerEmbedding): readonly Effect[] {
   const kept: Effect[] = [];
   for (const effect of effects) {
     if (effect.do === 'send') {
-      const message = bare(effect.message, is);
+      const message = stripLayerPrefix(effect.message, embedding);
       if (message !== null) kept.push({ ...effect, message });
     } else if (effect.do === 'rule') {
-      if (effect.part === is.part) {
-        kept.push({ ...effect, id: effect.id.slice(is.part.length + 1) });
+      if (effect.part === embedding.part) {
+        kept.push({ ...effect, id: effect.id.slice(embedding.part.length + 1) });
       }
-    } else if (!OF_HOST.includes(effect.do)) kept.push(effect);
+    } else if (!HOST_EFFECTS.includes(effect.do)) kept.push(effect);
   }
   return kept;
 }
 
-function reasonsInside(reasons: readonly Reason[], { part }: Embedding): readonly Reason[] {
+function getEmbeddedDecisions(reasons: readonly RuleDecision[], { part }: LayerEmbedding): readonly RuleDecision[] {
   return reasons
     .filter((reason) => reason.part === part)
     .map((reason) => ({ ...reason, rule: reason.rule.slice(part.length + 1) }));
 }
 
 /** Effects that describe the host node rather than the embedded layer. */
-const OF_HOST: readonly Effect['do'][] = ['becomes', 'believes', 'attempt'];
-const LIFE: readonly string[] = ['start', 'restart', 'written'];
+const HOST_EFFECTS: readonly Effect['do'][] = ['becomes', 'believes', 'attempt'];
+const LIFECYCLE_EVENTS: readonly string[] = ['start', 'restart', 'written'];
 
 /**
  * Returns the event kind from the embedded layer's perspective, or null if the layer was not
  * involved.
  */
-function kindInside(step: Step, is: Embedding, isMessage: boolean): Step['event']['kind'] | null {
+function getEmbeddedEventKind(step: Step, embedding: LayerEmbedding, isMessage: boolean): Step['event']['kind'] | null {
   const { kind, timer } = step.event;
-  if (isMessage || LIFE.includes(kind)) return kind;
-  if (kind === 'timer' && timer?.part === is.part) return kind;
+  if (isMessage || LIFECYCLE_EVENTS.includes(kind)) return kind;
+  if (kind === 'timer' && timer?.part === embedding.part) return kind;
   const isAsked = step.effects.some(
     (effect) =>
       effect.do === 'rule' &&
-      effect.part === is.part &&
-      is.asked.includes(effect.id.slice(is.part.length + 1)),
+      effect.part === embedding.part &&
+      embedding.asked.includes(effect.id.slice(embedding.part.length + 1)),
   );
   return isAsked ? 'request' : null;
 }
 
 /** The last projected step for each embedding. Many checkers ask for the same step in a row. */
-const latest = new WeakMap<Embedding, { readonly step: Step; readonly seen: Step }>();
+const lastProjection = new WeakMap<LayerEmbedding, { readonly step: Step; readonly seen: Step }>();
 
 /**
  * Returns a step from the embedded layer's perspective. If the layer was not involved, its states
  * are null, as for a command. The last result is cached.
  */
-export function inside(step: Step, embedding: Embedding): Step {
-  const last = latest.get(embedding);
+export function getEmbeddedStep(step: Step, embedding: LayerEmbedding): Step {
+  const last = lastProjection.get(embedding);
   if (last?.step === step) return last.seen;
-  const seen = projected(step, embedding);
-  latest.set(embedding, { step, seen });
+  const seen = projectStep(step, embedding);
+  lastProjection.set(embedding, { step, seen });
   return seen;
 }
 
-function projected(step: Step, is: Embedding): Step {
+function projectStep(step: Step, embedding: LayerEmbedding): Step {
   const { node, event, world } = step;
-  const isHost = node !== null && world.node(node).kind === is.kind;
-  const message = isHost ? bare(step.message, is) : null;
-  const kind = isHost ? kindInside(step, is, message !== null) : null;
-  const isIts = kind !== null;
+  const isHost = node !== null && world.node(node).kind === embedding.kind;
+  const message = isHost ? stripLayerPrefix(step.message, embedding) : null;
+  const kind = isHost ? getEmbeddedEventKind(step, embedding, message !== null) : null;
+  const isLayerInvolved = kind !== null;
   return {
     event: {
       ...event,
-      kind: isIts ? kind : event.kind === 'command' ? 'command' : 'arrive',
+      kind: isLayerInvolved ? kind : event.kind === 'command' ? 'command' : 'arrive',
       timer: kind === 'timer' ? event.timer : null,
       message: message === null ? null : event.message,
     },
     node,
-    part: is.part,
-    before: isIts ? (step.within?.before?.[is.place] ?? null) : null,
-    after: isIts ? (step.within?.after?.[is.place] ?? null) : null,
-    effects: isIts ? effectsInside(step.effects, is) : [],
-    ...(step.reasons && { reasons: isIts ? reasonsInside(step.reasons, is) : [] }),
+    part: embedding.part,
+    before: isLayerInvolved ? (step.within?.before?.[embedding.place] ?? null) : null,
+    after: isLayerInvolved ? (step.within?.after?.[embedding.place] ?? null) : null,
+    effects: isLayerInvolved ? getEmbeddedEffects(step.effects, embedding) : [],
+    ...(step.reasons && { reasons: isLayerInvolved ? getEmbeddedDecisions(step.reasons, embedding) : [] }),
     message,
     from: message === null ? null : step.from,
     byHand: step.byHand,
     params: step.params,
-    world: worldInside(world, is),
+    world: getEmbeddedWorld(world, embedding),
   };
 }

@@ -3,30 +3,30 @@
  * limits.
  */
 import { describe, expect, it } from 'vitest';
-import { GUARD } from './guards';
+import { RUN_LIMITS } from './guards';
 import { Kernel } from './kernel';
-import type { Algorithm, Part } from './protocol';
+import type { Algorithm, ProtocolLayer } from './protocol';
 import type { CommandSpec } from './spec';
-import { Driver, specOf } from './testing/driver';
-import { goldenTrace } from './testing/golden';
-import { commands, run, spec } from './testing/runs';
-import { toy } from './testing/toy';
+import { ClusterDriver, createTestSpec } from './testing/driver';
+import { formatGoldenTrace } from './testing/golden';
+import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/runs';
+import { toyAlgorithm } from './testing/toy';
 
 describe('determinism', () => {
   it('gives the same hash with and without an observer', () => {
-    const seen = run(spec());
-    const unseen = run(spec(), false);
-    expect(unseen.kernel.hash()).toBe(seen.kernel.hash());
-    expect(unseen.kernel.events).toBe(seen.kernel.events);
-    expect(seen.trace.length).toBe(seen.kernel.events);
-    expect(run(spec({ seed: '8' })).kernel.hash()).not.toBe(seen.kernel.hash());
+    const observed = runKernelToEnd(createFaultyToySpec());
+    const unobserved = runKernelToEnd(createFaultyToySpec(), false);
+    expect(unobserved.kernel.hash()).toBe(observed.kernel.hash());
+    expect(unobserved.kernel.events).toBe(observed.kernel.events);
+    expect(observed.trace.length).toBe(observed.kernel.events);
+    expect(runKernelToEnd(createFaultyToySpec({ seed: '8' })).kernel.hash()).not.toBe(observed.kernel.hash());
   });
 
   it("resumes identically from a snapshot taken at any event", () => {
-    const whole = run(spec(), false).kernel;
-    const writes = spec({ disk: { loUs: 1000, hiUs: 9000 } });
-    for (const runSpec of [spec(), writes]) {
-      const end = run(runSpec, false).kernel.hash();
+    const fullRun = runKernelToEnd(createFaultyToySpec(), false).kernel;
+    const writes = createFaultyToySpec({ disk: { loUs: 1000, hiUs: 9000 } });
+    for (const runSpec of [createFaultyToySpec(), writes]) {
+      const end = runKernelToEnd(runSpec, false).kernel.hash();
       const kernel = new Kernel(runSpec);
       for (let event = 0; kernel.step(); event++) {
         if (event % 13 !== 0) continue;
@@ -42,21 +42,21 @@ describe('determinism', () => {
       }
       expect(kernel.hash()).toBe(end);
     }
-    expect(whole.events).toBeGreaterThan(300);
+    expect(fullRun.events).toBeGreaterThan(300);
   });
 
   it("is unaffected by constant clock offsets", () => {
-    const plain = run(spec(), false).kernel.hash();
+    const plain = runKernelToEnd(createFaultyToySpec(), false).kernel.hash();
     const clocks = new Map([
       ['n1', { ppm: 0, offsetUs: 123_456 }],
       ['n4', { ppm: 0, offsetUs: -99_000_000 }],
     ]);
-    expect(run(spec({ clocks }), false).kernel.hash()).toBe(plain);
+    expect(runKernelToEnd(createFaultyToySpec({ clocks }), false).kernel.hash()).toBe(plain);
   });
 
   it("does not change a node's random numbers when more nodes are added", () => {
     const first = (nodes: number): number => {
-      const driver = new Driver(toy, { nodes, timers: true, seed: 'x' });
+      const driver = new ClusterDriver(toyAlgorithm, { nodes, timers: true, seed: 'x' });
       return driver.kernel.view.node('n2').timers[0]?.dueUs ?? -1;
     };
     expect(first(3)).toBe(first(6));
@@ -65,7 +65,7 @@ describe('determinism', () => {
 
 describe('order and time', () => {
   it('never goes back in time and numbers events without gaps (E1)', () => {
-    const { trace } = run(spec());
+    const { trace } = runKernelToEnd(createFaultyToySpec());
     for (let event = 1; event < trace.length; event++) {
       expect(trace.timeUs(event)).toBeGreaterThanOrEqual(trace.timeUs(event - 1));
     }
@@ -73,8 +73,8 @@ describe('order and time', () => {
 
   it("executes a command first at its timestamp, or after the given number of events", () => {
     const at = (after: number): number => {
-      const { steps } = run(
-        spec({ commands: commands([{ atMs: 0, after, do: 'crash', node: 'n5' }]), untilUs: 1000 }),
+      const { steps } = runKernelToEnd(
+        createFaultyToySpec({ commands: createTimedCommands([{ atMs: 0, after, do: 'crash', node: 'n5' }]), untilUs: 1000 }),
       );
       return steps.findIndex((step) => step.event.kind === 'command');
     };
@@ -86,11 +86,11 @@ describe('order and time', () => {
   it("samples a command's time from its range using its own random stream", () => {
     const ranged = (key: string): number => {
       const command = {
-        ...(commands([{ atMs: 0, do: 'heal' }])[0] as CommandSpec),
+        ...(createTimedCommands([{ atMs: 0, do: 'heal' }])[0] as CommandSpec),
         atHiUs: 50_000,
         key,
       };
-      return new Kernel(spec({ commands: [command] })).commandTimes()[0] as number;
+      return new Kernel(createFaultyToySpec({ commands: [command] })).commandTimes()[0] as number;
     };
     expect(ranged('a')).toBe(ranged('a'));
     expect(ranged('a')).not.toBe(ranged('b'));
@@ -99,8 +99,8 @@ describe('order and time', () => {
 
   it('keeps FIFO links in order and lets others reorder (E6)', () => {
     const reordered = (fifo: boolean): number => {
-      const { trace } = run(
-        spec({
+      const { trace } = runKernelToEnd(
+        createFaultyToySpec({
           link: {
             delay: { dist: 'uniform', loUs: 100, hiUs: 90_000 },
             loss: 0,
@@ -130,7 +130,7 @@ describe('clocks', () => {
     for (const ppm of [0, 100_000, -100_000, 333_333, -1]) {
       const clocks = new Map([['n1', { ppm, offsetUs: 17 }]]);
       const kernel = new Kernel({
-        ...specOf(toy, { nodes: 1, timers: true, params: { waitMs: 90 } }),
+        ...createTestSpec(toyAlgorithm, { nodes: 1, timers: true, params: { waitMs: 90 } }),
         clocks,
       });
       kernel.step();
@@ -145,8 +145,8 @@ describe('clocks', () => {
 describe("initial state", () => {
   it("spreads the first timers over their whole range when initial timers are random", () => {
     const dues = (timers: 'fresh' | 'random'): number[] => {
-      const base = specOf(toy, { nodes: 50, timers: true, params: { waitMs: 100 } });
-      const kernel = new Kernel({ ...base, initial: { timers, seating: null } });
+      const base = createTestSpec(toyAlgorithm, { nodes: 50, timers: true, params: { waitMs: 100 } });
+      const kernel = new Kernel({ ...base, initial: { timers, state: null } });
       for (let start = 0; start < 50; start++) kernel.step();
       return kernel.view.ids.map((id) => kernel.view.node(id).timers[0]?.dueUs ?? -1);
     };
@@ -157,19 +157,19 @@ describe("initial state", () => {
   });
 
   it("starts with the scenario's initial leader already established", () => {
-    const kernel = new Kernel(specOf(toy, { nodes: 3, leader: 'n2' }));
+    const kernel = new Kernel(createTestSpec(toyAlgorithm, { nodes: 3, leader: 'n2' }));
     for (let start = 0; start < 3; start++) kernel.step();
-    expect(kernel.view.seats).toEqual([{ node: 'n2', attempt: 0, sinceUs: 0 }]);
+    expect(kernel.view.leaderships).toEqual([{ node: 'n2', attempt: 0, sinceUs: 0 }]);
   });
 });
 
 describe("leadership", () => {
   it("establishes a leader that a majority follows, until a partition removes the majority", () => {
-    const driver = new Driver(toy, { nodes: 5 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 5 });
     driver.hup('n1').settle();
-    expect(driver.kernel.view.seats.map((seat) => seat.node)).toEqual(['n1']);
+    expect(driver.kernel.view.leaderships.map((leadership) => leadership.node)).toEqual(['n1']);
     driver.do({ do: 'partition', groups: [['leader', 'n2'], ['rest']] });
-    expect(driver.kernel.view.seats).toEqual([]);
+    expect(driver.kernel.view.leaderships).toEqual([]);
     const ended = driver.facts.find((fact) => fact.fact === 'unseated');
     expect(ended?.fact === 'unseated' ? ended.why : '').toBe('linksLost');
   });
@@ -177,8 +177,8 @@ describe("leadership", () => {
 
 describe("run limits", () => {
   it("stops an endless loop of events at one timestamp and reports the limit", () => {
-    const base = toy.kinds['node']?.parts['toy'] as Part;
-    const storm: Part = {
+    const base = toyAlgorithm.kinds['node']?.parts['toy'] as ProtocolLayer;
+    const storm: ProtocolLayer = {
       ...base,
       onStart: (_s, ctx) => ctx.send(ctx.self, { type: 'Fine', heard: 0 } as never),
       on: {
@@ -187,27 +187,27 @@ describe("run limits", () => {
       },
     };
     const algorithm: Algorithm = {
-      ...toy,
+      ...toyAlgorithm,
       kinds: { node: { parts: { toy: storm }, order: ['toy'] } },
     };
-    const kernel = new Kernel(specOf(algorithm, { nodes: 2 }));
+    const kernel = new Kernel(createTestSpec(algorithm, { nodes: 2 }));
     while (kernel.step());
     expect(kernel.ended).toEqual({ reason: 'guardInstant', us: 0 });
-    expect(kernel.events).toBe(GUARD.instantEvents);
+    expect(kernel.events).toBe(RUN_LIMITS.instantEvents);
   });
 
   it("reports why the run ended", () => {
-    expect(run(spec({ untilUs: 100_000 })).kernel.ended?.reason).toBe('until');
-    const driver = new Driver(toy, { nodes: 2 });
+    expect(runKernelToEnd(createFaultyToySpec({ untilUs: 100_000 })).kernel.ended?.reason).toBe('until');
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 });
     expect(driver.kernel.ended?.reason).toBe('quiet');
   });
 });
 
 describe("golden trace format", () => {
   it('shows events, effects and facts', () => {
-    const driver = new Driver(toy, { nodes: 2 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 });
     driver.hup('n2').settle();
-    expect(goldenTrace(driver.steps, driver.facts)).toContain('rule T1');
-    expect(goldenTrace(driver.steps, driver.facts)).toContain('SEATED n2 1');
+    expect(formatGoldenTrace(driver.steps, driver.facts)).toContain('rule T1');
+    expect(formatGoldenTrace(driver.steps, driver.facts)).toContain('SEATED n2 1');
   });
 });

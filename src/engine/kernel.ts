@@ -2,32 +2,32 @@
  * The simulation kernel, which runs one scenario event by event. Start reading at `step`. It uses
  * only virtual time, so when and how often it is called has no effect on the run.
  */
-import { Commands } from './commands';
-import { DueCheck } from './due';
-import { GUARD } from './guards';
-import type { GuardReason } from './guards';
-import { flightsOf, oldestFlightUs, pendingOf } from './outlook';
-import type { Flight, Pending, Micros, WorldView } from './protocol';
+import { CommandExecutor } from './commands';
+import { DueItemFilter } from './due';
+import { RUN_LIMITS } from './guards';
+import type { RunLimitReason } from './guards';
+import { listInFlightMessages, findOldestSendTime, listPendingEvents } from './outlook';
+import type { InFlightMessage, PendingEvent, Micros, WorldView } from './protocol';
 import type { CommandSpec, RunSpec } from './spec';
-import { Stepper } from './stepper';
-import { commandStream } from './targets';
+import { EventStepper } from './stepper';
+import { createCommandStream } from './targets';
 import { World } from './world';
-import type { Item, Observer, WorldState } from './world';
+import type { QueueItem, Observer, WorldState } from './world';
 
 /** The reason and time at which the kernel stopped handling events. */
-export interface Ended {
-  readonly reason: 'until' | GuardReason | 'quiet' | 'held';
+export interface KernelEnd {
+  readonly reason: 'until' | RunLimitReason | 'quiet' | 'held';
   readonly us: Micros;
 }
 
 /** All mutable state of a kernel. `restore` continues the run exactly from this point. */
-export interface Snapshot {
+export interface KernelSnapshot {
   readonly world: WorldState;
   readonly fired: number;
 }
 
 /** A command with its sampled time and its index in the command list. */
-interface Timed {
+interface ScheduledCommand {
   readonly spec: CommandSpec;
   readonly index: number;
   readonly us: Micros;
@@ -35,18 +35,18 @@ interface Timed {
 
 export class Kernel {
   private readonly world: World;
-  private readonly stepper: Stepper;
-  private readonly due: DueCheck;
-  private readonly commands: Commands;
-  private timed: readonly Timed[] = [];
+  private readonly stepper: EventStepper;
+  private readonly due: DueItemFilter;
+  private readonly commands: CommandExecutor;
+  private scheduledCommands: readonly ScheduledCommand[] = [];
   /** Number of `scheduledCommands` that have been executed. */
   private fired = 0;
 
   constructor(readonly spec: RunSpec) {
     this.world = new World(spec);
-    this.stepper = new Stepper(this.world);
-    this.due = new DueCheck(this.world);
-    this.commands = new Commands(this.world, this.stepper);
+    this.stepper = new EventStepper(this.world);
+    this.due = new DueItemFilter(this.world);
+    this.commands = new CommandExecutor(this.world, this.stepper);
     this.setCommands(spec.commands);
     for (const actor of this.world.actors) this.world.schedule(0, 'start', actor);
   }
@@ -81,7 +81,7 @@ export class Kernel {
 
   /** Handles exactly one event; false if there is none (see `ended`), or none up to `limitUs`. */
   step(limitUs: Micros = Infinity): boolean {
-    if (this.guard() !== null) return false;
+    if (this.findExceededLimit() !== null) return false;
     const item = this.nextItem();
     const command = this.commandBefore(item);
     if (command !== null) {
@@ -105,29 +105,29 @@ export class Kernel {
    * first.
    */
   nextUs(): Micros | null {
-    if (this.guard() !== null) return null;
+    if (this.findExceededLimit() !== null) return null;
     const item = this.nextItem();
     const us = this.commandBefore(item)?.us ?? item?.time ?? null;
     return us === null || this.isPast(us) ? null : us;
   }
 
   /** The reason that `step` returns false; null while the run can continue. */
-  get ended(): Ended | null {
-    const guard = this.guard();
-    if (guard !== null) return { reason: guard, us: this.world.us };
+  get ended(): KernelEnd | null {
+    const limit = this.findExceededLimit();
+    if (limit !== null) return { reason: limit, us: this.world.us };
     if (this.nextUs() !== null) return null;
     const { untilUs } = this.spec;
-    const quiet = this.nextItem() === null && this.fired === this.timed.length;
+    const quiet = this.nextItem() === null && this.fired === this.scheduledCommands.length;
     if (untilUs !== null && !quiet) return { reason: 'until', us: untilUs };
     const held = this.world.holding.items.length > 0;
     return { reason: held ? 'held' : 'quiet', us: this.world.us };
   }
 
-  private guard(): GuardReason | null {
-    if (this.world.inFlight >= GUARD.messagesInFlight) return 'guardMessages';
-    if (this.world.events >= GUARD.runEvents) return 'guardEvents';
+  private findExceededLimit(): RunLimitReason | null {
+    if (this.world.inFlight >= RUN_LIMITS.messagesInFlight) return 'guardMessages';
+    if (this.world.events >= RUN_LIMITS.runEvents) return 'guardEvents';
     const { instantCount, instantBacklog } = this.world;
-    return instantCount - instantBacklog >= GUARD.instantEvents ? 'guardInstant' : null;
+    return instantCount - instantBacklog >= RUN_LIMITS.instantEvents ? 'guardInstant' : null;
   }
 
   private isPast(us: Micros): boolean {
@@ -147,7 +147,7 @@ export class Kernel {
    * Returns the first item that is an event, permanently dropping stale items before it. An item
    * that a command precedes is not checked yet, because the command may change its outcome.
    */
-  private nextItem(): Item | null {
+  private nextItem(): QueueItem | null {
     const { immediate, queue } = this.world;
     for (;;) {
       const item = immediate.length > 0 ? immediate[0] : queue.peek();
@@ -172,10 +172,10 @@ export class Kernel {
   /** Replaces the command list. Commands that have already been executed must stay the same. */
   setCommands(commands: readonly CommandSpec[]): void {
     const { seed } = this.spec;
-    this.timed = commands
-      .map((spec, index): Timed => {
+    this.scheduledCommands = commands
+      .map((spec, index): ScheduledCommand => {
         const span = spec.atHiUs - spec.atLoUs;
-        const draw = span === 0 ? 0 : commandStream(seed, spec).between(0, span);
+        const draw = span === 0 ? 0 : createCommandStream(seed, spec).between(0, span);
         return { spec, index, us: spec.atLoUs + draw };
       })
       .sort((a, b) => a.us - b.us || a.spec.after - b.spec.after || a.index - b.index);
@@ -183,15 +183,15 @@ export class Kernel {
 
   /** Returns the sampled time of each command, in list order. */
   commandTimes(): readonly Micros[] {
-    const times = new Array<Micros>(this.timed.length).fill(0);
-    for (const command of this.timed) times[command.index] = command.us;
+    const times = new Array<Micros>(this.scheduledCommands.length).fill(0);
+    for (const command of this.scheduledCommands) times[command.index] = command.us;
     return times;
   }
 
   /** Returns the next command if it is due before `item`; otherwise null. */
-  private commandBefore(item: Item | null): Timed | null {
-    if (this.fired >= this.timed.length) return null;
-    const command = this.timed[this.fired] as Timed;
+  private commandBefore(item: QueueItem | null): ScheduledCommand | null {
+    if (this.fired >= this.scheduledCommands.length) return null;
+    const command = this.scheduledCommands[this.fired] as ScheduledCommand;
     if (item !== null && command.us > item.time) return null;
     if (this.isPast(command.us)) return null;
     const { us, instantCount } = this.world;
@@ -200,23 +200,23 @@ export class Kernel {
   }
 
 
-  snapshot(): Snapshot {
+  snapshot(): KernelSnapshot {
     return { world: this.world.save(), fired: this.fired };
   }
 
-  restore(snapshot: Snapshot): void {
+  restore(snapshot: KernelSnapshot): void {
     this.world.load(snapshot.world);
     this.fired = snapshot.fired;
   }
 
   /** Returns the messages in flight or queued in an inbox, in sending order. */
-  flights(): Flight[] {
-    return flightsOf(this.world);
+  flights(): InFlightMessage[] {
+    return listInFlightMessages(this.world);
   }
 
   /** Returns the upcoming events that can be held and released, soonest first. */
-  pending(): Pending[] {
-    return pendingOf(this.world);
+  pending(): PendingEvent[] {
+    return listPendingEvents(this.world);
   }
 
   /**
@@ -224,6 +224,6 @@ export class Kernel {
    * none.
    */
   oldestFlightUs(): Micros | null {
-    return oldestFlightUs(this.world);
+    return findOldestSendTime(this.world);
   }
 }

@@ -1,39 +1,39 @@
 /** Commands that act on network links: partitions, cuts, message blocks and link settings. */
 import type { Actor } from './actor';
-import { delayBounds } from './delay';
-import type { Block } from './links';
+import { getDelayBounds } from './delay';
+import type { MessageBlock } from './links';
 import type { LinkSpec } from './spec';
-import type { Deed, LinkChange, LinkRules } from '../scenario/types';
-import type { Outcome, TargetFinder } from './targets';
+import type { CommandAction, LinkChange, LinkRules } from '../scenario/types';
+import type { CommandResult, TargetResolver } from './targets';
 import type { World } from './world';
 
-type DeedOf<W extends Deed['do']> = Extract<Deed, { do: W }>;
+type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
 /** A `set` command that changes network or link settings. */
-type RulesDeed = Exclude<DeedOf<'set'>, { params: object } | { disk: object }>;
+type LinkSettingsCommand = Exclude<CommandOf<'set'>, { params: object } | { disk: object }>;
 
 export class LinkCommands {
   constructor(private readonly world: World) {}
 
-  partition(groups: DeedOf<'partition'>['groups'], finder: TargetFinder): Outcome {
+  partition(groups: CommandOf<'partition'>['groups'], finder: TargetResolver): CommandResult {
     const { world } = this;
     // Candidates not named in any group form one additional group. Other unnamed nodes can reach
     // every group.
     const groupOf: (number | null)[] = world.actors.map(({ candidate }) => (candidate ? -1 : null));
-    const touched: Actor[] = [];
+    const affected: Actor[] = [];
     for (const [number, targets] of groups.entries()) {
       const found = finder.find(targets);
       if (found === 'noTarget' && targets.includes('rest')) continue;
       if (typeof found === 'string') return found;
       for (const actor of found) groupOf[actor.index] = number;
-      touched.push(...found);
+      affected.push(...found);
     }
     if (new Set(groupOf.filter((group) => group !== null)).size < 2) return 'tooFewGroups';
     world.links.partition(groupOf);
     this.linksChanged();
-    return { actors: touched };
+    return { actors: affected };
   }
 
-  heal(): Outcome {
+  heal(): CommandResult {
     const { world } = this;
     const isCut = world.links.cutNames().size > 0;
     const isBlocked = world.links.blocked().length > 0;
@@ -44,11 +44,11 @@ export class LinkCommands {
     return { actors: world.actors };
   }
 
-  cutOrJoin(deed: DeedOf<'cut' | 'join'>, finder: TargetFinder): Outcome {
-    const ends = this.linksBetween(deed, finder);
+  cutOrJoin(command: CommandOf<'cut' | 'join'>, finder: TargetResolver): CommandResult {
+    const ends = this.linksBetween(command, finder);
     if (typeof ends === 'string') return ends;
     const { links } = this.world;
-    const cut = deed.do === 'cut';
+    const cut = command.do === 'cut';
     let changed = false;
     for (const [a, b] of ends.links) {
       if (links.isCut(a.index, b.index) === cut) continue;
@@ -66,9 +66,9 @@ export class LinkCommands {
    */
   private linksBetween(
     { from: senders, to: receivers, oneWay }: Pick<LinkChange, 'from' | 'to' | 'oneWay'>,
-    finder: TargetFinder,
+    finder: TargetResolver,
   ):
-    | Exclude<Outcome, object>
+    | Exclude<CommandResult, object>
     | { readonly actors: readonly Actor[]; readonly links: readonly (readonly [Actor, Actor])[] } {
     const from = finder.find(senders);
     if (typeof from === 'string') return from;
@@ -87,33 +87,33 @@ export class LinkCommands {
 
   private linksChanged(): void {
     const { world } = this;
-    world.seatsDirty = true;
+    world.leadershipDirty = true;
     world.fact({ fact: 'links', groups: world.links.groups(), cuts: world.links.cutNames() });
   }
 
-  block(deed: DeedOf<'block' | 'unblock'>, finder: TargetFinder): Outcome {
-    const from = deed.from === undefined ? null : finder.find(deed.from);
+  block(command: CommandOf<'block' | 'unblock'>, finder: TargetResolver): CommandResult {
+    const from = command.from === undefined ? null : finder.find(command.from);
     if (typeof from === 'string') return from;
-    const to = deed.to === undefined ? null : finder.find(deed.to);
+    const to = command.to === undefined ? null : finder.find(command.to);
     if (typeof to === 'string') return to;
     const indices = (actors: readonly Actor[] | null): readonly number[] | null =>
       actors === null ? null : actors.map((actor) => actor.index);
-    const block: Block = { types: deed.types, from: indices(from), to: indices(to) };
+    const block: MessageBlock = { types: command.types, from: indices(from), to: indices(to) };
     const { world } = this;
-    if (deed.do === 'block') world.links.addBlock(block);
+    if (command.do === 'block') world.links.addBlock(block);
     else if (!world.links.removeBlocks(block)) return 'nothingBlocked';
     world.fact({ fact: 'blocks', blocked: world.links.blocked() });
     return { actors: [...new Set([...(from ?? []), ...(to ?? [])])] };
   }
 
   /** Changes link settings for future sends. Messages already in flight are unaffected. */
-  set(deed: RulesDeed, spec: Partial<LinkSpec>, finder: TargetFinder): Outcome {
+  set(command: LinkSettingsCommand, spec: Partial<LinkSpec>, finder: TargetResolver): CommandResult {
     const { world } = this;
-    if ('network' in deed) {
-      this.setRules(null, deed.network, spec);
+    if ('network' in command) {
+      this.setRules(null, command.network, spec);
       return { actors: world.actors };
     }
-    const { from, to, oneWay = false, ...rules } = deed.link;
+    const { from, to, oneWay = false, ...rules } = command.link;
     const ends = this.linksBetween({ from, to, oneWay }, finder);
     if (typeof ends === 'string') return ends;
     if (ends.links.length === 0) return 'noTarget';
@@ -135,7 +135,7 @@ export class LinkCommands {
     const { world } = this;
     world.links.setRules(links, spec);
     const named = links?.map((link) => world.links.nameOf(link)) ?? null;
-    const delay = spec.delay === undefined ? {} : { delayUs: delayBounds(spec.delay) };
+    const delay = spec.delay === undefined ? {} : { delayUs: getDelayBounds(spec.delay) };
     world.fact({ fact: 'rules', links: named, rules, ...delay });
   }
 }

@@ -4,28 +4,28 @@
  * time.
  */
 import type { LinkSpec, RunSpec } from './spec';
-import type { Blocked, LinkName, NodeId, Micros } from './protocol';
+import type { BlockedMessages, LinkName, NodeId, Micros } from './protocol';
 
 /** Actor indices; null matches any actor. */
-type Ends = readonly number[] | null;
+type Endpoints = readonly number[] | null;
 
 /** A filter that drops the given message types between the given actors at delivery time. */
-export interface Block {
+export interface MessageBlock {
   readonly types: readonly string[];
-  readonly from: Ends;
-  readonly to: Ends;
+  readonly from: Endpoints;
+  readonly to: Endpoints;
 }
 
-export interface LinksState {
+export interface NetworkLinksState {
   readonly counts: readonly number[];
   readonly lastDue: readonly Micros[];
   readonly cuts: Uint8Array;
   readonly broken: Uint8Array;
-  readonly blocks: readonly Block[];
+  readonly blocks: readonly MessageBlock[];
   readonly rules: readonly LinkSpec[];
 }
 
-export class Links {
+export class NetworkLinks {
   /**
    * Settings by directed link. The array is replaced rather than mutated, so snapshots can share
    * it.
@@ -41,7 +41,7 @@ export class Links {
    * one.
    */
   private broken: Uint8Array;
-  private blocks: readonly Block[] = [];
+  private blocks: readonly MessageBlock[] = [];
   private readonly isCandidate: readonly boolean[];
   private cached: readonly (readonly NodeId[])[] | null = null;
 
@@ -157,7 +157,7 @@ export class Links {
     this.cached = null;
   }
 
-  addBlock(block: Block): void {
+  addBlock(block: MessageBlock): void {
     this.blocks = [...this.blocks, block];
   }
 
@@ -165,35 +165,35 @@ export class Links {
    * Unblocks the given message types between the given endpoints. Returns false if none of them was
    * blocked.
    */
-  removeBlocks(lifted: Block): boolean {
-    const kept = this.blocks.map((block) => this.without(block, lifted));
+  removeBlocks(lifted: MessageBlock): boolean {
+    const kept = this.blocks.map((block) => this.subtractBlock(block, lifted));
     const isLifted = kept.some((rest) => rest !== null);
     this.blocks = this.blocks.flatMap((block, index) => kept[index] ?? [block]);
     return isLifted;
   }
 
   /** Returns what remains of `block` after removing `lifted`, or null if the two do not overlap. */
-  private without(block: Block, lifted: Block): readonly Block[] | null {
+  private subtractBlock(block: MessageBlock, lifted: MessageBlock): readonly MessageBlock[] | null {
     const types = block.types.filter((type) => lifted.types.includes(type));
-    const from = this.shared(block.from, lifted.from);
-    const to = this.shared(block.to, lifted.to);
+    const from = this.intersect(block.from, lifted.from);
+    const to = this.intersect(block.to, lifted.to);
     if (types.length === 0 || from?.length === 0 || to?.length === 0) return null;
     const others = block.types.filter((type) => !types.includes(type));
     return [
       { ...block, types: others },
-      { ...block, types, from: this.rest(block.from, from) },
-      { types, from, to: this.rest(block.to, to) },
+      { ...block, types, from: this.subtract(block.from, from) },
+      { types, from, to: this.subtract(block.to, to) },
     ].filter((rest) => rest.types.length > 0 && rest.from?.length !== 0 && rest.to?.length !== 0);
   }
 
   /** Returns the actors in both sets. Null stands for all actors. */
-  private shared(a: Ends, b: Ends): Ends {
+  private intersect(a: Endpoints, b: Endpoints): Endpoints {
     if (a === null || b === null) return a ?? b;
     return a.filter((actor) => b.includes(actor));
   }
 
   /** Returns the actors in `of` that are not in `others`. */
-  private rest(of: Ends, others: Ends): readonly number[] {
+  private subtract(of: Endpoints, others: Endpoints): readonly number[] {
     if (others === null) return [];
     return (of ?? [...this.ids.keys()]).filter((actor) => !others.includes(actor));
   }
@@ -206,13 +206,13 @@ export class Links {
   groups(): readonly (readonly NodeId[])[] {
     if (this.cached !== null) return this.cached;
     const all = [...this.ids.keys()];
-    const groups = this.connected(all.filter((index) => this.isCandidate[index] === true));
+    const groups = this.findComponents(all.filter((index) => this.isCandidate[index] === true));
     const others = all.filter((index) => this.isCandidate[index] !== true);
     const apart = others.filter((other) => !groups.some((group) => this.reaches(group, other)));
     for (const group of groups) {
       for (const other of others) if (this.reaches(group, other)) group.push(other);
     }
-    for (const set of this.connected(apart)) {
+    for (const set of this.findComponents(apart)) {
       const near = groups.filter((group) => set.some((index) => this.reaches(group, index)));
       for (const group of near) group.push(...set);
       if (near.length === 0) groups.push(set);
@@ -224,7 +224,7 @@ export class Links {
   }
 
   /** Returns the connected components of the given actors, using only two-way links among them. */
-  private connected(among: readonly number[]): number[][] {
+  private findComponents(among: readonly number[]): number[][] {
     const left = new Set(among);
     const sets: number[][] = [];
     for (const start of among) {
@@ -262,13 +262,13 @@ export class Links {
   }
 
   /** Returns the active message blocks, with node IDs instead of indices. */
-  blocked(): readonly Blocked[] {
+  blocked(): readonly BlockedMessages[] {
     const names = (indices: readonly number[] | null): readonly NodeId[] | null =>
       indices?.map((index) => this.ids[index] as NodeId) ?? null;
     return this.blocks.map(({ types, from, to }) => ({ types, from: names(from), to: names(to) }));
   }
 
-  save(): LinksState {
+  save(): NetworkLinksState {
     return {
       counts: this.counts.slice(),
       lastDue: this.lastDue.slice(),
@@ -279,7 +279,7 @@ export class Links {
     };
   }
 
-  load(state: LinksState): void {
+  load(state: NetworkLinksState): void {
     this.counts = state.counts.slice();
     this.lastDue = state.lastDue.slice();
     this.cuts = state.cuts.slice();

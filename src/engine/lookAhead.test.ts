@@ -5,22 +5,22 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { RunSpec } from './spec';
-import { specOf } from './testing/driver';
-import { commands, spec } from './testing/runs';
-import { toy } from './testing/toy';
+import { createTestSpec } from './testing/driver';
+import { createTimedCommands, createFaultyToySpec } from './testing/runs';
+import { toyAlgorithm } from './testing/toy';
 import { Trace } from './trace';
 
 /** Creates a single-node run, whose only events between commands come from its timer. */
-function alone(list: Parameters<typeof commands>[0]): RunSpec {
+function createSingleNodeSpec(list: Parameters<typeof createTimedCommands>[0]): RunSpec {
   return {
-    ...specOf(toy, { nodes: 1, timers: true, params: { waitMs: 100 } }),
-    commands: commands(list),
+    ...createTestSpec(toyAlgorithm, { nodes: 1, timers: true, params: { waitMs: 100 } }),
+    commands: createTimedCommands(list),
     untilUs: 300_000,
   };
 }
 
 /** Returns the times, in milliseconds, at which timers fired. */
-function rings(kernel: Kernel, trace: Trace): number[] {
+function getTimerFireTimes(kernel: Kernel, trace: Trace): number[] {
   kernel.observe({ trace, facts: null, onStep: null });
   while (kernel.nextUs() !== null && kernel.step());
   return Array.from({ length: trace.length }, (_, event) => event)
@@ -30,25 +30,25 @@ function rings(kernel: Kernel, trace: Trace): number[] {
 
 describe('a timer of a paused node', () => {
   it("fires on time if the node resumes before it is due", () => {
-    const resumed = alone([
+    const resumed = createSingleNodeSpec([
       { atMs: 10, do: 'pause', node: 'n1' },
       { atMs: 50, do: 'resume', node: 'n1' },
     ]);
-    expect(rings(new Kernel(resumed), new Trace(['n1']))[0]).toBe(100);
+    expect(getTimerFireTimes(new Kernel(resumed), new Trace(['n1']))[0]).toBe(100);
   });
 
   it("fires on resume if it became due during the pause", () => {
-    const resumed = alone([
+    const resumed = createSingleNodeSpec([
       { atMs: 10, do: 'pause', node: 'n1' },
       { atMs: 150, do: 'resume', node: 'n1' },
     ]);
-    expect(rings(new Kernel(resumed), new Trace(['n1']))[0]).toBe(150);
+    expect(getTimerFireTimes(new Kernel(resumed), new Trace(['n1']))[0]).toBe(150);
   });
 });
 
 describe("the oldest in-flight message", () => {
   it("has the earliest send time, or null if nothing is in flight", () => {
-    const kernel = new Kernel(spec());
+    const kernel = new Kernel(createFaultyToySpec());
     expect(kernel.oldestFlightUs()).toBe(null);
     for (let event = 0; event < 400; event++) {
       kernel.step();
@@ -60,7 +60,7 @@ describe("the oldest in-flight message", () => {
 
 describe("a truncated trace", () => {
   it("restores which messages were queued and which were in flight", () => {
-    const writes = spec({ disk: { loUs: 3000, hiUs: 9000 } });
+    const writes = createFaultyToySpec({ disk: { loUs: 3000, hiUs: 9000 } });
     const start = (): { kernel: Kernel; trace: Trace; fates: () => string[] } => {
       const kernel = new Kernel(writes);
       const trace = new Trace(writes.actors.map(({ id }) => id));
@@ -69,20 +69,20 @@ describe("a truncated trace", () => {
         Array.from({ length: trace.sends }, (_, index) => trace.sent(index).fate);
       return { kernel, trace, fates };
     };
-    const scout = start();
+    const reference = start();
     const waiting: number[] = [];
-    while (scout.kernel.step()) {
-      if (scout.fates().includes('waiting')) waiting.push(scout.kernel.events);
+    while (reference.kernel.step()) {
+      if (reference.fates().includes('waiting')) waiting.push(reference.kernel.events);
     }
     expect(waiting.length).toBeGreaterThan(10);
     for (const events of waiting.filter((_, index) => index % 5 === 0)) {
       const { kernel, trace, fates } = start();
       while (kernel.events < events && kernel.step());
-      const then = fates();
+      const earlierFates = fates();
       while (kernel.events < events + 100 && kernel.step());
-      expect(fates()).not.toEqual(then);
+      expect(fates()).not.toEqual(earlierFates);
       trace.truncate(events);
-      expect(fates()).toEqual(then);
+      expect(fates()).toEqual(earlierFates);
     }
   });
 });

@@ -1,39 +1,39 @@
 /** Commands that drop, duplicate, delay or deliver a single message in flight. */
-import type { Actor, Flying } from './actor';
-import { delayOf } from './delay';
-import type { Effects } from './effects';
-import { eachOnItsWay } from './outlook';
-import type { Deed, OneMessage } from '../scenario/types';
-import type { Missed } from './missed';
-import type { Outcome, TargetFinder } from './targets';
-import { FATE, messageName } from './trace';
-import type { Item, World } from './world';
+import type { Actor, MessageEnvelope } from './actor';
+import { sampleDelay } from './delay';
+import type { EffectExecutor } from './effects';
+import { forEachInFlight } from './outlook';
+import type { CommandAction, MessageSelector } from '../scenario/types';
+import type { SkipReason } from './missed';
+import type { CommandResult, TargetResolver } from './targets';
+import { FATE, formatMessageName } from './trace';
+import type { QueueItem, World } from './world';
 
-type MessageDeed = Extract<Deed, { do: 'drop' | 'duplicate' | 'delay' | 'deliver' }>;
+type MessageCommand = Extract<CommandAction, { do: 'drop' | 'duplicate' | 'delay' | 'deliver' }>;
 
 /** A message together with its queue entry, if it has one. */
-export interface Found {
-  readonly flying: Flying;
+export interface MessageLocation {
+  readonly flying: MessageEnvelope;
   /** Null if the message is queued in the receiver's inbox. */
-  readonly item: Item | null;
+  readonly item: QueueItem | null;
 }
 
 /** Finds a message by name among those in flight or queued in an inbox. */
-export function findMessage(world: World, { message, type }: OneMessage): Found | Missed {
-  let found: Found | null = null;
-  const look = (flying: Flying, item: Item | null): void => {
+export function findMessage(world: World, { message, type }: MessageSelector): MessageLocation | SkipReason {
+  let found: MessageLocation | null = null;
+  const visit = (flying: MessageEnvelope, item: QueueItem | null): void => {
     const from = world.actors[flying.from]?.id ?? '';
     const to = world.actors[flying.to]?.id ?? '';
-    if (messageName(from, to, flying.number, flying.copy) === message) found = { flying, item };
+    if (formatMessageName(from, to, flying.number, flying.copy) === message) found = { flying, item };
   };
-  eachOnItsWay(world, (item) => look(item.flying as Flying, item));
+  forEachInFlight(world, (item) => visit(item.flying as MessageEnvelope, item));
   for (const actor of world.actors) {
     for (const item of actor.inbox) {
-      if (item.what === 'message' && item.flying.sent >= 0) look(item.flying, null);
+      if (item.what === 'message' && item.flying.sent >= 0) visit(item.flying, null);
     }
   }
   // The cast is needed because TypeScript does not track assignments made in callbacks.
-  const result = found as Found | null;
+  const result = found as MessageLocation | null;
   if (result === null) return 'notInFlight';
   return type !== undefined && result.flying.type.wire !== type ? 'otherType' : result;
 }
@@ -41,55 +41,55 @@ export function findMessage(world: World, { message, type }: OneMessage): Found 
 export class MessageCommands {
   constructor(
     private readonly world: World,
-    private readonly effects: Effects,
+    private readonly effects: EffectExecutor,
   ) {}
 
-  perform(deed: MessageDeed, finder: TargetFinder): Outcome {
-    const found = findMessage(this.world, deed);
+  perform(command: MessageCommand, finder: TargetResolver): CommandResult {
+    const found = findMessage(this.world, command);
     if (typeof found === 'string') return found;
     const { flying, item } = found;
     const receiver = this.world.actors[flying.to] as Actor;
-    const missed = this.act(deed, flying, item, receiver, finder);
-    if (missed !== null) return missed;
+    const skipReason = this.act(command, flying, item, receiver, finder);
+    if (skipReason !== null) return skipReason;
     const sender = this.world.actors[flying.from] as Actor;
     return { actors: [sender, receiver], message: flying.sent };
   }
 
   private act(
-    deed: MessageDeed,
-    flying: Flying,
-    item: Item | null,
+    command: MessageCommand,
+    flying: MessageEnvelope,
+    item: QueueItem | null,
     receiver: Actor,
-    finder: TargetFinder,
-  ): Missed | null {
+    finder: TargetResolver,
+  ): SkipReason | null {
     const { world } = this;
-    if (deed.do === 'duplicate') return this.duplicate(flying, finder);
-    if (deed.do === 'drop') {
+    if (command.do === 'duplicate') return this.duplicate(flying, finder);
+    if (command.do === 'drop') {
       if (item === null) {
         receiver.inbox = receiver.inbox.filter(
           (one) => one.what !== 'message' || one.flying !== flying,
         );
-      } else this.void(item);
-      world.messageReleased(receiver, { ...flying, doom: FATE.byHand, byHand: true });
+      } else this.cancelEntry(item);
+      world.releaseMessage(receiver, { ...flying, plannedFate: FATE.byHand, byHand: true });
       return null;
     }
     if (item === null) return 'waiting';
-    this.void(item);
-    if (!('byMs' in deed)) {
+    this.cancelEntry(item);
+    if (!('byMs' in command)) {
       const arrivesUs = world.us;
-      world.messageReleased(receiver, { ...flying, arrivesUs, doom: 0, byHand: true });
+      world.releaseMessage(receiver, { ...flying, arrivesUs, plannedFate: 0, byHand: true });
       return null;
     }
-    const late = Math.round(deed.byMs * 1000);
+    const delayUs = Math.round(command.byMs * 1000);
     // A held message is already overdue, so its delay counts from now.
-    const arrivesUs = Math.max(world.us, flying.arrivesUs) + late;
-    const endsUs = Math.max(world.us, item.time) + late;
+    const arrivesUs = Math.max(world.us, flying.arrivesUs) + delayUs;
+    const endsUs = Math.max(world.us, item.time) + delayUs;
     world.scheduleMessage(endsUs, receiver, { ...flying, arrivesUs, byHand: true });
     return null;
   }
 
   /** Cancels a queue entry, whether it is still queued or on hold. */
-  private void(item: Item): void {
+  private cancelEntry(item: QueueItem): void {
     const { world } = this;
     if (world.holding.items.includes(item)) world.holding.take(item);
     else world.voided.add(item.seq);
@@ -99,18 +99,18 @@ export class MessageCommands {
    * Duplicates a message as the network would. The copy's delay comes from the command's random
    * stream.
    */
-  private duplicate(flying: Flying, finder: TargetFinder): Missed | null {
+  private duplicate(flying: MessageEnvelope, finder: TargetResolver): SkipReason | null {
     if (flying.copy) return 'alreadyCopied';
     const { world } = this;
     const from = world.actors[flying.from]?.id ?? '';
     const to = world.actors[flying.to]?.id ?? '';
-    const name = messageName(from, to, flying.number, true);
+    const name = formatMessageName(from, to, flying.number, true);
     if (typeof findMessage(world, { message: name }) !== 'string') return 'alreadyCopied';
     const link = flying.from * world.actors.length + flying.to;
-    const arrivesUs = world.us + delayOf(world.links.rulesOf(link).delay, finder.draw());
+    const arrivesUs = world.us + sampleDelay(world.links.rulesOf(link).delay, finder.draw());
     const sent = world.sendCount++;
     const { us: sentUs } = world;
-    this.effects.launch({ ...flying, sent, copy: true, sentUs, arrivesUs, doom: 0, byHand: true });
+    this.effects.launch({ ...flying, sent, copy: true, sentUs, arrivesUs, plannedFate: 0, byHand: true });
     return null;
   }
 }

@@ -2,7 +2,7 @@
  * All reasons why a command can have no effect, each with a short form for summaries and a full
  * sentence for the UI.
  */
-export const MISSED = {
+export const SKIP_REASONS = {
   noLeader: {
     brief: 'there is no leader',
     sentence: 'The action had no effect because there is no leader.',
@@ -149,4 +149,4 @@ export const MISSED = {
   readonly [reason: string]: { readonly brief: string; readonly sentence: string };
 };
 
-export type Missed = keyof typeof MISSED;
+export type SkipReason = keyof typeof SKIP_REASONS;

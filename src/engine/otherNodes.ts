@@ -10,12 +10,12 @@ type Params = { readonly [name: string]: Json };
 /**
  * Returns actor specs for the non-candidate nodes, in list order. They never outrank a candidate.
  */
-export function otherNodeSpecs(algorithm: Algorithm, given: Params): readonly ActorSpec[] {
+export function getNonCandidateSpecs(algorithm: Algorithm, given: Params): readonly ActorSpec[] {
   const otherNodes = algorithm.otherNodes?.(given) ?? [];
   return otherNodes.map(({ id, kind, priority = 0 }) => ({ id, kind, candidate: false, priority }));
 }
 
 /** Returns the IDs of the non-candidate nodes, in list order. */
-export function otherNodeIds(algorithm: Algorithm, given: Params): readonly NodeId[] {
+export function getNonCandidateIds(algorithm: Algorithm, given: Params): readonly NodeId[] {
   return (algorithm.otherNodes?.(given) ?? []).map(({ id }) => id);
 }

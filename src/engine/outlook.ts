@@ -2,17 +2,17 @@
  * Read-only queries for in-flight messages and upcoming events, used by the cluster view and the
  * list of pending events.
  */
-import type { Actor, Flying } from './actor';
-import type { Flight, Pending, TimerView, Micros } from './protocol';
-import { messageName } from './trace';
-import type { Item, World } from './world';
+import type { Actor, MessageEnvelope } from './actor';
+import type { InFlightMessage, PendingEvent, TimerView, Micros } from './protocol';
+import { formatMessageName } from './trace';
+import type { QueueItem, World } from './world';
 
-function flightOf(world: World, flying: Flying, waiting: boolean, held: boolean): Flight {
+function toInFlightMessage(world: World, flying: MessageEnvelope, waiting: boolean, held: boolean): InFlightMessage {
   const from = (world.actors[flying.from] as Actor).id;
   const to = (world.actors[flying.to] as Actor).id;
   return {
     sent: flying.sent,
-    name: messageName(from, to, flying.number, flying.copy),
+    name: formatMessageName(from, to, flying.number, flying.copy),
     from,
     to,
     message: flying.message,
@@ -24,27 +24,27 @@ function flightOf(world: World, flying: Flying, waiting: boolean, held: boolean)
 }
 
 /** Visits the queue entry of every message in flight, including those on hold. */
-export function eachOnItsWay(world: World, visit: (item: Item) => void): void {
-  const look = (item: Item): void => {
+export function forEachInFlight(world: World, visit: (item: QueueItem) => void): void {
+  const inspect = (item: QueueItem): void => {
     if (item.flying === null || item.flying.sent < 0 || world.voided.has(item.seq)) return;
     visit(item);
   };
-  world.queue.forEach(look);
-  world.immediate.forEach(look);
+  world.queue.forEach(inspect);
+  world.immediate.forEach(inspect);
   for (const item of world.holding.items) if (item.due === 'message') visit(item);
 }
 
 /** Returns the messages in flight or queued in an inbox, in sending order. */
-export function flightsOf(world: World): Flight[] {
-  const flights: Flight[] = [];
-  eachOnItsWay(world, (item) => {
+export function listInFlightMessages(world: World): InFlightMessage[] {
+  const flights: InFlightMessage[] = [];
+  forEachInFlight(world, (item) => {
     const held = world.holding.covers('messages', item.actor, item.seq);
-    flights.push(flightOf(world, item.flying as Flying, false, held));
+    flights.push(toInFlightMessage(world, item.flying as MessageEnvelope, false, held));
   });
   for (const actor of world.actors) {
     for (const item of actor.inbox) {
       if (item.what === 'message' && item.flying.sent >= 0) {
-        flights.push(flightOf(world, item.flying, true, false));
+        flights.push(toInFlightMessage(world, item.flying, true, false));
       }
     }
   }
@@ -55,30 +55,30 @@ export function flightsOf(world: World): Flight[] {
  * Returns the send time of the oldest message not yet delivered or dropped, or null if there is
  * none.
  */
-export function oldestFlightUs(world: World): Micros | null {
+export function findOldestSendTime(world: World): Micros | null {
   let oldest: Micros | null = null;
-  const look = (flying: Flying): void => {
+  const inspect = (flying: MessageEnvelope): void => {
     if (oldest === null || flying.sentUs < oldest) oldest = flying.sentUs;
   };
-  eachOnItsWay(world, (item) => look(item.flying as Flying));
+  forEachInFlight(world, (item) => inspect(item.flying as MessageEnvelope));
   for (const actor of world.actors) {
     for (const item of actor.inbox) {
-      if (item.what === 'message' && item.flying.sent >= 0) look(item.flying);
+      if (item.what === 'message' && item.flying.sent >= 0) inspect(item.flying);
     }
   }
   return oldest;
 }
 
 /** Returns the upcoming events in the order in which they would happen. */
-export function pendingOf(world: World): Pending[] {
-  const found: { readonly pending: Pending; readonly seq: number }[] = [];
+export function listPendingEvents(world: World): PendingEvent[] {
+  const found: { readonly pending: PendingEvent; readonly seq: number }[] = [];
   const { holding } = world;
-  eachOnItsWay(world, (item) => {
-    const flying = item.flying as Flying;
+  forEachInFlight(world, (item) => {
+    const flying = item.flying as MessageEnvelope;
     const held = holding.covers('messages', item.actor, item.seq);
     const node = (world.actors[item.actor] as Actor).id;
-    const flight = flightOf(world, flying, false, held);
-    const pending: Pending = { what: 'message', node, dueUs: flying.arrivesUs, held, flight };
+    const flight = toInFlightMessage(world, flying, false, held);
+    const pending: PendingEvent = { what: 'message', node, dueUs: flying.arrivesUs, held, flight };
     found.push({ pending, seq: item.seq });
   });
   for (const actor of world.actors) {
@@ -99,7 +99,7 @@ export function pendingOf(world: World): Pending[] {
     }
     const { writing } = actor;
     if (writing === null || actor.stuck || actor.inbox[0]?.what === 'written') continue;
-    const seq = writeEntry(world, actor)?.seq ?? -1;
+    const seq = findWriteEntry(world, actor)?.seq ?? -1;
     const held = holding.covers('writes', actor.index, seq);
     found.push({ pending: { what: 'write', node: actor.id, dueUs: writing.untilUs, held }, seq });
   }
@@ -109,15 +109,15 @@ export function pendingOf(world: World): Pending[] {
 }
 
 /** Returns the queue entry that completes an actor's pending disk write, even if it is on hold. */
-export function writeEntry(world: World, actor: Actor): Item | null {
-  let entry: Item | null = null;
-  const look = (item: Item): void => {
+export function findWriteEntry(world: World, actor: Actor): QueueItem | null {
+  let entry: QueueItem | null = null;
+  const inspect = (item: QueueItem): void => {
     if (item.due !== 'written' || item.actor !== actor.index) return;
     if (item.slot !== actor.writing?.turn) return;
     if (item.incarnation === actor.incarnation) entry = item;
   };
-  world.queue.forEach(look);
-  world.immediate.forEach(look);
-  world.holding.items.forEach(look);
+  world.queue.forEach(inspect);
+  world.immediate.forEach(inspect);
+  world.holding.items.forEach(inspect);
   return entry;
 }

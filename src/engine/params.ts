@@ -2,17 +2,17 @@
 import type { Algorithm, Json } from './protocol';
 
 /** Parameters by name in scenario units, as passed to `Algorithm.resolveParams`. */
-export type GivenParams = { readonly [name: string]: Json };
+export type ScenarioParams = { readonly [name: string]: Json };
 
 /**
  * Returns `given` with the changes applied. A range given as one number becomes a pair, which
  * handlers expect.
  */
-export function changedParams(
+export function applyParamChanges(
   algorithm: Algorithm,
-  given: GivenParams,
-  change: GivenParams,
-): GivenParams {
+  given: ScenarioParams,
+  change: ScenarioParams,
+): ScenarioParams {
   const changed: { [name: string]: Json } = { ...given };
   for (const { name, shape } of algorithm.params) {
     const value = change[name];

@@ -7,13 +7,13 @@
  */
 
 import type { CanBeNull } from '../lib/orNull';
-import type { Face } from './face';
-import type { Missed } from './missed';
+import type { Presentation } from './face';
+import type { SkipReason } from './missed';
 import type { ParamSpec } from './paramSpec';
-import type { Fact, Step, Values, WorldView } from './record';
+import type { Fact, Step, ConditionValues, WorldView } from './record';
 
 export type * from './face';
-export type { Missed };
+export type { SkipReason };
 export type * from './paramSpec';
 export type * from './record';
 
@@ -50,14 +50,14 @@ export type FieldKind =
   | 'text'
   | 'id'
   | 'json'
-  | { readonly list: FieldKind | Schema }
+  | { readonly list: FieldKind | MessageSchema }
   | { readonly maybe: 'int' | 'bool' | 'text' | 'id' };
 
 /**
  * The fields of a message type in their declared order: the order in which they are hashed.
  * `{ '*': 'json' }` allows any fields.
  */
-export type Schema = { readonly [field: string]: FieldKind };
+export type MessageSchema = { readonly [field: string]: FieldKind };
 
 /** The TypeScript type of a field of kind `K`. */
 type ValueOf<K> =
@@ -76,15 +76,15 @@ type ValueOf<K> =
                 ? Json
                 : never);
 
-interface Maybe {
+interface OptionalField {
   readonly maybe: FieldKind;
 }
 
 /** The TypeScript type of the fields that a message schema declares. */
 export type FieldsOf<S> = {
-  readonly [F in keyof S as S[F] extends Maybe ? never : F]: ValueOf<S[F]>;
+  readonly [F in keyof S as S[F] extends OptionalField ? never : F]: ValueOf<S[F]>;
 } & {
-  readonly [F in keyof S as S[F] extends Maybe ? F : never]?: ValueOf<S[F]>;
+  readonly [F in keyof S as S[F] extends OptionalField ? F : never]?: ValueOf<S[F]>;
 };
 
 /** The TypeScript message types that a table of schemas declares. */
@@ -113,19 +113,19 @@ export type ElectionMessages<T extends string = string> = {
 };
 
 /** A client request sent to the cluster by a user or a workload. */
-export type Op = { readonly put: readonly [string, string] } | { readonly get: string };
+export type ClientOperation = { readonly put: readonly [string, string] } | { readonly get: string };
 
 
 /**
  * The state of a protocol layer, as plain JSON. Nested fields are readonly, so handlers can assign
  * only top-level fields and fields of `stable`. `ctx.persist()` writes `stable` to disk.
  */
-export interface PartState {
+export interface LayerState {
   stable: object;
 }
 
 /** The information available to a layer when its state is initialized. */
-export interface Env<P = object> {
+export interface NodeEnv<P = object> {
   readonly self: NodeId;
   /** All other nodes of the same kind, in list order. */
   readonly peers: readonly NodeId[];
@@ -139,7 +139,7 @@ export interface Env<P = object> {
 }
 
 /** The leader and logs of a cluster that has already been running, from a scenario's `initial`. */
-export interface Seating {
+export interface InitialState {
   readonly leader: NodeId | null;
   /** Terms of the entries of each node's log, by node; nodes not named have an empty log. */
   readonly logs: { readonly [node: NodeId]: readonly number[] };
@@ -152,7 +152,7 @@ export interface Context<
   T extends string = string,
   P = object,
   R extends string = string,
-> extends Env<P> {
+> extends NodeEnv<P> {
   /**
    * This node's monotonic clock in whole microseconds, or its wall clock if the layer's `wallClock`
    * returns true.
@@ -202,29 +202,29 @@ export interface Context<
    * Records that an unconditional pseudocode rule, or an "else" branch, was applied. `values` feed
    * its caption and the Why panel. Has no effect on the run.
    */
-  rule(id: R, values?: Values): void;
+  rule(id: R, values?: ConditionValues): void;
   /**
    * Records a rule's final condition and returns `holds`. If it holds, the rule counts as applied.
    * `values` are recorded only when an observer asks for them, so a plain literal costs nothing
    * otherwise.
    */
-  when(id: R, holds: boolean, values?: Values): boolean;
+  when(id: R, holds: boolean, values?: ConditionValues): boolean;
   /**
    * Records a condition that precedes a rule's final `when`, and returns `holds`. Call in
    * evaluation order.
    */
-  given(id: R, holds: boolean, values?: Values): boolean;
+  given(id: R, holds: boolean, values?: ConditionValues): boolean;
   /** Adds a free-form note to the trace. Has no effect on the run. */
   note(text: string): void;
   /**
    * Reports the `request` or `act` command being handled as skipped, with a reason. Has no effect
    * on the run.
    */
-  refuse(why: Missed): void;
+  refuse(why: SkipReason): void;
   /** Synchronously calls the layer embedded below this one. */
-  down(call: PartCall): Json;
+  down(call: LayerCall): Json;
   /** Synchronously notifies the layer or workload above this one. */
-  up(event: PartCall): void;
+  up(event: LayerCall): void;
   /**
    * Restarts a node that is down, after `us` of true time. Used by workloads that repair servers.
    */
@@ -235,7 +235,7 @@ export interface Context<
  * The notification that a workload's layer receives when its node's belief about the leader
  * changes.
  */
-export interface Leads {
+export interface LeaderBeliefChange {
   /** The node now believed to be the leader; null if none is known. */
   readonly leader: NodeId | null;
   /** True if this node believes that it is the leader. */
@@ -259,7 +259,7 @@ export interface MessageContext<
 }
 
 /** A call between the layers of one node: a name and its arguments. */
-export interface PartCall {
+export interface LayerCall {
   readonly call: string;
   readonly [argument: string]: unknown;
 }
@@ -272,7 +272,7 @@ export interface PartCall {
 type Method<A extends readonly unknown[], R = void> = { bivariant(...args: A): R }['bivariant'];
 
 /** Defines how a layer's peers learn that a process crashed. */
-export interface Connection<S, T extends string> {
+export interface ConnectionSpec<S, T extends string> {
   /**
    * The message type, without fields, that the crashed process's host sends to close the
    * connection.
@@ -283,25 +283,25 @@ export interface Connection<S, T extends string> {
 }
 
 /** A named protocol inside a node: its own state, timers, messages and rules. */
-export interface Part<
-  S extends PartState = PartState,
+export interface ProtocolLayer<
+  S extends LayerState = LayerState,
   M extends MessageMap = MessageMap,
   T extends string = string,
   P = object,
 > {
   /** The schema of every message type that this layer handles. */
-  readonly messages: { readonly [K in keyof M]: Schema };
+  readonly messages: { readonly [K in keyof M]: MessageSchema };
   /**
    * Schemas of messages that only other kinds of node handle, such as a service's replies to its
    * clients.
    */
-  readonly sends?: { readonly [type: string]: Schema };
+  readonly sends?: { readonly [type: string]: MessageSchema };
   /** Every timer that this layer may arm. */
   readonly timers: readonly T[];
   /** The failure detection timer, which the `timeout` command fires by default. */
   readonly suspect: T | '';
   /** Returns the volatile state and the initial `stable`. Must be pure. */
-  readonly init: Method<[env: Env<P>], S>;
+  readonly init: Method<[env: NodeEnv<P>], S>;
   /** Copies the scalars of the state and of `stable`; everything nested is shared. */
   readonly copyState: Method<[state: S], S>;
   readonly onStart: Method<[state: S, ctx: Context<M, T, P>]>;
@@ -314,30 +314,30 @@ export interface Part<
    * Called instead of `onStart` when the scenario sets an initial leader or logs. Without this
    * handler, such scenarios are rejected.
    */
-  readonly onSeat?: Method<[state: S, seating: Seating, ctx: Context<M, T, P>]>;
+  readonly onInitialState?: Method<[state: S, seating: InitialState, ctx: Context<M, T, P>]>;
   readonly on: {
     readonly [K in keyof M]: Method<[state: S, message: M[K], ctx: MessageContext<M, T, P>]>;
   };
   readonly timeouts: { readonly [K in T]: Method<[state: S, ctx: Context<M, T, P>, key: string]> };
   /** Handles a client request. Without this handler, the `request` command is skipped. */
-  readonly onRequest?: Method<[state: S, op: Op, ctx: Context<M, T, P>]>;
+  readonly onRequest?: Method<[state: S, op: ClientOperation, ctx: Context<M, T, P>]>;
   /** Named actions that a user can ask a node to perform, such as transfer, resign or release. */
   readonly actions?: {
     readonly [name: string]: Method<[state: S, args: Json, ctx: Context<M, T, P>]>;
   };
   /** Handlers for calls from the layer above, by name. */
   readonly calls?: {
-    readonly [name: string]: Method<[state: S, call: PartCall, ctx: Context<M, T, P>], Json>;
+    readonly [name: string]: Method<[state: S, call: LayerCall, ctx: Context<M, T, P>], Json>;
   };
   /** Handlers for events from the layer below, by name. */
   readonly ups?: {
-    readonly [name: string]: Method<[state: S, event: PartCall, ctx: Context<M, T, P>]>;
+    readonly [name: string]: Method<[state: S, event: LayerCall, ctx: Context<M, T, P>]>;
   };
   /**
    * Called on a node's last layer, within the same step, when the node's belief about the leader
    * changes.
    */
-  readonly onLeads?: Method<[state: S, leads: Leads, ctx: Context<M, T, P>]>;
+  readonly onLeads?: Method<[state: S, leads: LeaderBeliefChange, ctx: Context<M, T, P>]>;
   /**
    * True if this layer's links are FIFO and duplicate-free regardless of the scenario's settings.
    */
@@ -346,7 +346,7 @@ export interface Part<
    * Makes this layer's links connections that close when a process crashes. If omitted, peers are
    * not notified of crashes.
    */
-  readonly connection?: Connection<S, keyof M & string>;
+  readonly connection?: ConnectionSpec<S, keyof M & string>;
   /**
    * "Connection refused": the host's reply to a message that arrives after the process crashed. No
    * reply is sent if this is omitted or returns null, or if the host lost power.
@@ -374,7 +374,7 @@ export interface Part<
  * election.
  */
 export interface NodeKind {
-  readonly parts: { readonly [name: string]: Part };
+  readonly parts: { readonly [name: string]: ProtocolLayer };
   /** Layer names, outermost first. A layer's `down` calls the next layer in this list. */
   readonly order: readonly string[];
 }
@@ -386,13 +386,13 @@ export type VoterGroups = readonly (readonly NodeId[])[];
  * Determines when a node counts as the established leader: a majority follows it, its whole
  * connected component follows it, or a service has granted it leadership.
  */
-export type Mandate = 'majority' | 'component' | 'granted';
+export type LeadershipRule = 'majority' | 'component' | 'granted';
 
 /** The algorithm properties that a variant may override. */
-export type Variant = Partial<
+export type VariantOverrides = Partial<
   Pick<
     Algorithm,
-    | 'mandate'
+    | 'leadershipRule'
     | 'recovers'
     | 'quorum'
     | 'params'
@@ -400,17 +400,17 @@ export type Variant = Partial<
     | 'candidates'
     | 'otherNodes'
     | 'resolveParams'
-    | 'doubts'
+    | 'getParamWarnings'
     | 'authority'
     | 'storeLeader'
     | 'electionMessages'
     | 'rules'
-    | 'face'
+    | 'presentation'
   >
 >;
 
 /** A node that cannot become the leader, such as a client. */
-export interface OtherNode {
+export interface NonCandidateNode {
   readonly id: NodeId;
   /** A key of `Algorithm.kinds`. */
   readonly kind: string;
@@ -429,7 +429,7 @@ export interface RunningWorkload {
    * Computes the workload's metrics so far, for summaries. Each name indicates its unit: a count, a
    * ratio or milliseconds.
    */
-  readonly figures: (
+  readonly metrics: (
     world: WorldView,
     facts: readonly Fact[],
     us: Micros,
@@ -441,7 +441,7 @@ export interface RunningWorkload {
 }
 
 /** A workload that has been attached to an algorithm. */
-export interface WorkloadOnTop extends RunningWorkload {
+export interface AttachedWorkload extends RunningWorkload {
   /** Wire names of the workload's own messages, none of which is a vote or a promise. */
   readonly messages: readonly string[];
 }
@@ -453,7 +453,7 @@ export interface Algorithm {
   readonly version: number;
   /** A one-sentence summary, shown in the library and the CLI. */
   readonly idea: string;
-  readonly mandate: Mandate;
+  readonly leadershipRule: LeadershipRule;
   /**
    * False if the algorithm may never elect a leader again after faults stop, for example because
    * one message was lost. Checks then do not require a leader. If omitted, the algorithm recovers.
@@ -490,7 +490,7 @@ export interface Algorithm {
    * rules. `applyVariant` applies the overrides before a run. The algorithm's own `params` lists
    * the parameters of all variants.
    */
-  readonly variants?: { readonly [variant: string]: Variant };
+  readonly variants?: { readonly [variant: string]: VariantOverrides };
   readonly params: readonly ParamSpec[];
   /**
    * Node kinds by name, such as `replica` or `candidate`. `candidates` names the kind that can be
@@ -502,9 +502,9 @@ export interface Algorithm {
    * Returns the non-candidate nodes, such as a service's clients, from parameters in scenario units
    * with defaults filled in. They follow the candidates in list order and never lead.
    */
-  readonly otherNodes?: (params: { readonly [name: string]: Json }) => readonly OtherNode[];
+  readonly otherNodes?: (params: { readonly [name: string]: Json }) => readonly NonCandidateNode[];
   /** The attached workload, which adds its own layers and node kinds. */
-  readonly workload?: WorkloadOnTop;
+  readonly workload?: AttachedWorkload;
   /**
    * Converts validated parameters (times in milliseconds) to the form that handlers read
    * (microseconds).
@@ -514,7 +514,7 @@ export interface Algorithm {
    * Returns text keys of warnings for parameters that the real system rejects or that break its
    * guarantees. The scenario still runs. `doubt.noLeader` means that no leader can last.
    */
-  readonly doubts?: (params: object) => readonly string[];
+  readonly getParamWarnings?: (params: object) => readonly string[];
   /** Returns the node whose operations can currently take effect, according to ground truth. */
   readonly authority: (
     world: WorldView,
@@ -526,10 +526,10 @@ export interface Algorithm {
   readonly storeLeader?: (world: WorldView) => NodeId | null;
   /** The messages counted in an election's `protocolMessages`. If omitted, none are counted. */
   readonly electionMessages?: ElectionMessages;
-  readonly rules: readonly RuleText[];
+  readonly rules: readonly PseudocodeRule[];
   /** The conditions of its rules, for the Why panel. */
-  readonly guards?: Guards;
-  readonly face: Face;
+  readonly guards?: RuleConditionTable;
+  readonly presentation: Presentation;
   /** The generic properties to check, in addition to those in the algorithm's `properties/` folder. */
   readonly checks?: ElectionChecks;
 }
@@ -560,7 +560,7 @@ export interface Preset {
 }
 
 /** One numbered rule of an algorithm's pseudocode. */
-export interface RuleText {
+export interface PseudocodeRule {
   readonly id: string;
   /** Paper and section. */
   readonly source: string;
@@ -571,7 +571,7 @@ export interface RuleText {
 }
 
 /** One condition of a rule, as evaluated in a particular step. */
-export interface Guard {
+export interface RuleCondition {
   /** The condition as written in the pseudocode, such as `its term > currentTerm`. */
   readonly text: string;
   /**
@@ -587,4 +587,4 @@ export interface Guard {
  * which all hold exactly when the rule was applied (an empty list means it is unconditional).
  * Loaded on demand; runs do not depend on it.
  */
-export type Guards = { readonly [rule: string]: (step: Step) => readonly Guard[] | null };
+export type RuleConditionTable = { readonly [rule: string]: (step: Step) => readonly RuleCondition[] | null };

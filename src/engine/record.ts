@@ -2,9 +2,9 @@
  * Types that describe a run: events, steps, facts and ground truth. Re-exported by the protocol
  * module.
  */
-import type { AnyMessage, Attempt, Json, NodeId, PartState, Micros } from './protocol';
-import type { Missed } from './missed';
-import type { Deed, HeldKind, LinkRules } from '../scenario/types';
+import type { AnyMessage, Attempt, Json, NodeId, LayerState, Micros } from './protocol';
+import type { SkipReason } from './missed';
+import type { CommandAction, HeldEventKind, LinkRules } from '../scenario/types';
 
 /**
  * The kinds of event. `arrive`: a message reached a busy or paused node and is queued in its inbox
@@ -23,7 +23,7 @@ export type EventKind =
   | 'act';
 
 /** A message's current status or final outcome. `byHand` means that the user dropped it. */
-export type Fate =
+export type MessageFate =
   | 'flying'
   | 'waiting'
   | 'delivered'
@@ -34,7 +34,7 @@ export type Fate =
   | 'byHand';
 
 /** One send on one link. `name` is `n1>n2#14`, a duplicate's `n1>n2#14b`. */
-export interface Sent {
+export interface SendRecord {
   /** Index among all sends of the run. */
   readonly index: number;
   readonly name: string;
@@ -50,11 +50,11 @@ export interface Sent {
   /** Number of the event that delivered or dropped the message; -1 if neither has happened yet. */
   readonly endedBy: number;
   readonly endedUs: Micros;
-  readonly fate: Fate;
+  readonly fate: MessageFate;
 }
 
 /** A message in flight at the playhead. */
-export interface Flight {
+export interface InFlightMessage {
   readonly sent: number;
   readonly name: string;
   readonly from: NodeId;
@@ -70,7 +70,7 @@ export interface Flight {
 }
 
 /** An upcoming delivery, timer or disk write that the `hold` command covers or could cover. */
-export type Pending = {
+export type PendingEvent = {
   /** The node at which the event will happen. */
   readonly node: NodeId;
   /** Due time, in true time. May be in the past for a held event. */
@@ -78,7 +78,7 @@ export type Pending = {
   /** True if a hold covers the event, so that it will not happen until released. */
   readonly held: boolean;
 } & (
-  | { readonly what: 'message'; readonly flight: Flight }
+  | { readonly what: 'message'; readonly flight: InFlightMessage }
   | { readonly what: 'timer'; readonly timer: TimerView }
   | { readonly what: 'write' }
 );
@@ -121,19 +121,19 @@ export type Effect =
   | { readonly do: 'note'; readonly text: string };
 
 /** The named values that a rule condition examined. */
-export type Values = { readonly [name: string]: Json };
+export type ConditionValues = { readonly [name: string]: Json };
 
 /**
  * The result of one rule condition, as recorded by a handler. `given` is a preliminary condition,
  * `when` is the final one (the rule was applied if it holds), and `rule` is an unconditional
  * application.
  */
-export interface Reason {
+export interface RuleDecision {
   readonly rule: string;
   readonly part: string;
   readonly as: 'given' | 'when' | 'rule';
   readonly holds: boolean;
-  readonly values: Values;
+  readonly values: ConditionValues;
 }
 
 /**
@@ -144,22 +144,22 @@ export interface Step {
   readonly event: EventRecord;
   readonly node: NodeId | null;
   readonly part: string;
-  readonly before: PartState | null;
-  readonly after: PartState | null;
+  readonly before: LayerState | null;
+  readonly after: LayerState | null;
   /**
    * The states of all the node's layers, outermost first; null if no node acted. Absent if not
    * recorded.
    */
   readonly within?: {
-    readonly before: readonly PartState[] | null;
-    readonly after: readonly PartState[] | null;
+    readonly before: readonly LayerState[] | null;
+    readonly after: readonly LayerState[] | null;
   };
   readonly effects: readonly Effect[];
   /**
    * The handlers' rule decisions in order, with rule IDs as in `effects`. Absent unless the
    * observer asked for them.
    */
-  readonly reasons?: readonly Reason[];
+  readonly reasons?: readonly RuleDecision[];
   /** The message handled or dropped, with its sender. */
   readonly message: AnyMessage | null;
   readonly from: NodeId | null;
@@ -177,7 +177,7 @@ export interface Step {
 export type LinkName = string;
 
 /** Message types that are dropped at delivery between the given nodes. Null matches any node. */
-export interface Blocked {
+export interface BlockedMessages {
   readonly types: readonly string[];
   readonly from: readonly NodeId[] | null;
   readonly to: readonly NodeId[] | null;
@@ -219,7 +219,7 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       readonly delayUs?: { readonly min: Micros; readonly max: Micros };
     }
   /** Message types were blocked or unblocked. Holds all blocks now in effect. */
-  | { readonly fact: 'blocks'; readonly blocked: readonly Blocked[] }
+  | { readonly fact: 'blocks'; readonly blocked: readonly BlockedMessages[] }
   /** Parameters changed. Holds all current values, in scenario units. */
   | { readonly fact: 'params'; readonly params: { readonly [name: string]: Json } }
   /**
@@ -243,40 +243,40 @@ export type Fact = { readonly event: number; readonly us: Micros } & (
       readonly stuck: boolean;
     }
   /** A hold started, changed or ended. `kinds` is empty if it ended. */
-  | { readonly fact: 'holding'; readonly kinds: readonly HeldKind[] }
+  | { readonly fact: 'holding'; readonly kinds: readonly HeldEventKind[] }
   | { readonly fact: 'seated'; readonly node: NodeId; readonly attempt: Attempt }
   | {
       readonly fact: 'unseated';
       readonly node: NodeId;
       readonly attempt: Attempt;
-      readonly why: UnseatReason;
+      readonly why: LeadershipEndReason;
     }
   /** A node received the `request` or `act` command with this index but did not carry it out. */
   | {
       readonly fact: 'refused';
       readonly index: number;
       readonly node: NodeId;
-      readonly why: Missed;
+      readonly why: SkipReason;
     }
   | {
       readonly fact: 'command';
       readonly index: number;
-      readonly deed: Deed;
+      readonly deed: CommandAction;
       readonly targets: readonly NodeId[];
       readonly effect: 'done' | 'missed';
       /** The reason the command was skipped; empty if it took effect. */
-      readonly why: Missed | '';
+      readonly why: SkipReason | '';
       /** For a command on a single message, the index of that message's send. */
       readonly message?: number;
     }
 );
 
 /** The reason a leadership period ended. */
-export type UnseatReason = 'crashed' | 'steppedDown' | 'linksLost' | 'leaseLost';
+export type LeadershipEndReason = 'crashed' | 'steppedDown' | 'linksLost' | 'leaseLost';
 
 
 /** An established leader: a node that currently satisfies the algorithm's leadership rule. */
-export interface Seat {
+export interface Leadership {
   readonly node: NodeId;
   readonly attempt: Attempt;
   readonly sinceUs: Micros;
@@ -319,7 +319,7 @@ export interface NodeView {
    */
   readonly clock: { readonly localUs: Micros; readonly wallUs: Micros; readonly ppm: number };
   /** The outermost layer's state. Use `WorldView.part` for other layers. */
-  readonly state: PartState;
+  readonly state: LayerState;
   readonly inbox: number;
   readonly timers: readonly TimerView[];
   /** The on-disk copy of the outermost layer's `stable`. */
@@ -338,7 +338,7 @@ export interface WorldView {
   readonly candidates: readonly NodeId[];
   readonly node: (id: NodeId) => NodeView;
   /** Returns the state of a node's named layer. */
-  readonly part: (id: NodeId, part: string) => PartState;
+  readonly part: (id: NodeId, part: string) => LayerState;
   /** Returns the on-disk copy of a layer's `stable`. Not all views provide it. */
   readonly durable?: (id: NodeId, part: string) => object;
   /** True if the directed link is not cut. Message loss is ignored. */
@@ -348,8 +348,8 @@ export interface WorldView {
    * cut.
    */
   readonly groups: readonly (readonly NodeId[])[];
-  readonly seats: readonly Seat[];
+  readonly leaderships: readonly Leadership[];
   /** The kinds of event currently on hold; empty if there is no hold. */
-  readonly holding: readonly HeldKind[];
+  readonly holding: readonly HeldEventKind[];
   readonly params: object;
 }

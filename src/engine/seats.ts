@@ -4,22 +4,22 @@
  * identically in every replay.
  */
 import type { Actor } from './actor';
-import type { Links } from './links';
-import type { Algorithm, Seat, UnseatReason, Micros, WorldView } from './protocol';
+import type { NetworkLinks } from './links';
+import type { Algorithm, Leadership, LeadershipEndReason, Micros, WorldView } from './protocol';
 
 /** A node became (`seated`) or stopped being (`unseated`) an established leader. */
-export type SeatChange =
-  | { readonly seated: Seat }
-  | { readonly unseated: Seat; readonly why: UnseatReason };
+export type LeadershipChange =
+  | { readonly seated: Leadership }
+  | { readonly unseated: Leadership; readonly why: LeadershipEndReason };
 
-function linkedBothWays(links: Links, a: Actor, b: Actor): boolean {
+function isLinkedBothWays(links: NetworkLinks, a: Actor, b: Actor): boolean {
   return a === b || (!links.isCut(a.index, b.index) && !links.isCut(b.index, a.index));
 }
 
 /** Returns the running candidates with two-way links to `leader`, including the leader itself. */
-function component(actors: readonly Actor[], links: Links, leader: Actor): readonly Actor[] {
+function getReachableCandidates(actors: readonly Actor[], links: NetworkLinks, leader: Actor): readonly Actor[] {
   return actors.filter(
-    (actor) => actor.candidate && actor.up && linkedBothWays(links, leader, actor),
+    (actor) => actor.candidate && actor.up && isLinkedBothWays(links, leader, actor),
   );
 }
 
@@ -28,30 +28,30 @@ function component(actors: readonly Actor[], links: Links, leader: Actor): reado
  * defines groups.
  */
 function isMajority(
-  some: readonly Actor[],
+  supporters: readonly Actor[],
   algorithm: Algorithm,
   actors: readonly Actor[],
   leader: Actor,
   world: WorldView,
 ): boolean {
   const groups = algorithm.voters?.(world, leader.id) ?? null;
-  if (groups === null) return some.length * 2 > actors.filter((actor) => actor.candidate).length;
+  if (groups === null) return supporters.length * 2 > actors.filter((actor) => actor.candidate).length;
   return groups.every(
-    (group) => some.filter(({ id }) => group.includes(id)).length * 2 > group.length,
+    (group) => supporters.filter(({ id }) => group.includes(id)).length * 2 > group.length,
   );
 }
 
-function mayBeSeated(
+function satisfiesLeadershipRule(
   algorithm: Algorithm,
   actors: readonly Actor[],
-  links: Links,
+  links: NetworkLinks,
   leader: Actor,
   world: WorldView,
 ): boolean {
-  if (algorithm.mandate === 'granted') return algorithm.authority(world)?.leader === leader.id;
-  const near = component(actors, links, leader);
-  const believers = near.filter((actor) => actor.leader === leader.id);
-  if (algorithm.mandate === 'component') return believers.length === near.length;
+  if (algorithm.leadershipRule === 'granted') return algorithm.authority(world)?.leader === leader.id;
+  const reachable = getReachableCandidates(actors, links, leader);
+  const believers = reachable.filter((actor) => actor.leader === leader.id);
+  if (algorithm.leadershipRule === 'component') return believers.length === reachable.length;
   return isMajority(believers, algorithm, actors, leader, world);
 }
 
@@ -59,44 +59,44 @@ function mayBeSeated(
  * Returns the reason an established leader has lost its leadership, or null if it is still the
  * leader.
  */
-function lostBy(
+function findLeadershipEndReason(
   algorithm: Algorithm,
   actors: readonly Actor[],
-  links: Links,
-  seat: Seat,
+  links: NetworkLinks,
+  leadership: Leadership,
   world: WorldView,
-): UnseatReason | null {
-  const leader = actors.find((actor) => actor.id === seat.node);
+): LeadershipEndReason | null {
+  const leader = actors.find((actor) => actor.id === leadership.node);
   if (leader === undefined || !leader.up) return 'crashed';
-  if (leader.leader !== leader.id || leader.attempt !== seat.attempt) return 'steppedDown';
-  if (algorithm.mandate === 'granted') {
+  if (leader.leader !== leader.id || leader.attempt !== leadership.attempt) return 'steppedDown';
+  if (algorithm.leadershipRule === 'granted') {
     return algorithm.authority(world)?.leader === leader.id ? null : 'leaseLost';
   }
-  if (algorithm.mandate === 'component') return null;
-  const near = component(actors, links, leader);
-  return isMajority(near, algorithm, actors, leader, world) ? null : 'linksLost';
+  if (algorithm.leadershipRule === 'component') return null;
+  const reachable = getReachableCandidates(actors, links, leader);
+  return isMajority(reachable, algorithm, actors, leader, world) ? null : 'linksLost';
 }
 
 /** Returns the leaderships that ended, followed by those that began, each in list order. */
-export function reviewSeats(
+export function findLeadershipChanges(
   algorithm: Algorithm,
   actors: readonly Actor[],
-  links: Links,
-  seats: readonly Seat[],
+  links: NetworkLinks,
+  leaderships: readonly Leadership[],
   us: Micros,
   world: WorldView,
-): readonly SeatChange[] {
-  const changes: SeatChange[] = [];
+): readonly LeadershipChange[] {
+  const changes: LeadershipChange[] = [];
   const kept: string[] = [];
-  for (const seat of seats) {
-    const why = lostBy(algorithm, actors, links, seat, world);
-    if (why === null) kept.push(seat.node);
-    else changes.push({ unseated: seat, why });
+  for (const leadership of leaderships) {
+    const why = findLeadershipEndReason(algorithm, actors, links, leadership, world);
+    if (why === null) kept.push(leadership.node);
+    else changes.push({ unseated: leadership, why });
   }
   for (const actor of actors) {
     if (!actor.candidate || !actor.up || actor.leader !== actor.id || kept.includes(actor.id))
       continue;
-    if (!mayBeSeated(algorithm, actors, links, actor, world)) continue;
+    if (!satisfiesLeadershipRule(algorithm, actors, links, actor, world)) continue;
     changes.push({ seated: { node: actor.id, attempt: actor.attempt ?? 0, sinceUs: us } });
   }
   return changes;

@@ -1,22 +1,22 @@
 /** Tests the commands that change clocks, link settings, parameters and disks during a run. */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
-import type { Context, Part, TimerView } from './protocol';
-import { Driver, specOf } from './testing/driver';
-import { commands, run, spec } from './testing/runs';
-import { toy } from './testing/toy';
+import type { Context, ProtocolLayer, TimerView } from './protocol';
+import { ClusterDriver, createTestSpec } from './testing/driver';
+import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/runs';
+import { toyAlgorithm } from './testing/toy';
 import type { ToyState } from './testing/toy';
 
 /** Runs one node with a 100 ms timer, and changes its clock at 40 ms. */
-function clockRun(deed: { ppm?: number; jumpMs?: number }): {
+function runWithClockChange(change: { ppm?: number; jumpMs?: number }): {
   rangUs: number;
   shownUs: number;
   wallUs: number;
   timer: TimerView | undefined;
 } {
   const kernel = new Kernel({
-    ...specOf(toy, { nodes: 1, params: { waitMs: [100, 100] }, timers: true }),
-    commands: commands([{ atMs: 40, do: 'clock', node: 'n1', ...deed }]),
+    ...createTestSpec(toyAlgorithm, { nodes: 1, params: { waitMs: [100, 100] }, timers: true }),
+    commands: createTimedCommands([{ atMs: 40, do: 'clock', node: 'n1', ...change }]),
   });
   kernel.step();
   kernel.step();
@@ -28,35 +28,35 @@ function clockRun(deed: { ppm?: number; jumpMs?: number }): {
 
 describe('clock', () => {
   it("fires a timer sooner on a fast clock: 60 local ms at rate 1.5 take 40 ms", () => {
-    expect(clockRun({ ppm: 500_000 })).toMatchObject({ rangUs: 80_000, shownUs: 40_000 });
+    expect(runWithClockChange({ ppm: 500_000 })).toMatchObject({ rangUs: 80_000, shownUs: 40_000 });
   });
 
   it("fires a timer later on a slow clock, rounding up: 60 local ms at rate 0.7", () => {
-    const { rangUs } = clockRun({ ppm: -300_000 });
+    const { rangUs } = runWithClockChange({ ppm: -300_000 });
     expect(rangUs).toBe(40_000 + Math.ceil(60_000 / 0.7));
   });
 
   it("applies a jump to the wall clock but not to the monotonic clock or timers", () => {
     const unmoved = { rangUs: 100_000, shownUs: 40_000 };
-    expect(clockRun({ jumpMs: 250 })).toMatchObject({ ...unmoved, wallUs: 290_000 });
-    expect(clockRun({ jumpMs: -10 })).toMatchObject({ ...unmoved, wallUs: 30_000 });
+    expect(runWithClockChange({ jumpMs: 250 })).toMatchObject({ ...unmoved, wallUs: 290_000 });
+    expect(runWithClockChange({ jumpMs: -10 })).toMatchObject({ ...unmoved, wallUs: 30_000 });
   });
 
   it("shows a jump to a layer that reads the wall clock", () => {
-    const { node } = toy.kinds;
+    const { node } = toyAlgorithm.kinds;
     const seen: number[] = [];
-    const part: Part = {
-      ...(node?.parts['toy'] as Part),
+    const part: ProtocolLayer = {
+      ...(node?.parts['toy'] as ProtocolLayer),
       wallClock: ({ reads }: { reads: boolean }) => reads,
       onRequest: (_s, _op, ctx: Context) => void seen.push(ctx.now),
     };
     for (const reads of [true, false]) {
       const algorithm = {
-        ...toy,
+        ...toyAlgorithm,
         kinds: { node: { parts: { toy: part }, order: ['toy'] } },
         resolveParams: () => ({ reads, waitUs: [100, 100], beatUs: 1 }),
       };
-      const driver = new Driver(algorithm, { nodes: 1 });
+      const driver = new ClusterDriver(algorithm, { nodes: 1 });
       driver.do({ do: 'clock', node: 'n1', jumpMs: 60 }).request('n1', { get: 'x' });
       expect(driver.facts.find(({ fact }) => fact === 'clock')).toMatchObject({ readsWall: reads });
     }
@@ -65,8 +65,8 @@ describe('clock', () => {
 
   it("applies a rate change after a jump to the timer's remaining time", () => {
     const kernel = new Kernel({
-      ...specOf(toy, { nodes: 1, params: { waitMs: [100, 100] }, timers: true }),
-      commands: commands([
+      ...createTestSpec(toyAlgorithm, { nodes: 1, params: { waitMs: [100, 100] }, timers: true }),
+      commands: createTimedCommands([
         { atMs: 20, do: 'clock', node: 'n1', jumpMs: -500 },
         { atMs: 40, do: 'clock', node: 'n1', ppm: 500_000 },
         { atMs: 60, do: 'clock', node: 'n1', ppm: 0 },
@@ -81,7 +81,7 @@ describe('clock', () => {
 
 describe('set', () => {
   it("applies a parameter change at its next use and leaves armed timers unchanged", () => {
-    const driver = new Driver(toy, { nodes: 2, params: { waitMs: [100, 100] }, timers: true });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 2, params: { waitMs: [100, 100] }, timers: true });
     driver.advance(50_000).do({ do: 'set', params: { waitMs: 7 } });
     expect(driver.kernel.view.node('n1').timers[0]?.dueUs).toBe(100_000);
     driver.do({ do: 'crash', node: 'n2' }).do({ do: 'restart', node: 'n2' });
@@ -90,10 +90,10 @@ describe('set', () => {
   });
 
   it("changes the settings of one link only", () => {
-    const { trace } = run({
-      ...specOf(toy, { nodes: 3, timers: true, delayUs: 1000 }),
+    const { trace } = runKernelToEnd({
+      ...createTestSpec(toyAlgorithm, { nodes: 3, timers: true, delayUs: 1000 }),
       untilUs: 2_000_000,
-      commands: commands([{ atMs: 500, do: 'set', link: { from: 'n1', to: 'n2', loss: 1 } }]).map(
+      commands: createTimedCommands([{ atMs: 500, do: 'set', link: { from: 'n1', to: 'n2', loss: 1 } }]).map(
         (one) => ({ ...one, rules: { loss: 1 } }),
       ),
     });
@@ -107,11 +107,11 @@ describe('set', () => {
   });
 
   it("keeps new messages behind earlier ones after switching to FIFO", () => {
-    const wild = spec({ commands: commands([{ atMs: 300, do: 'set', network: { fifo: true } }]) });
-    const { trace, steps } = run({
-      ...wild,
-      link: { ...wild.link, delay: { dist: 'uniform', loUs: 1000, hiUs: 200_000 } },
-      commands: wild.commands.map((one) => ({ ...one, rules: { fifo: true } })),
+    const baseSpec = createFaultyToySpec({ commands: createTimedCommands([{ atMs: 300, do: 'set', network: { fifo: true } }]) });
+    const { trace, steps } = runKernelToEnd({
+      ...baseSpec,
+      link: { ...baseSpec.link, delay: { dist: 'uniform', loUs: 1000, hiUs: 200_000 } },
+      commands: baseSpec.commands.map((one) => ({ ...one, rules: { fifo: true } })),
     });
     const last = new Map<string, number>();
     let overtaken = 0;
@@ -133,7 +133,7 @@ describe('set', () => {
 
 describe('facts', () => {
   it("record the concrete links that a command affected, even if it named a role", () => {
-    const driver = new Driver(toy, { nodes: 3 }).hup('n2').settle();
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 }).hup('n2').settle();
     const seen = driver.facts.length;
     const delay = { dist: 'uniform', loUs: 2000, hiUs: 9000 } as const;
     driver
@@ -163,7 +163,7 @@ describe('facts', () => {
 
 describe('wipe', () => {
   it("erases the durable state that survives a crash", () => {
-    const driver = new Driver(toy, { nodes: 3 }).hup('n1').settle();
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3 }).hup('n1').settle();
     driver.do({ do: 'crash', node: 'n1' });
     expect(driver.state<ToyState>('n1').stable.claims).toBe(1);
     driver.do({ do: 'wipe', node: ['n1', 'n2'] });
@@ -179,7 +179,7 @@ describe('wipe', () => {
 
 describe('act', () => {
   it("performs a declared action and skips an unknown one", () => {
-    const driver = new Driver(toy, { nodes: 2 });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 });
     driver.do({ do: 'act', node: 'n2', action: 'shout', args: 'loud' });
     expect(driver.state<ToyState>('n2').heard).toBe(1000);
     expect(driver.steps.at(-1)).toMatchObject({ node: 'n2', event: { kind: 'act' } });
@@ -188,7 +188,7 @@ describe('act', () => {
   });
 
   it("is queued until a paused node resumes", () => {
-    const driver = new Driver(toy, { nodes: 2 }).do({ do: 'pause', node: 'n2' });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 2 }).do({ do: 'pause', node: 'n2' });
     driver.do({ do: 'act', node: 'n2', action: 'shout', args: null });
     expect(driver.state<ToyState>('n2').heard).toBe(0);
     driver.do({ do: 'resume', node: 'n2' });
@@ -202,7 +202,7 @@ describe('resume', () => {
     // A claim handled first resets the timer, so the order decides whether the timer fires.
     ['messages', ['deliver']],
   ] as const)("handles %s first if the pause requested it", (resumeFirst, kinds) => {
-    const live = new Driver(toy, { nodes: 2, delayUs: 1000, timers: true });
+    const live = new ClusterDriver(toyAlgorithm, { nodes: 2, delayUs: 1000, timers: true });
     live.do({ do: 'pause', node: 'n2', resumeFirst }).hup('n1').advance(400_000);
     const before = live.steps.length;
     live.do({ do: 'resume', node: 'n2' });
@@ -214,7 +214,7 @@ describe('resume', () => {
 
 describe('a node that has not started yet', () => {
   it("queues events until its restart and handles them right afterward", () => {
-    const driver = new Driver(toy, { nodes: 3, delayUs: 10_000 }).do({ do: 'hold' }).hup('n1');
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 }).do({ do: 'hold' }).hup('n1');
     driver.do({ do: 'crash', node: 'n2' }).advance(20_000);
     // Both commands run at the same timestamp, so the message is released before the node is back
     // up.
@@ -228,10 +228,10 @@ describe('a node that has not started yet', () => {
   });
 
   it('handles a request and a timeout at 0 ms after it starts', () => {
-    const { steps, facts } = run({
-      ...specOf(toy, { nodes: 2, timers: true }),
+    const { steps, facts } = runKernelToEnd({
+      ...createTestSpec(toyAlgorithm, { nodes: 2, timers: true }),
       untilUs: 10_000,
-      commands: commands([
+      commands: createTimedCommands([
         { atMs: 0, do: 'request', node: 'n1', op: { get: 'x' } },
         { atMs: 0, do: 'timeout', node: 'n2' },
       ]),
@@ -244,7 +244,7 @@ describe('a node that has not started yet', () => {
   });
 
   it("loses its inbox in a crash, even if it restarts immediately", () => {
-    const driver = new Driver(toy, { nodes: 3, delayUs: 10_000 }).do({ do: 'pause', node: 'n2' });
+    const driver = new ClusterDriver(toyAlgorithm, { nodes: 3, delayUs: 10_000 }).do({ do: 'pause', node: 'n2' });
     driver.hup('n1').advance(20_000);
     driver.doAll([
       { do: 'crash', node: 'n2' },

@@ -2,7 +2,7 @@
  * Types for the kernel's input: a scenario with all defaults filled in and all times in
  * microseconds.
  */
-import type { Algorithm, Json, NodeId, Seating, Micros } from './protocol';
+import type { Algorithm, Json, NodeId, InitialState, Micros } from './protocol';
 import type { Command } from '../scenario/types';
 
 /** A one-way delay distribution in microseconds. Each sample uses one random draw. */
@@ -74,7 +74,7 @@ export interface RunSpec {
   /** Overrides of `disk`, by node. */
   readonly disks: ReadonlyMap<NodeId, DiskSpec>;
   readonly clocks: ReadonlyMap<NodeId, { readonly ppm: number; readonly offsetUs: Micros }>;
-  readonly initial: { readonly timers: 'fresh' | 'random'; readonly seating: Seating | null };
+  readonly initial: { readonly timers: 'fresh' | 'random'; readonly state: InitialState | null };
   readonly commands: readonly CommandSpec[];
   /** The end time; null if the run has no end time. */
   readonly untilUs: Micros | null;
@@ -82,7 +82,7 @@ export interface RunSpec {
    * If true, timers are armed but fire only on command. For tests that drive a cluster step by
    * step.
    */
-  readonly timersNeverRing?: boolean;
+  readonly manualTimers?: boolean;
 }
 
 /** Incremented whenever the kernel's behavior changes. */

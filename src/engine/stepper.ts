@@ -3,20 +3,20 @@
  * Each method handles at most one event.
  */
 import { isBusy } from './actor';
-import type { Actor, Asked, Flying, Inboxed, PartRuntime, TimerSlot } from './actor';
-import type { PartContext } from './context';
-import { Effects } from './effects';
-import { textWord } from './hashing';
-import type { NodeId, Part, PartState, Step } from './protocol';
-import { reviewSeats } from './seats';
-import { FATE, KIND } from './trace';
-import type { Item, World } from './world';
+import type { Actor, ExternalRequest, MessageEnvelope, InboxItem, LayerRuntime, TimerSlot } from './actor';
+import type { LayerContext } from './context';
+import { EffectExecutor } from './effects';
+import { hashTextCached } from './hashing';
+import type { NodeId, ProtocolLayer, LayerState, Step } from './protocol';
+import { findLeadershipChanges } from './seats';
+import { FATE, EVENT_KIND } from './trace';
+import type { QueueItem, World } from './world';
 
 /** The states of an actor's layers, outermost first; null if no observer needs them. */
-type States = readonly PartState[] | null;
+type LayerStates = readonly LayerState[] | null;
 
-export class Stepper {
-  readonly effects: Effects;
+export class EventStepper {
+  readonly effects: EffectExecutor;
   /** True if the user or a hold determined when the current event happens. */
   private byHand = false;
   /**
@@ -26,8 +26,8 @@ export class Stepper {
   private readonly isGranted: boolean;
 
   constructor(private readonly world: World) {
-    this.effects = new Effects(world);
-    this.isGranted = world.spec.algorithm.mandate === 'granted';
+    this.effects = new EffectExecutor(world);
+    this.isGranted = world.spec.algorithm.leadershipRule === 'granted';
   }
 
 
@@ -48,18 +48,18 @@ export class Stepper {
   }
 
   /** Finishes an event in which no handler ran. */
-  finish(actor: Actor | null = null, flying: Flying | null = null): void {
-    this.reviewSeatsIfNeeded();
-    if (this.world.effects !== null) this.tell(actor, null, null, flying);
+  finish(actor: Actor | null = null, flying: MessageEnvelope | null = null): void {
+    this.updateLeadershipsIfNeeded();
+    if (this.world.effects !== null) this.notifyObserver(actor, null, null, flying);
   }
 
   /** Finishes an event in which a node acted. `before` is null unless an observer is attached. */
-  private finishStep(actor: Actor, before: States, flying: Flying | null): void {
-    this.reviewSeatsIfNeeded();
-    if (this.world.effects !== null) this.tell(actor, before, this.states(actor), flying);
+  private finishStep(actor: Actor, before: LayerStates, flying: MessageEnvelope | null): void {
+    this.updateLeadershipsIfNeeded();
+    if (this.world.effects !== null) this.notifyObserver(actor, before, this.states(actor), flying);
   }
 
-  private tell(actor: Actor | null, before: States, after: States, flying: Flying | null): void {
+  private notifyObserver(actor: Actor | null, before: LayerStates, after: LayerStates, flying: MessageEnvelope | null): void {
     const { world } = this;
     const trace = world.observer?.trace ?? null;
     const number = world.events - 1;
@@ -68,7 +68,7 @@ export class Stepper {
     world.effects = null;
     world.reasons = null;
     const step: Step = {
-      event: trace === null ? this.bareEvent(number) : trace.event(number),
+      event: trace === null ? this.createUntracedEvent(number) : trace.event(number),
       node: actor?.id ?? null,
       part: actor?.parts[0]?.name ?? '',
       before: before?.[0] ?? null,
@@ -88,26 +88,26 @@ export class Stepper {
   /**
    * Creates an event record for a replay without a trace. Only its number and time are meaningful.
    */
-  private bareEvent(number: number): Step['event'] {
+  private createUntracedEvent(number: number): Step['event'] {
     const nothing = { actor: null, message: null, timer: null, command: null } as const;
     return { number, us: this.world.us, kind: 'command', ...nothing, sends: [0, 0] };
   }
 
-  private reviewSeatsIfNeeded(): void {
-    if (this.world.seatsDirty || this.isGranted) this.changeSeats();
+  private updateLeadershipsIfNeeded(): void {
+    if (this.world.leadershipDirty || this.isGranted) this.updateLeaderships();
   }
 
-  private changeSeats(): void {
+  private updateLeaderships(): void {
     const { world } = this;
-    world.seatsDirty = false;
+    world.leadershipDirty = false;
     const { spec, actors, links, us } = world;
-    for (const change of reviewSeats(spec.algorithm, actors, links, world.seats, us, world.view)) {
+    for (const change of findLeadershipChanges(spec.algorithm, actors, links, world.leaderships, us, world.view)) {
       if ('seated' in change) {
-        world.seats = [...world.seats, change.seated];
+        world.leaderships = [...world.leaderships, change.seated];
         const { node, attempt } = change.seated;
         world.fact({ fact: 'seated', node, attempt });
       } else {
-        world.seats = world.seats.filter((seat) => seat !== change.unseated);
+        world.leaderships = world.leaderships.filter((leadership) => leadership !== change.unseated);
         const { node, attempt } = change.unseated;
         world.fact({ fact: 'unseated', node, attempt, why: change.why });
       }
@@ -118,68 +118,68 @@ export class Stepper {
    * Prepares the current event for a handler call. Returns the prior states if an observer is
    * attached.
    */
-  private open(actor: Actor): States {
+  private open(actor: Actor): LayerStates {
     const before = this.states(actor);
     this.effects.open(actor);
     return before;
   }
 
   /** Returns the current states of all layers, or null if no observer is attached. */
-  private states(actor: Actor): States {
+  private states(actor: Actor): LayerStates {
     if (this.world.effects === null) return null;
     const { parts } = actor;
-    return parts.length === 1 ? [(parts[0] as PartRuntime).state] : parts.map(({ state }) => state);
+    return parts.length === 1 ? [(parts[0] as LayerRuntime).state] : parts.map(({ state }) => state);
   }
 
   /** Finishes the step after its handler has returned. */
-  private close(actor: Actor, before: States, flying: Flying | null): void {
+  private close(actor: Actor, before: LayerStates, flying: MessageEnvelope | null): void {
     this.effects.close(actor);
     this.finishStep(actor, before, flying);
   }
 
   /** Runs a handler of the outermost layer as the current event's step. */
-  private handle(actor: Actor, invoke: (runtime: PartRuntime, ctx: PartContext) => void): void {
+  private handle(actor: Actor, invoke: (runtime: LayerRuntime, ctx: LayerContext) => void): void {
     const before = this.open(actor);
-    invoke(actor.parts[0] as PartRuntime, this.effects.contextOf(actor, 0));
+    invoke(actor.parts[0] as LayerRuntime, this.effects.contextOf(actor, 0));
     this.close(actor, before, null);
   }
 
 
   /** Handles an item that `DueItemFilter` accepted, as one event. */
-  handleItem(item: Item): void {
+  handleItem(item: QueueItem): void {
     const actor = this.world.actors[item.actor] as Actor;
     switch (item.due) {
       case 'message':
-        this.arrive(actor, item.flying as Flying);
+        this.arrive(actor, item.flying as MessageEnvelope);
         break;
       case 'timer':
-        this.ring(actor, item.slot);
+        this.fireTimer(actor, item.slot);
         break;
       case 'inbox':
-        this.nextOfInbox(actor);
+        this.handleNextInboxItem(actor);
         break;
       case 'written':
-        this.written(actor);
+        this.completeWrite(actor);
         break;
       case 'start':
         this.start(actor);
         break;
       case 'restart':
       case 'spawn':
-        this.begin(KIND.restart, actor, -1);
+        this.begin(EVENT_KIND.restart, actor, -1);
         if (item.due === 'spawn') this.world.revive(actor);
         actor.started = true;
         this.handle(actor, (runtime, ctx) => {
           runtime.part.onRestart(runtime.state, ctx);
-          this.alsoOnTop(actor, 'onRestart');
+          this.startWorkloadLayer(actor, 'onRestart');
         });
         this.drain(actor);
         break;
       case 'asked':
-        this.asked(actor, item.asked as Asked);
+        this.handleRequest(actor, item.asked as ExternalRequest);
         break;
       case 'resume':
-        this.begin(KIND.command, null, item.command);
+        this.begin(EVENT_KIND.command, null, item.command);
         this.resume(actor);
         this.finish();
         break;
@@ -190,31 +190,31 @@ export class Stepper {
    * Starts the workload's layer in the same step. The other layers do not know about it and cannot
    * start it.
    */
-  private alsoOnTop(actor: Actor, how: 'onStart' | 'onRestart'): void {
+  private startWorkloadLayer(actor: Actor, how: 'onStart' | 'onRestart'): void {
     const last = actor.parts.length - 1;
-    const { part, state } = actor.parts[last] as PartRuntime;
+    const { part, state } = actor.parts[last] as LayerRuntime;
     if (last > 0 && part.plain === true) part[how](state, this.effects.contextOf(actor, last));
   }
 
   private start(actor: Actor): void {
-    const { seating } = this.world.spec.initial;
-    this.begin(KIND.start, actor, -1);
+    const { state: initialState } = this.world.spec.initial;
+    this.begin(EVENT_KIND.start, actor, -1);
     this.world.starting = true;
     actor.started = true;
     this.handle(actor, (runtime, ctx) => {
       const { part } = runtime;
-      if (seating === null || part.onSeat === undefined) part.onStart(runtime.state, ctx);
-      else part.onSeat(runtime.state, seating, ctx);
-      this.alsoOnTop(actor, 'onStart');
+      if (initialState === null || part.onInitialState === undefined) part.onStart(runtime.state, ctx);
+      else part.onInitialState(runtime.state, initialState, ctx);
+      this.startWorkloadLayer(actor, 'onStart');
     });
     this.world.starting = false;
     this.drain(actor);
   }
 
 
-  private arrive(actor: Actor, flying: Flying): void {
+  private arrive(actor: Actor, flying: MessageEnvelope): void {
     const { world } = this;
-    if (flying.doom !== 0) return this.drop(actor, flying, flying.doom);
+    if (flying.plannedFate !== 0) return this.drop(actor, flying, flying.plannedFate);
     if (world.links.isCut(flying.from, flying.to)) return this.drop(actor, flying, FATE.cut);
     if (world.links.isBlocked(flying.from, flying.to, flying.type.wire)) {
       return this.drop(actor, flying, FATE.blocked);
@@ -226,7 +226,7 @@ export class Stepper {
     this.deliver(actor, flying);
   }
 
-  private beginMessage(kind: number, actor: Actor, flying: Flying): void {
+  private beginMessage(kind: number, actor: Actor, flying: MessageEnvelope): void {
     this.begin(kind, actor, flying.sent);
     this.byHand = flying.byHand;
     const { hash } = this.world;
@@ -235,40 +235,40 @@ export class Stepper {
     hash.word(flying.copy ? 1 : 0);
   }
 
-  private endMessage(flying: Flying, fate: number): void {
+  private endMessage(flying: MessageEnvelope, fate: number): void {
     if (flying.sent < 0) return;
     if (fate !== FATE.waiting) this.world.inFlight--;
     this.world.observer?.trace?.endSend(flying.sent, fate);
   }
 
-  private senderOf(flying: Flying): NodeId {
+  private senderOf(flying: MessageEnvelope): NodeId {
     return (this.world.actors[flying.from] as Actor).id;
   }
 
-  private drop(actor: Actor, flying: Flying, fate: number): void {
-    this.beginMessage(KIND.drop, actor, flying);
+  private drop(actor: Actor, flying: MessageEnvelope, fate: number): void {
+    this.beginMessage(EVENT_KIND.drop, actor, flying);
     this.world.hash.word(fate);
     this.world.links.breakConnection(flying.from, flying.to);
     this.endMessage(flying, fate);
     // A message with a planned fate reached the inbox before the crash, so its connection is closed
     // rather than refused.
-    const isRefused = fate === FATE.crashed && flying.doom === 0 && actor.isHostUp;
+    const isRefused = fate === FATE.crashed && flying.plannedFate === 0 && actor.isHostUp;
     if (isRefused) this.effects.refuseConnection(actor, flying);
     this.finish(actor, flying);
   }
 
-  private wait(actor: Actor, flying: Flying): void {
-    this.beginMessage(KIND.arrive, actor, flying);
+  private wait(actor: Actor, flying: MessageEnvelope): void {
+    this.beginMessage(EVENT_KIND.arrive, actor, flying);
     this.endMessage(flying, FATE.waiting);
     actor.inbox.push({ what: 'message', flying });
     this.finish(actor, flying);
   }
 
-  private deliver(actor: Actor, flying: Flying): void {
-    this.beginMessage(KIND.deliver, actor, flying);
+  private deliver(actor: Actor, flying: MessageEnvelope): void {
+    this.beginMessage(EVENT_KIND.deliver, actor, flying);
     this.endMessage(flying, FATE.delivered);
     const { message, type } = flying;
-    const runtime = actor.parts[flying.part] as PartRuntime;
+    const runtime = actor.parts[flying.part] as LayerRuntime;
     const handler = runtime.part === type.part ? type.handler : runtime.part.on[type.name];
     if (handler === undefined) throw new Error(`${actor.id} has no handler for ${message.type}`);
     const ctx = this.effects.contextOf(actor, flying.part);
@@ -283,24 +283,24 @@ export class Stepper {
   }
 
   /** The message that closes a connection still belongs to the old connection. */
-  private isOverNewConnection({ connection }: Part, flying: Flying): boolean {
+  private isOverNewConnection({ connection }: ProtocolLayer, flying: MessageEnvelope): boolean {
     if (flying.type.name === connection?.closed) return false;
     return this.world.links.isNewConnection(flying.from, flying.to);
   }
 
 
-  private ring(actor: Actor, index: number): void {
+  private fireTimer(actor: Actor, index: number): void {
     const slot = actor.slots[index] as TimerSlot;
     const { part, name, key } = slot;
     slot.armed = false;
     if (slot.entrySeq === slot.seq) slot.entrySeq = -1;
     const partName = actor.parts[part]?.name ?? '';
-    this.begin(KIND.timer, actor, this.world.observer?.trace?.timerId(partName, name, key) ?? -1);
+    this.begin(EVENT_KIND.timer, actor, this.world.observer?.trace?.timerId(partName, name, key) ?? -1);
     this.byHand = slot.byHand;
     slot.byHand = false;
     this.world.hash.word(slot.word);
-    if (key !== '') this.world.hash.word(textWord(key));
-    const runtime = actor.parts[part] as PartRuntime;
+    if (key !== '') this.world.hash.word(hashTextCached(key));
+    const runtime = actor.parts[part] as LayerRuntime;
     const handler = runtime.part.timeouts[name];
     if (handler === undefined) throw new Error(`${actor.id} has no handler for timer ${name}`);
     const before = this.open(actor);
@@ -308,8 +308,8 @@ export class Stepper {
     this.close(actor, before, null);
   }
 
-  private written(actor: Actor): void {
-    this.begin(KIND.written, actor, -1);
+  private completeWrite(actor: Actor): void {
+    this.begin(EVENT_KIND.written, actor, -1);
     const before = this.states(actor);
     this.effects.release(actor);
     this.drain(actor);
@@ -317,23 +317,23 @@ export class Stepper {
   }
 
   /** Passes a client request or named action to the node's outermost layer. */
-  private asked(actor: Actor, asked: Asked): void {
+  private handleRequest(actor: Actor, request: ExternalRequest): void {
     const { hash } = this.world;
-    if ('op' in asked) {
-      const { op } = asked;
-      this.begin(KIND.request, actor, -1);
-      for (const text of 'put' in op ? op.put : [op.get]) hash.word(textWord(text));
+    if ('op' in request) {
+      const { op } = request;
+      this.begin(EVENT_KIND.request, actor, -1);
+      for (const text of 'put' in op ? op.put : [op.get]) hash.word(hashTextCached(text));
       this.handle(actor, (runtime, ctx) => {
-        this.effects.command = asked.command;
+        this.effects.command = request.command;
         runtime.part.onRequest?.(runtime.state, op, ctx);
       });
       return;
     }
-    const { action, args } = asked;
-    this.begin(KIND.act, actor, -1);
-    hash.word(textWord(action));
+    const { action, args } = request;
+    this.begin(EVENT_KIND.act, actor, -1);
+    hash.word(hashTextCached(action));
     this.handle(actor, (runtime, ctx) => {
-      this.effects.command = asked.command;
+      this.effects.command = request.command;
       runtime.part.actions?.[action]?.(runtime.state, args, ctx);
     });
   }
@@ -346,22 +346,22 @@ export class Stepper {
     this.world.schedule(this.world.us, 'inbox', actor);
   }
 
-  private nextOfInbox(actor: Actor): void {
+  private handleNextInboxItem(actor: Actor): void {
     actor.draining = false;
-    const first = actor.inbox.shift() as Inboxed;
+    const first = actor.inbox.shift() as InboxItem;
     if (first.what === 'message' && first.flying.sent >= 0) this.world.instantBacklog++;
     switch (first.what) {
       case 'message':
         this.deliver(actor, first.flying);
         break;
       case 'timer':
-        this.ring(actor, first.slot);
+        this.fireTimer(actor, first.slot);
         break;
       case 'asked':
-        this.asked(actor, first.asked);
+        this.handleRequest(actor, first.asked);
         break;
       case 'written':
-        this.written(actor);
+        this.completeWrite(actor);
         break;
     }
     this.drain(actor);
@@ -371,12 +371,12 @@ export class Stepper {
   resume(actor: Actor): void {
     const first = actor.resumeFirst;
     actor.paused = false;
-    const rank = (item: Inboxed): number => {
+    const rank = (item: InboxItem): number => {
       if (item.what === 'written') return 0;
       return (item.what === 'timer') === (first === 'timers') ? 1 : 2;
     };
     actor.inbox = actor.inbox
-      .map((item, place) => ({ item, place }))
+      .map((item, position) => ({ item, place: position }))
       .sort((a, b) => rank(a.item) - rank(b.item) || a.place - b.place)
       .map(({ item }) => item);
     this.world.fact({ fact: 'resumed', node: actor.id });

@@ -3,10 +3,10 @@
  * 24 per send). Details such as fields, rules, notes and states are not stored; they are recomputed
  * by replay.
  */
-import type { EventKind, EventRecord, Fate, NodeId, Sent, Micros } from './protocol';
+import type { EventKind, EventRecord, MessageFate, NodeId, SendRecord, Micros } from './protocol';
 
 /** Numeric codes for event kinds. They are part of the trace hash, so append only. */
-export const KIND = {
+export const EVENT_KIND = {
   start: 0,
   deliver: 1,
   drop: 2,
@@ -18,7 +18,7 @@ export const KIND = {
   request: 8,
   act: 9,
 } as const;
-const KINDS: readonly EventKind[] = [
+const EVENT_KIND_NAMES: readonly EventKind[] = [
   'start',
   'deliver',
   'drop',
@@ -42,7 +42,7 @@ export const FATE = {
   blocked: 6,
   byHand: 7,
 } as const;
-const FATES: readonly Fate[] = [
+const FATE_NAMES: readonly MessageFate[] = [
   'flying',
   'waiting',
   'delivered',
@@ -57,15 +57,15 @@ const NO_ACTOR = 255;
 type Column = Float64Array | Int32Array | Uint32Array | Uint8Array;
 
 /** Columns double in size up to this length, and then grow by a quarter to limit unused memory. */
-const DOUBLES_UP_TO = 65_536;
+const MAX_DOUBLING_LENGTH = 65_536;
 
-function grown<C extends Column>(column: C, size: number): C {
+function growColumn<C extends Column>(column: C, size: number): C {
   const { length } = column;
   if (size <= length) return column;
-  const longer = length < DOUBLES_UP_TO ? 2 * length : length + (length >> 2);
-  const wider = new (column.constructor as new (n: number) => C)(Math.max(1024, longer));
-  wider.set(column as never);
-  return wider;
+  const newLength = length < MAX_DOUBLING_LENGTH ? 2 * length : length + (length >> 2);
+  const resized = new (column.constructor as new (n: number) => C)(Math.max(1024, newLength));
+  resized.set(column as never);
+  return resized;
 }
 
 /** Identifies a timer. Interned, so that events can refer to it by index. */
@@ -116,11 +116,11 @@ export class Trace {
 
   private growEvents(): void {
     const size = this.length;
-    this.time = grown(this.time, size);
-    this.kinds = grown(this.kinds, size);
-    this.actors = grown(this.actors, size);
-    this.refs = grown(this.refs, size);
-    this.firstSend = grown(this.firstSend, size);
+    this.time = growColumn(this.time, size);
+    this.kinds = growColumn(this.kinds, size);
+    this.actors = growColumn(this.actors, size);
+    this.refs = growColumn(this.refs, size);
+    this.firstSend = growColumn(this.firstSend, size);
   }
 
   /** Returns the interned ID under which a timer is stored in `refs`. */
@@ -162,16 +162,16 @@ export class Trace {
 
   private growSends(): void {
     const size = this.sends;
-    this.sendEvent = grown(this.sendEvent, size);
-    this.sendFrom = grown(this.sendFrom, size);
-    this.sendTo = grown(this.sendTo, size);
-    this.sendType = grown(this.sendType, size);
-    this.sendNumber = grown(this.sendNumber, size);
-    this.sendCopy = grown(this.sendCopy, size);
-    this.sendElection = grown(this.sendElection, size);
-    this.sendDue = grown(this.sendDue, size);
-    this.sendEnd = grown(this.sendEnd, size);
-    this.sendFate = grown(this.sendFate, size);
+    this.sendEvent = growColumn(this.sendEvent, size);
+    this.sendFrom = growColumn(this.sendFrom, size);
+    this.sendTo = growColumn(this.sendTo, size);
+    this.sendType = growColumn(this.sendType, size);
+    this.sendNumber = growColumn(this.sendNumber, size);
+    this.sendCopy = growColumn(this.sendCopy, size);
+    this.sendElection = growColumn(this.sendElection, size);
+    this.sendDue = growColumn(this.sendDue, size);
+    this.sendEnd = growColumn(this.sendEnd, size);
+    this.sendFate = growColumn(this.sendFate, size);
   }
 
   markElectionMessage(sent: number): void {
@@ -202,7 +202,7 @@ export class Trace {
     // Messages that had reached an inbox before the truncation point are queued again.
     for (let event = 0; event < events; event++) {
       const sent = this.refs[event] as number;
-      if (this.kinds[event] !== KIND.arrive || sent < 0) continue;
+      if (this.kinds[event] !== EVENT_KIND.arrive || sent < 0) continue;
       if (this.sendFate[sent] !== FATE.flying) continue;
       this.sendFate[sent] = FATE.waiting;
       this.sendEnd[sent] = event;
@@ -215,7 +215,7 @@ export class Trace {
   }
 
   kind(event: number): EventKind {
-    return KINDS[this.kinds[event] as number] as EventKind;
+    return EVENT_KIND_NAMES[this.kinds[event] as number] as EventKind;
   }
 
   actorOf(event: number): number {
@@ -225,13 +225,13 @@ export class Trace {
 
   messageOf(event: number): number {
     const kind = this.kind(event);
-    const carries = kind === 'deliver' || kind === 'drop' || kind === 'arrive';
-    return carries ? (this.refs[event] as number) : -1;
+    const hasMessage = kind === 'deliver' || kind === 'drop' || kind === 'arrive';
+    return hasMessage ? (this.refs[event] as number) : -1;
   }
 
   /** Returns a message's current fate. Cheaper than `sent`. */
-  fateOf(sent: number): Fate {
-    return FATES[this.sendFate[sent] as number] as Fate;
+  fateOf(sent: number): MessageFate {
+    return FATE_NAMES[this.sendFate[sent] as number] as MessageFate;
   }
 
   /** Returns a message's send time. Cheaper than `sent`. */
@@ -286,18 +286,18 @@ export class Trace {
     };
   }
 
-  sent(index: number): Sent {
+  sent(index: number): SendRecord {
     if (!(index >= 0 && index < this.sends)) {
       throw new RangeError(`Message ${index} is outside the run of ${this.sends} messages`);
     }
     const from = this.ids[this.sendFrom[index] as number] as string;
     const to = this.ids[this.sendTo[index] as number] as string;
-    const fate = FATES[this.sendFate[index] as number] as Fate;
+    const fate = FATE_NAMES[this.sendFate[index] as number] as MessageFate;
     const sentBy = this.sendEvent[index] as number;
     const ended = fate === 'flying' || fate === 'waiting' ? -1 : (this.sendEnd[index] as number);
     return {
       index,
-      name: messageName(from, to, this.sendNumber[index] as number, this.sendCopy[index] === 1),
+      name: formatMessageName(from, to, this.sendNumber[index] as number, this.sendCopy[index] === 1),
       from,
       to,
       type: this.types[this.sendType[index] as number] as string,
@@ -312,6 +312,6 @@ export class Trace {
 }
 
 /** Formats a message name such as `n1>n2#14`, or `n1>n2#14b` for a duplicate. */
-export function messageName(from: NodeId, to: NodeId, number: number, copy: boolean): string {
+export function formatMessageName(from: NodeId, to: NodeId, number: number, copy: boolean): string {
   return `${from}>${to}#${number}${copy ? 'b' : ''}`;
 }

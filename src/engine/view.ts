@@ -2,37 +2,37 @@
  * Live, read-only views of the kernel's world and nodes. They copy nothing, so they are free until
  * read and always show the current state.
  */
-import { localNow } from './actor';
-import type { Actor, PartRuntime } from './actor';
-import type { Holding } from './holding';
-import type { Links } from './links';
+import { getLocalTime } from './actor';
+import type { Actor, LayerRuntime } from './actor';
+import type { HeldEvents } from './holding';
+import type { NetworkLinks } from './links';
 import type {
   Attempt,
   NodeId,
   NodeView,
-  PartState,
-  Seat,
+  LayerState,
+  Leadership,
   TimerView,
   Micros,
   WorldView,
 } from './protocol';
-import type { HeldKind } from '../scenario/types';
+import type { HeldEventKind } from '../scenario/types';
 
 /** The kernel state that the views read. */
-export interface Viewed {
+export interface WorldViewSource {
   readonly us: Micros;
   readonly events: number;
   readonly actors: readonly Actor[];
-  readonly links: Links;
-  readonly seats: readonly Seat[];
-  readonly holding: Holding;
+  readonly links: NetworkLinks;
+  readonly leaderships: readonly Leadership[];
+  readonly holding: HeldEvents;
   readonly params: object;
 }
 
 class ActorView implements NodeView {
   constructor(
     private readonly actor: Actor,
-    private readonly kernel: Viewed,
+    private readonly kernel: WorldViewSource,
   ) {}
 
   get id(): NodeId {
@@ -73,10 +73,10 @@ class ActorView implements NodeView {
   }
   get clock(): NodeView['clock'] {
     const { ppm, aheadUs } = this.actor.clock;
-    const localUs = localNow(this.actor, this.kernel.us);
+    const localUs = getLocalTime(this.actor, this.kernel.us);
     return { localUs, wallUs: localUs + aheadUs, ppm };
   }
-  get state(): PartState {
+  get state(): LayerState {
     return (this.actor.parts[0] as (typeof this.actor.parts)[number]).state;
   }
   get durable(): object {
@@ -97,13 +97,13 @@ class ActorView implements NodeView {
 }
 
 /** A view of the kernel's current ground truth. */
-export class LiveWorld implements WorldView {
+export class LiveWorldView implements WorldView {
   readonly ids: readonly NodeId[];
   readonly candidates: readonly NodeId[];
   private readonly views: readonly ActorView[];
   private readonly indices = new Map<NodeId, number>();
 
-  constructor(private readonly kernel: Viewed) {
+  constructor(private readonly kernel: WorldViewSource) {
     const { actors } = kernel;
     this.ids = actors.map((actor) => actor.id);
     this.candidates = actors.filter((actor) => actor.candidate).map((actor) => actor.id);
@@ -125,10 +125,10 @@ export class LiveWorld implements WorldView {
   get groups(): readonly (readonly NodeId[])[] {
     return this.kernel.links.groups();
   }
-  get seats(): readonly Seat[] {
-    return this.kernel.seats;
+  get leaderships(): readonly Leadership[] {
+    return this.kernel.leaderships;
   }
-  get holding(): readonly HeldKind[] {
+  get holding(): readonly HeldEventKind[] {
     return this.kernel.holding.kinds;
   }
   get params(): object {
@@ -141,14 +141,14 @@ export class LiveWorld implements WorldView {
     return view;
   };
 
-  private runtime(id: NodeId, part: string): PartRuntime {
+  private runtime(id: NodeId, part: string): LayerRuntime {
     const actor = this.kernel.actors[this.indices.get(id) ?? -1];
     const runtime = actor?.parts.find((candidate) => candidate.name === part);
     if (runtime === undefined) throw new RangeError(`Node ${id} has no part named ${part}`);
     return runtime;
   }
 
-  readonly part = (id: NodeId, part: string): PartState => this.runtime(id, part).state;
+  readonly part = (id: NodeId, part: string): LayerState => this.runtime(id, part).state;
 
   readonly durable = (id: NodeId, part: string): object => this.runtime(id, part).durable;
 

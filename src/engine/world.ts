@@ -2,26 +2,26 @@
  * The mutable state of a run: actors, links, event queue, time, established leaders and hash.
  * `EventStepper` and `CommandExecutor` decide what events do.
  */
-import { Sink } from '../lib/hash';
+import { RollingHash } from '../lib/hash';
 import type { HashState } from '../lib/hash';
-import { Queue } from '../lib/queue';
-import { Stream } from '../lib/random';
-import type { StreamState } from '../lib/random';
-import { loadActor, makeActor, saveActor } from './actor';
-import type { Actor, ActorState, Asked, Flying, TimerSlot } from './actor';
-import { Holding } from './holding';
-import type { HoldingState } from './holding';
-import { Links } from './links';
-import type { LinksState } from './links';
-import type { Effect, Fact, Json, Reason, Seat, Step, Micros } from './protocol';
+import { PriorityQueue } from '../lib/queue';
+import { RandomStream } from '../lib/random';
+import type { RandomStreamState } from '../lib/random';
+import { loadActor, createActor, saveActor } from './actor';
+import type { Actor, ActorState, ExternalRequest, MessageEnvelope, TimerSlot } from './actor';
+import { HeldEvents } from './holding';
+import type { HeldEventsState } from './holding';
+import { NetworkLinks } from './links';
+import type { NetworkLinksState } from './links';
+import type { Effect, Fact, Json, RuleDecision, Leadership, Step, Micros } from './protocol';
 import type { RunSpec } from './spec';
 import type { Trace } from './trace';
-import { LiveWorld } from './view';
+import { LiveWorldView } from './view';
 
 /**
  * The kind of a queue item. This differs from `EventKind` because some items never become events.
  */
-export type Due =
+export type QueueItemKind =
   | 'start'
   | 'message'
   | 'timer'
@@ -33,18 +33,18 @@ export type Due =
   | 'resume';
 
 /** An entry in the event queue. Immutable, so snapshots can share it. */
-export interface Item {
+export interface QueueItem {
   readonly time: Micros;
   readonly seq: number;
-  readonly due: Due;
+  readonly due: QueueItemKind;
   /** Index of the actor. */
   readonly actor: number;
-  readonly flying: Flying | null;
+  readonly flying: MessageEnvelope | null;
   /**
    * The timer slot for `timer`, the pause number for `resume`, or the write number for `written`.
    */
   readonly slot: number;
-  readonly asked: Asked | null;
+  readonly asked: ExternalRequest | null;
   /**
    * The actor's incarnation when the item was scheduled. Items from an earlier incarnation are
    * stale.
@@ -77,14 +77,14 @@ export interface Observer {
 }
 
 /** A fact before its event number and time are added. */
-export type BareFact = Fact extends infer F
+export type UnstampedFact = Fact extends infer F
   ? F extends Fact
     ? Omit<F, 'event' | 'us'>
     : never
   : never;
 
 /** Shared by snapshots, because their sets are nearly always empty. */
-const NONE: ReadonlySet<number> = new Set();
+const EMPTY_SET: ReadonlySet<number> = new Set();
 
 /** A snapshot of the world's mutable state. */
 export interface WorldState {
@@ -95,19 +95,19 @@ export interface WorldState {
   readonly sendCount: number;
   readonly inFlight: number;
   readonly seq: number;
-  readonly seats: readonly Seat[];
+  readonly leaderships: readonly Leadership[];
   readonly lastCrashed: number;
-  readonly seatsDirty: boolean;
+  readonly leadershipDirty: boolean;
   readonly hash: HashState;
-  readonly init: StreamState;
-  readonly links: LinksState;
-  readonly holding: HoldingState;
+  readonly init: RandomStreamState;
+  readonly links: NetworkLinksState;
+  readonly holding: HeldEventsState;
   readonly voided: ReadonlySet<number>;
   readonly given: { readonly [name: string]: Json };
   readonly params: object;
   readonly actors: readonly ActorState[];
-  readonly queue: readonly Item[];
-  readonly immediate: readonly Item[];
+  readonly queue: readonly QueueItem[];
+  readonly immediate: readonly QueueItem[];
   readonly earlyTimeouts: readonly EarlyTimeout[];
 }
 
@@ -125,8 +125,8 @@ export class World {
   sendCount = 0;
   /** Messages between nodes that were sent and have been neither delivered nor dropped. */
   inFlight = 0;
-  seats: readonly Seat[] = [];
-  seatsDirty = false;
+  leaderships: readonly Leadership[] = [];
+  leadershipDirty = false;
   /** Index of the actor that crashed last; -1: none yet. */
   lastCrashed = -1;
   /** True while an `onStart` handler runs: the first timers may be drawn at random. */
@@ -135,13 +135,13 @@ export class World {
   /** Effects of the current step; null unless an observer needs them. */
   effects: Effect[] | null = null;
   /** Rule decisions of the current step; null unless the observer asked for them. */
-  reasons: Reason[] | null = null;
+  reasons: RuleDecision[] | null = null;
   /** Items due at the current timestamp, which are handled before anything in the queue. */
-  immediate: Item[] = [];
+  immediate: QueueItem[] = [];
   /** Replaced, never mutated, so that snapshots can share it. */
   earlyTimeouts: readonly EarlyTimeout[] = [];
-  readonly queue = new Queue<Item>();
-  readonly holding = new Holding();
+  readonly queue = new PriorityQueue<QueueItem>();
+  readonly holding = new HeldEvents();
   /**
    * Sequence numbers of queue entries that were canceled because the user dropped or rescheduled
    * their message.
@@ -153,23 +153,23 @@ export class World {
    */
   given: { readonly [name: string]: Json };
   params: object;
-  readonly hash = new Sink();
-  readonly init: Stream;
-  readonly links: Links;
+  readonly hash = new RollingHash();
+  readonly init: RandomStream;
+  readonly links: NetworkLinks;
   readonly actors: readonly Actor[];
-  readonly view: LiveWorld;
+  readonly view: LiveWorldView;
   private seq = 0;
 
   constructor(readonly spec: RunSpec) {
     this.given = spec.given;
     this.params = spec.params;
-    this.actors = spec.actors.map((actor, index) => makeActor(spec, actor, index, this));
-    this.links = new Links(
+    this.actors = spec.actors.map((actor, index) => createActor(spec, actor, index, this));
+    this.links = new NetworkLinks(
       this.actors.map((actor) => actor.id),
       spec,
     );
-    this.init = new Stream(`${spec.seed}/init`);
-    this.view = new LiveWorld(this);
+    this.init = new RandomStream(`${spec.seed}/init`);
+    this.view = new LiveWorldView(this);
   }
 
   /** Returns the next sequence number, which breaks ties between items due at the same time. */
@@ -178,12 +178,12 @@ export class World {
   }
 
   /** Queues an item at `time`, after all items already due at that time. */
-  schedule(time: Micros, due: Due, actor: Actor, slot = -1, command = -1): void {
+  schedule(time: Micros, due: QueueItemKind, actor: Actor, slot = -1, command = -1): void {
     this.queue.push(this.item(time, this.seq++, due, actor, null, slot, null, command));
   }
 
   /** Queues the arrival or loss of a message. */
-  scheduleMessage(time: Micros, actor: Actor, flying: Flying): void {
+  scheduleMessage(time: Micros, actor: Actor, flying: MessageEnvelope): void {
     this.queue.push(this.item(time, this.seq++, 'message', actor, flying, -1, null, -1));
   }
 
@@ -193,18 +193,18 @@ export class World {
   }
 
   /** Schedules a message at the current time, ahead of the queue. */
-  messageNow(actor: Actor, flying: Flying): void {
+  scheduleMessageNow(actor: Actor, flying: MessageEnvelope): void {
     this.immediate.push(this.item(this.us, this.seq++, 'message', actor, flying, -1, null, -1));
   }
 
   /** Schedules a message at the current time, exempt from any hold. */
-  messageReleased(actor: Actor, flying: Flying): void {
-    this.holding.letGo(this.seq);
-    this.messageNow(actor, flying);
+  releaseMessage(actor: Actor, flying: MessageEnvelope): void {
+    this.holding.exempt(this.seq);
+    this.scheduleMessageNow(actor, flying);
   }
 
   /** Schedules a timer to fire at the current time, even if it is unarmed or covered by a hold. */
-  timerNow(actor: Actor, index: number): void {
+  fireTimerNow(actor: Actor, index: number): void {
     const slot = actor.slots[index] as TimerSlot;
     const seq = this.seq++;
     slot.armed = true;
@@ -213,7 +213,7 @@ export class World {
     slot.seq = seq;
     slot.entryUs = this.us;
     slot.entrySeq = seq;
-    this.holding.letGo(seq);
+    this.holding.exempt(seq);
     this.immediate.push(this.item(this.us, seq, 'timer', actor, null, index, null, -1));
   }
 
@@ -226,15 +226,15 @@ export class World {
     const waiting: EarlyTimeout[] = [];
     for (const early of this.earlyTimeouts) {
       const actor = this.actors[early.actor] as Actor;
-      if (actor.writing === null) this.timerNow(actor, early.slot);
+      if (actor.writing === null) this.fireTimerNow(actor, early.slot);
       else waiting.push(early);
     }
     this.earlyTimeouts = waiting;
   }
 
   /** Requeues an item that was put on hold before its due time, and exempts it from the hold. */
-  putBack(item: Item): void {
-    this.holding.letGo(item.seq);
+  putBack(item: QueueItem): void {
+    this.holding.exempt(item.seq);
     const slot = this.actors[item.actor]?.slots[item.slot];
     if (item.due === 'timer' && slot?.seq === item.seq) {
       slot.entryUs = item.time;
@@ -244,32 +244,32 @@ export class World {
   }
 
   /** Schedules a held disk write to complete at the current time. */
-  writtenReleased(held: Item): void {
-    this.holding.letGo(this.seq);
+  releaseWrite(held: QueueItem): void {
+    this.holding.exempt(this.seq);
     this.immediate.push({ ...held, time: this.us, seq: this.seq++ });
   }
 
   /** Schedules a restart or request at the current time, ahead of the queue. */
-  soon(due: Due, actor: Actor, asked: Asked | null = null): void {
-    this.immediate.push(this.item(this.us, this.seq++, due, actor, null, -1, asked, -1));
+  scheduleImmediate(due: QueueItemKind, actor: Actor, request: ExternalRequest | null = null): void {
+    this.immediate.push(this.item(this.us, this.seq++, due, actor, null, -1, request, -1));
   }
 
   private item(
     time: Micros,
     seq: number,
-    due: Due,
+    due: QueueItemKind,
     actor: Actor,
-    flying: Flying | null,
+    flying: MessageEnvelope | null,
     slot: number,
-    asked: Asked | null,
+    request: ExternalRequest | null,
     command: number,
-  ): Item {
+  ): QueueItem {
     const { index, incarnation } = actor;
-    return { time, seq, due, actor: index, flying, slot, asked, incarnation, command };
+    return { time, seq, due, actor: index, flying, slot, asked: request, incarnation, command };
   }
 
   /** Discards a node's in-memory state, keeping only what is on its disk. */
-  forget(actor: Actor): void {
+  resetVolatileState(actor: Actor): void {
     for (const runtime of actor.parts) {
       runtime.state = runtime.part.init(runtime.env);
       runtime.state.stable = { ...runtime.durable };
@@ -281,8 +281,8 @@ export class World {
     actor.up = true;
     actor.role = '';
     actor.incarnation++;
-    this.forget(actor);
-    this.seatsDirty = true;
+    this.resetVolatileState(actor);
+    this.leadershipDirty = true;
     this.fact({ fact: 'up', node: actor.id });
   }
 
@@ -290,8 +290,8 @@ export class World {
    * Stamps a fact with the current event and passes it to the observer. Mutates the argument, so
    * callers must pass a fresh object.
    */
-  fact(bare: BareFact): void {
-    const fact = bare as BareFact & { event: number; us: Micros };
+  fact(unstamped: UnstampedFact): void {
+    const fact = unstamped as UnstampedFact & { event: number; us: Micros };
     fact.event = this.events - 1;
     fact.us = this.us;
     this.observer?.facts?.push(fact);
@@ -306,14 +306,14 @@ export class World {
       sendCount: this.sendCount,
       inFlight: this.inFlight,
       seq: this.seq,
-      seats: this.seats,
+      leaderships: this.leaderships,
       lastCrashed: this.lastCrashed,
-      seatsDirty: this.seatsDirty,
+      leadershipDirty: this.leadershipDirty,
       hash: this.hash.save(),
       init: this.init.save(),
       links: this.links.save(),
       holding: this.holding.save(),
-      voided: this.voided.size === 0 ? NONE : new Set(this.voided),
+      voided: this.voided.size === 0 ? EMPTY_SET : new Set(this.voided),
       given: this.given,
       params: this.params,
       actors: this.actors.map(saveActor),
@@ -331,9 +331,9 @@ export class World {
     this.sendCount = state.sendCount;
     this.inFlight = state.inFlight;
     this.seq = state.seq;
-    this.seats = state.seats;
+    this.leaderships = state.leaderships;
     this.lastCrashed = state.lastCrashed;
-    this.seatsDirty = state.seatsDirty;
+    this.leadershipDirty = state.leadershipDirty;
     this.hash.load(state.hash);
     this.init.load(state.init);
     this.links.load(state.links);

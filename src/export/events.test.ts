@@ -4,26 +4,26 @@ import { DomUtils, parseDocument } from 'htmlparser2';
 import mermaid from 'mermaid';
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../scenario/types';
-import { sessionOf } from '../scene/testing/runs';
+import { createTestSession } from '../scene/testing/runs';
 import type { Session } from '../session/types';
-import type { EventsWish } from './events';
-import { eventLines } from './events';
-import { escapeText } from './sequence';
+import type { EventLogOptions } from './events';
+import { formatEventLog } from './events';
+import { escapeMermaidText } from './sequence';
 
-async function crashed(more: object = {}): Promise<Session> {
+async function createCrashSession(more: object = {}): Promise<Session> {
   const commands = [{ atMs: 1000, do: 'crash' as const, node: 'leader' }];
-  const run = await sessionOf({ commands, ...more });
+  const run = await createTestSession({ commands, ...more });
   run.seekUs(3_000_000);
   return run;
 }
 
 const RANGE = { fromUs: 990_000, toUs: 1_300_000 };
-const lines = (run: Session, format: EventsWish['format'], all = false): readonly string[] =>
-  eventLines(run, { format, range: RANGE, all });
+const lines = (run: Session, format: EventLogOptions['format'], all = false): readonly string[] =>
+  formatEventLog(run, { format, range: RANGE, all });
 
 describe('a sequence diagram', () => {
   it("has an arrow for each non-routine message and a note for each key event", async () => {
-    const run = await crashed();
+    const run = await createCrashSession();
     const diagram = lines(run, 'mermaid');
     expect(diagram[0]).toBe('sequenceDiagram');
     expect(diagram.filter((line) => /^ {4}participant p\d as n\d$/.test(line))).toHaveLength(5);
@@ -37,21 +37,21 @@ describe('a sequence diagram', () => {
   });
 
   it("does not depend on the playhead position", async () => {
-    const run = await crashed();
-    const whole = lines(run, 'mermaid');
+    const run = await createCrashSession();
+    const fullDiagram = lines(run, 'mermaid');
     for (const us of [0, 1_000_000, 1_214_000]) {
       run.seekUs(us);
-      expect(lines(run, 'mermaid')).toEqual(whole);
+      expect(lines(run, 'mermaid')).toEqual(fullDiagram);
     }
   });
 
   it('leaves out the messages that a node sends to itself', async () => {
-    const run = await sessionOf({ algorithm: 'zookeeper-fle', nodes: 3 });
+    const run = await createTestSession({ algorithm: 'zookeeper-fle', nodes: 3 });
     run.seekUs(500_000);
     const range = { fromUs: 0, toUs: 500_000 };
-    const events = eventLines(run, { format: 'ndjson', range, all: true });
+    const events = formatEventLog(run, { format: 'ndjson', range, all: true });
     expect(events.some((line) => /"kind":"deliver","node":"\w+","effects"/.test(line))).toBe(true);
-    const diagram = eventLines(run, { format: 'mermaid', range, all: true }).join('\n');
+    const diagram = formatEventLog(run, { format: 'mermaid', range, all: true }).join('\n');
     expect(diagram).toMatch(/p1->>p2/);
     expect(diagram).not.toMatch(/(p\d)--?>>\1/);
     await expect(mermaid.parse(diagram)).resolves.toMatchObject({ warnings: [] });
@@ -66,14 +66,14 @@ describe('a sequence diagram', () => {
     'two\nlines:',
     ' ',
   ])('shows the title %j as it was written', async (name) => {
-    const diagram = lines(await crashed({ name }), 'mermaid').join('\n');
+    const diagram = lines(await createCrashSession({ name }), 'mermaid').join('\n');
     const expected = name.trim() === '' ? [] : [name.replace('\n', ' ')];
     expect(await renderTexts(diagram, 'sequenceTitle')).toEqual(expected);
   });
 
   it('shows nodes that are named like Mermaid keywords', async () => {
     const ids = ['end', 'loop', 'Note', 'participant', 'style', 'classDef', 'title', 'as', 'a--x'];
-    const run = await crashed({ nodes: ids.map((id) => ({ id })) });
+    const run = await createCrashSession({ nodes: ids.map((id) => ({ id })) });
     const diagram = lines(run, 'mermaid', true).join('\n');
     expect(new Set(await renderTexts(diagram, 'actor'))).toEqual(new Set(ids));
   });
@@ -84,7 +84,7 @@ describe('a sequence diagram', () => {
     const texts = fc.array(piece, { minLength: 1 }).map((pieces) => pieces.join(''));
     const isIntact = fc.asyncProperty(texts, async (text) => {
       fc.pre(text.trim() !== '');
-      const escaped = escapeText(text);
+      const escaped = escapeMermaidText(text);
       const diagram = `sequenceDiagram\ntitle: ${escaped}\na->>b: ${escaped}\nNote over a,b: ${escaped}`;
       const shown = text.replace(/ +/g, ' ').trim();
       const found = await renderTexts(diagram, 'sequenceTitle', 'messageText', 'noteText');
@@ -110,10 +110,10 @@ interface LoggedEvent {
 
 /** The ShiViz log of the first second of a two-node Raft cluster in which n1 leads. */
 async function logTwoNodes(scenario: Partial<Scenario>): Promise<LoggedEvent[]> {
-  const run = await sessionOf({ nodes: 2, initial: { leader: 'n1' }, ...scenario });
+  const run = await createTestSession({ nodes: 2, initial: { leader: 'n1' }, ...scenario });
   run.seekUs(1_000_000);
   const range = { fromUs: 0, toUs: 999_000 };
-  const log = eventLines(run, { format: 'shiviz', range, all: true }).join('\n');
+  const log = formatEventLog(run, { format: 'shiviz', range, all: true }).join('\n');
   return Array.from(
     log.matchAll(/^([\d.]+).*\n(\S+) (\{.*\})$/gm),
     ([, ms, host = '', clock = '']) => ({
@@ -125,7 +125,7 @@ async function logTwoNodes(scenario: Partial<Scenario>): Promise<LoggedEvent[]> 
 }
 
 describe('vector clocks', () => {
-  const findHeard = (log: LoggedEvent[]): LoggedEvent | undefined =>
+  const findFirstMerge = (log: LoggedEvent[]): LoggedEvent | undefined =>
     log.find(({ host, clock }) => host === 'n2' && 'n1' in clock);
 
   it.each<[string, Partial<Scenario>]>([
@@ -136,12 +136,12 @@ describe('vector clocks', () => {
   ])('are not merged by a message that is %s', async (_, scenario) => {
     const log = await logTwoNodes(scenario);
     expect(log.filter(({ host }) => host === 'n2').length).toBeGreaterThan(2);
-    expect(findHeard(log)).toBeUndefined();
+    expect(findFirstMerge(log)).toBeUndefined();
   });
 
   it('are merged when a paused node resumes and processes the message', async () => {
     const log = await logTwoNodes({ commands: [{ atMs: 1, do: 'pause', node: 'n2', forMs: 99 }] });
-    expect(findHeard(log)?.atMs).toBe(100);
+    expect(findFirstMerge(log)?.atMs).toBe(100);
   });
 
   it('travel with a duplicate as they were when the original was sent', async () => {
@@ -151,7 +151,7 @@ describe('vector clocks', () => {
         { atMs: 2, do: 'drop', message: 'n1>n2#1' },
       ],
     });
-    const heard = findHeard(log);
+    const heard = findFirstMerge(log);
     expect(heard?.atMs).toBeLessThan(20);
     expect(heard?.clock['n1']).toBe(1);
     expect(heard?.clock).not.toHaveProperty('network');
@@ -160,9 +160,9 @@ describe('vector clocks', () => {
 
 describe('a log for ShiViz', () => {
   it("matches its own parser expression and has valid vector clocks", async () => {
-    const [reads = '', runs, ...log] = lines(await crashed(), 'shiviz');
+    const [pattern = '', runs, ...log] = lines(await createCrashSession(), 'shiviz');
     expect(runs).toBe('');
-    const found = [...log.join('\n').matchAll(new RegExp(`^${reads}$`, 'gm'))];
+    const found = [...log.join('\n').matchAll(new RegExp(`^${pattern}$`, 'gm'))];
     expect(found.length).toBe(log.length / 2);
     const clocks = new Map<string, { readonly [host: string]: number }>();
     let heard = 0;
@@ -184,7 +184,7 @@ describe('a log for ShiViz', () => {
 });
 
 it("writes one JSON line for each event in the range", async () => {
-  const events = lines(await crashed(), 'ndjson').map(
+  const events = lines(await createCrashSession(), 'ndjson').map(
     (line) => JSON.parse(line) as { atMs: number },
   );
   expect(events.length).toBeGreaterThan(20);

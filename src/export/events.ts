@@ -1,17 +1,17 @@
 /** Exports the events of a time range as text for other programs. */
 import type { Micros } from '../engine/protocol';
-import { presetWindow } from '../scene/timeline/window';
+import { getPresetTimeWindow } from '../scene/timeline/window';
 import type { RunView } from '../session/types';
-import { eventsOf } from '../session/traceEvents';
-import { sequenceOf } from './sequence';
-import { shivizOf } from './shiviz';
-import { speechOf } from './speech';
+import { iterateTraceEvents } from '../session/traceEvents';
+import { formatMermaidDiagram } from './sequence';
+import { formatShivizLog } from './shiviz';
+import { createExportFormatter } from './speech';
 
-export const FORMATS = { mermaid: 'mmd', shiviz: 'log', ndjson: 'ndjson' } as const;
-export type Format = keyof typeof FORMATS;
+export const EVENT_FORMAT_EXTENSIONS = { mermaid: 'mmd', shiviz: 'log', ndjson: 'ndjson' } as const;
+export type EventLogFormat = keyof typeof EVENT_FORMAT_EXTENSIONS;
 
 /** Both bounds are inclusive. */
-export interface Range {
+export interface ExportTimeRange {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
@@ -20,27 +20,27 @@ export interface Range {
  * Returns the range of the election at the playhead, from its cause until it settles. The range may
  * extend past the simulated part of the run.
  */
-export function usualRange(run: RunView): Range {
-  const { fromUs, spanUs } = presetWindow('election', run, run.frontier.us);
+export function getDefaultExportRange(run: RunView): ExportTimeRange {
+  const { fromUs, spanUs } = getPresetTimeWindow('election', run, run.frontier.us);
   return { fromUs, toUs: fromUs + spanUs };
 }
 
-export interface EventsWish {
-  readonly format: Format;
-  readonly range: Range;
+export interface EventLogOptions {
+  readonly format: EventLogFormat;
+  readonly range: ExportTimeRange;
   /** Include routine traffic, such as heartbeats, in a sequence diagram. */
   readonly all: boolean;
 }
 
-export function eventLines(run: RunView, { format, range, all }: EventsWish): readonly string[] {
+export function formatEventLog(run: RunView, { format, range, all }: EventLogOptions): readonly string[] {
   const from = run.trace.countAt(range.fromUs - 1);
   const to = run.trace.countAt(range.toUs);
   switch (format) {
     case 'mermaid':
-      return sequenceOf(run, speechOf(run.algorithm), { from, to }, all);
+      return formatMermaidDiagram(run, createExportFormatter(run.algorithm), { from, to }, all);
     case 'shiviz':
-      return shivizOf(run, speechOf(run.algorithm), { from, to });
+      return formatShivizLog(run, createExportFormatter(run.algorithm), { from, to });
     case 'ndjson':
-      return Array.from(eventsOf(run, from, to), (event) => JSON.stringify(event));
+      return Array.from(iterateTraceEvents(run, from, to), (event) => JSON.stringify(event));
   }
 }

@@ -2,11 +2,11 @@
 import { DomUtils, parseDocument } from 'htmlparser2';
 import mermaid from 'mermaid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { FORMATS } from './events';
-import type { Format } from './events';
-import { SUBJECTS } from './picture';
-import { library } from '../scenario/library';
-import { nodeIds } from '../scenario/nodes';
+import { EVENT_FORMAT_EXTENSIONS } from './events';
+import type { EventLogFormat } from './events';
+import { IMAGE_VIEWS } from './picture';
+import { loadScenarioLibrary } from '../scenario/library';
+import { getCandidateIds } from '../scenario/nodes';
 import * as headless from '../session/runToEnd';
 import type { Summary } from '../session/summary';
 import type { Session } from '../session/types';
@@ -18,7 +18,7 @@ const ONE_RUN = ['--runs', '1', '--jobs', '1'];
 /** Signs of a missing value or translation in the output. */
 const BROKEN_TEXT = /\bundefined\b|\bNaN\b|\bInfinity\b|\[object |\{\{/;
 
-const CHECKS: Record<Format, (text: string) => Promise<void> | void> = {
+const CHECKS: Record<EventLogFormat, (text: string) => Promise<void> | void> = {
   async mermaid(text) {
     await expect(mermaid.parse(text)).resolves.toMatchObject({
       diagramType: 'sequence',
@@ -74,7 +74,7 @@ beforeAll(() => {
 });
 afterAll(() => vi.restoreAllMocks());
 
-describe.each(await library())('$id', (entry) => {
+describe.each(await loadScenarioLibrary())('$id', (entry) => {
   const loaded = entry.load();
   if (!loaded.ok) throw new Error(`${entry.id} is invalid: ${JSON.stringify(loaded.problems)}`);
   const { scenario } = loaded.value;
@@ -86,11 +86,11 @@ describe.each(await library())('$id', (entry) => {
     return result;
   }
 
-  it.each(Object.keys(FORMATS) as Format[])('events --format %s', async (format) => {
+  it.each(Object.keys(EVENT_FORMAT_EXTENSIONS) as EventLogFormat[])('events --format %s', async (format) => {
     await CHECKS[format]((await runOnScenario('events', '--format', format, '--all')).stdout);
   });
 
-  it.each(SUBJECTS)('picture --what %s', async (subject) => {
+  it.each(IMAGE_VIEWS)('picture --what %s', async (subject) => {
     checkSvg((await runOnScenario('picture', '--what', subject)).stdout);
   });
 
@@ -115,7 +115,7 @@ describe.each(await library())('$id', (entry) => {
   });
 
   it('sweep', async () => {
-    const over = `nodes=${nodeIds(scenario.nodes).length}`;
+    const over = `nodes=${getCandidateIds(scenario.nodes).length}`;
     const { stdout } = await runOnScenario('sweep', '--over', over, ...ONE_RUN);
     expect(JSON.parse(stdout)).toMatchObject({
       points: [{ scenario: { algorithm: entry.algorithm } }],

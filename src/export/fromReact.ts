@@ -4,44 +4,44 @@
  */
 import type { ReactElement, ReactNode } from 'react';
 import { Fragment, isValidElement } from 'react';
-import { Shape } from './tree';
+import { SvgNode } from './tree';
 
 type Props = Readonly<Record<string, unknown>>;
 
 /** SVG attributes that are camelCase in SVG too. Other React props are converted to kebab-case. */
-const KEEPS_CAPITALS = /^(viewBox|pattern[A-Z]\w*|clipPathUnits)$/;
+const CAMEL_CASE_ATTRIBUTES = /^(viewBox|pattern[A-Z]\w*|clipPathUnits)$/;
 
-function nameOf(prop: string): string {
+function toAttributeName(prop: string): string {
   if (prop === 'className') return 'class';
-  return KEEPS_CAPITALS.test(prop)
+  return CAMEL_CASE_ATTRIBUTES.test(prop)
     ? prop
     : prop.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
-function place(node: ReactNode, parent: Shape): void {
+function appendNode(node: ReactNode, parent: SvgNode): void {
   if (Array.isArray(node)) {
-    for (const one of node as readonly ReactNode[]) place(one, parent);
-  } else if (isValidElement(node)) draw(node as ReactElement<Props>, parent);
+    for (const one of node as readonly ReactNode[]) appendNode(one, parent);
+  } else if (isValidElement(node)) appendElement(node as ReactElement<Props>, parent);
   else if (typeof node === 'string' || typeof node === 'number') {
     parent.textContent += String(node);
   }
 }
 
-function draw({ type, props }: ReactElement<Props>, parent: Shape): void {
+function appendElement({ type, props }: ReactElement<Props>, parent: SvgNode): void {
   const { children, ...rest } = props;
-  if (type === Fragment) return place(children as ReactNode, parent);
+  if (type === Fragment) return appendNode(children as ReactNode, parent);
   if (typeof type === 'function') {
-    return place((type as (given: Props) => ReactNode)(props), parent);
+    return appendNode((type as (given: Props) => ReactNode)(props), parent);
   }
-  const shape = new Shape(String(type));
+  const shape = new SvgNode(String(type));
   for (const [prop, value] of Object.entries(rest)) {
-    if (value !== undefined && value !== null) shape.setAttribute(nameOf(prop), String(value));
+    if (value !== undefined && value !== null) shape.setAttribute(toAttributeName(prop), String(value));
   }
   parent.appendChild(shape);
-  place(children as ReactNode, shape);
+  appendNode(children as ReactNode, shape);
 }
 
 /** Appends to `parent` the elements that React would render there. */
-export function drawInto(parent: Shape, drawing: ReactNode): void {
-  place(drawing, parent);
+export function renderReactInto(parent: SvgNode, drawing: ReactNode): void {
+  appendNode(drawing, parent);
 }

@@ -16,16 +16,16 @@ import ringsCss from '../styles/rings.css?raw';
 import stageCss from '../styles/stage.css?raw';
 import stripCss from '../styles/strip.css?raw';
 import themeCss from '../styles/theme.css?raw';
-import { shapesIn } from './tree';
+import { getChildElements } from './tree';
 
-export type Look = 'paper' | 'night';
+export type ExportTheme = 'paper' | 'night';
 
-type Values = { readonly [name: string]: string };
+type CssValues = { readonly [name: string]: string };
 
-interface Rule {
+interface CssRule {
   readonly fits: (element: Element) => boolean;
   /** The more specific rule wins. Among equally specific rules, the later one wins. */
-  readonly weight: number;
+  readonly specificity: number;
   readonly values: readonly (readonly [string, string])[];
 }
 
@@ -51,11 +51,11 @@ const ATTRIBUTES: ReadonlySet<string> = new Set([
 ]);
 
 /** Listed in the app's load order, which the cascade depends on. */
-const SHEETS = [stageCss, messagesCss, nodesCss, ringsCss, stripCss, manyCss];
+const STYLE_SHEETS = [stageCss, messagesCss, nodesCss, ringsCss, stripCss, manyCss];
 
 const isRule = ({ type }: Styled): boolean => type === 'rule';
 
-function valuesOf({ children }: Styled): readonly (readonly [string, string])[] {
+function getDeclarations({ children }: Styled): readonly (readonly [string, string])[] {
   if (!Array.isArray(children)) return [];
   return children.flatMap(({ type, props, children: value }) =>
     type === 'decl' && typeof props === 'string' && typeof value === 'string'
@@ -65,7 +65,7 @@ function valuesOf({ children }: Styled): readonly (readonly [string, string])[] 
 }
 
 /** CSS specificity: IDs outweigh classes and attributes, which outweigh tags. */
-function weightOf(selector: readonly Selector[]): number {
+function computeSpecificity(selector: readonly Selector[]): number {
   return selector.reduce((sum, part) => {
     if (part.type === 'tag') return sum + 1;
     if (part.type !== 'attribute') return sum;
@@ -73,11 +73,11 @@ function weightOf(selector: readonly Selector[]): number {
   }, 0);
 }
 
-function rulesOf(sheet: string): readonly Rule[] {
+function parseRules(sheet: string): readonly CssRule[] {
   return readSheet(sheet)
     .filter(isRule)
     .flatMap((rule) => {
-      const values = valuesOf(rule).filter(
+      const values = getDeclarations(rule).filter(
         ([name]) => name.startsWith('--') || ATTRIBUTES.has(name),
       );
       if (values.length === 0) return [];
@@ -85,7 +85,7 @@ function rulesOf(sheet: string): readonly Rule[] {
         .filter((selector) => !selector.some(({ type }) => type.startsWith('pseudo')))
         .map((selector) => ({
           fits: compile<Element, Element>([selector]),
-          weight: weightOf(selector),
+          specificity: computeSpecificity(selector),
           values,
         }));
     });
@@ -95,27 +95,27 @@ function rulesOf(sheet: string): readonly Rule[] {
  * The attributes that selectors match on. Elements get the same styles if they and their ancestors
  * agree on these.
  */
-const ASKED = ['class', 'data-spot'];
+const SELECTOR_ATTRIBUTES = ['class', 'data-spot'];
 
-let rules: readonly Rule[] | undefined;
-const allRules = (): readonly Rule[] =>
-  (rules ??= SHEETS.flatMap(rulesOf).toSorted((a, b) => a.weight - b.weight));
+let rules: readonly CssRule[] | undefined;
+const getAllRules = (): readonly CssRule[] =>
+  (rules ??= STYLE_SHEETS.flatMap(parseRules).toSorted((a, b) => a.specificity - b.specificity));
 
-const tokensOf = new Map<Look, Values>();
+const tokenCache = new Map<ExportTheme, CssValues>();
 
 /** Returns the CSS custom properties of a theme. */
-export function tokens(look: Look): Values {
-  let known = tokensOf.get(look);
+export function getThemeTokens(theme: ExportTheme): CssValues {
+  let known = tokenCache.get(theme);
   if (known === undefined) {
-    const ours = readSheet(themeCss).filter(
+    const themeRules = readSheet(themeCss).filter(
       (rule) =>
         isRule(rule) &&
         (rule.props as readonly string[]).some((one) =>
-          [':root', `:root[data-theme='${look}']`].includes(one),
+          [':root', `:root[data-theme='${theme}']`].includes(one),
         ),
     );
-    known = Object.fromEntries(ours.flatMap(valuesOf));
-    tokensOf.set(look, known);
+    known = Object.fromEntries(themeRules.flatMap(getDeclarations));
+    tokenCache.set(theme, known);
   }
   return known;
 }
@@ -126,83 +126,83 @@ const REM_PX = 16;
  * Converts a CSS value to an attribute value: resolves variables and writes lengths as unitless
  * pixels.
  */
-function plain(value: string, variables: Values): string {
-  const whole = value.replace(/var\(--([\w-]+)\)/g, (all, name: string) => {
+function resolveValue(value: string, variables: CssValues): string {
+  const substituted = value.replace(/var\(--([\w-]+)\)/g, (all, name: string) => {
     const found = variables[`--${name}`];
     if (found === undefined) throw new Error(`${all} is not defined in any style sheet`);
-    return plain(found, variables);
+    return resolveValue(found, variables);
   });
-  return whole
+  return substituted
     .replace(/([\d.]+)rem\b/g, (_, rem: string) => String(Number(rem) * REM_PX))
     .replace(/([\d.]+)px\b/g, '$1');
 }
 
 /** Attributes that an exported image does not need. */
-const OF_THE_PAGE = /^(class|role|tabindex|focusable|aria-|data-)/;
+const PAGE_ONLY_ATTRIBUTES = /^(class|role|tabindex|focusable|aria-|data-)/;
 
-const isClear = (paint: string | undefined): boolean => paint === 'none' || paint === 'transparent';
+const isTransparent = (paint: string | undefined): boolean => paint === 'none' || paint === 'transparent';
 
-function isUnseen({ name, attribs, children }: Element): boolean {
+function isInvisible({ name, attribs, children }: Element): boolean {
   if (name === 'g' && children.length === 0) return true;
   if (attribs['display'] === 'none' || attribs['d'] === '') return true;
-  const hasStroke = attribs['stroke'] !== undefined && !isClear(attribs['stroke']);
-  return /^(path|circle|rect|line)$/.test(name) && isClear(attribs['fill']) && !hasStroke;
+  const hasStroke = attribs['stroke'] !== undefined && !isTransparent(attribs['stroke']);
+  return /^(path|circle|rect|line)$/.test(name) && isTransparent(attribs['fill']) && !hasStroke;
 }
 
 /**
  * Moves a stroke that is painted under the fill into a separate element. Viewers without
  * `paint-order` support would otherwise paint it over the text.
  */
-function layRim(element: Element): void {
+function splitOutline(element: Element): void {
   const { attribs } = element;
   const isUnder = attribs['paint-order'] === 'stroke';
   delete attribs['paint-order'];
-  if (!isUnder || attribs['stroke'] === undefined || isClear(attribs['stroke'])) return;
-  const rim = element.cloneNode(true);
-  rim.attribs['fill'] = 'none';
-  delete rim.attribs['text-decoration'];
-  prepend(element, rim);
+  if (!isUnder || attribs['stroke'] === undefined || isTransparent(attribs['stroke'])) return;
+  const outline = element.cloneNode(true);
+  outline.attribs['fill'] = 'none';
+  delete outline.attribs['text-decoration'];
+  prepend(element, outline);
   for (const name of Object.keys(attribs)) if (name.startsWith('stroke')) delete attribs[name];
 }
 
-const known = new Map<string, Values>();
+const known = new Map<string, CssValues>();
 
 /**
  * Returns the declarations that match an element. `cacheKey` identifies the element and its
  * ancestors.
  */
-function saidOf(element: Element, place: string): Values {
-  let said = known.get(place);
-  if (said === undefined) {
-    const rulesOfIt = allRules().filter(({ fits }) => fits(element));
-    said = Object.fromEntries(rulesOfIt.flatMap(({ values }) => values));
-    known.set(place, said);
+function getMatchedStyles(element: Element, cacheKey: string): CssValues {
+  let styles = known.get(cacheKey);
+  if (styles === undefined) {
+    const matching = getAllRules().filter(({ fits }) => fits(element));
+    styles = Object.fromEntries(matching.flatMap(({ values }) => values));
+    known.set(cacheKey, styles);
   }
-  return said;
+  return styles;
 }
 
-function dressIn(element: Element, variables: Values, above: string): void {
+function inlineSubtreeStyles(element: Element, variables: CssValues, parentKey: string): void {
   const { attribs } = element;
   if (attribs['display'] === 'none') return removeElement(element);
-  const place = `${above}>${element.name} ${ASKED.map((name) => attribs[name]).join(' ')}`;
-  const own = saidOf(element, place);
+  const cacheKey = `${parentKey}>${element.name} ${SELECTOR_ATTRIBUTES.map((name) => attribs[name]).join(' ')}`;
+  const own = getMatchedStyles(element, cacheKey);
   const inherited: { [name: string]: string } = { ...variables };
   for (const [name, value] of Object.entries(own))
     if (name.startsWith('--')) inherited[name] = value;
-  for (const child of shapesIn(element)) dressIn(child, inherited, place);
+  for (const child of getChildElements(element)) inlineSubtreeStyles(child, inherited, cacheKey);
   for (const [name, value] of Object.entries({ ...attribs, ...own })) {
-    if (OF_THE_PAGE.test(name)) delete attribs[name];
-    else if (!name.startsWith('--')) attribs[name] = plain(value, inherited);
+    if (PAGE_ONLY_ATTRIBUTES.test(name)) delete attribs[name];
+    else if (!name.startsWith('--')) attribs[name] = resolveValue(value, inherited);
   }
   delete attribs['display'];
-  if (isUnseen(element)) removeElement(element);
-  else layRim(element);
+  if (isInvisible(element)) removeElement(element);
+  else splitOutline(element);
 }
 
 /**
  * Inlines the styles of an element and its descendants. Selectors also match the classes of its
  * ancestors.
  */
-export function dress(element: Element, look: Look): void {
-  dressIn(element, tokens(look), '');
+export function inlineStyles(element: Element, theme: ExportTheme): void {
+  inlineSubtreeStyles(element, getThemeTokens(theme), '');
 }

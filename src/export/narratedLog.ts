@@ -1,14 +1,14 @@
 /** A run as plain text: one line per event, with its time and caption. */
-import type { BeatKind } from '../narration/beat';
-import { beatsOf } from '../narration/beats';
-import { stepSentence } from '../narration/stepSentence';
-import { isStoryEvent } from '../narration/story';
+import type { KeyEventKind } from '../narration/beat';
+import { getKeyEvents } from '../narration/beats';
+import { describeEvent } from '../narration/stepSentence';
+import { isNotableEvent } from '../narration/story';
 import type { RunView } from '../session/types';
-import type { Range } from './events';
-import { speechOf } from './speech';
+import type { ExportTimeRange } from './events';
+import { createExportFormatter } from './speech';
 
 /** Key events that describe the whole cluster, and so add something to the caption of a single node's step. */
-const CLUSTER_EVENTS: ReadonlySet<BeatKind> = new Set([
+const CLUSTER_EVENTS: ReadonlySet<KeyEventKind> = new Set([
   'accepted',
   'unseated',
   'leaseLost',
@@ -21,21 +21,21 @@ const CLUSTER_EVENTS: ReadonlySet<BeatKind> = new Set([
 /** Routine events, such as heartbeats, are omitted unless `includesRoutine` is set. */
 export function formatNarratedLog(
   run: RunView,
-  { fromUs, toUs }: Range,
+  { fromUs, toUs }: ExportTimeRange,
   includesRoutine: boolean,
 ): string[] {
-  const { say } = speechOf(run.algorithm);
-  const entries = beatsOf(run)
+  const { say } = createExportFormatter(run.algorithm);
+  const entries = getKeyEvents(run)
     .all.filter(({ kind, us }) => CLUSTER_EVENTS.has(kind) && us >= fromUs && us <= toUs)
     // A key event follows the last step that belongs to it.
     .map(({ until, us, phrase }) => ({ order: until - 0.5, us, text: say(phrase) }));
   const end = run.trace.countAt(toUs);
   for (let event = run.trace.countAt(fromUs - 1); event < end; event++) {
-    if (!includesRoutine && !isStoryEvent(run, event)) continue;
+    if (!includesRoutine && !isNotableEvent(run, event)) continue;
     entries.push({
       order: event,
       us: run.trace.timeUs(event),
-      text: say(stepSentence(run, event)),
+      text: say(describeEvent(run, event)),
     });
   }
   entries.sort((a, b) => a.us - b.us || a.order - b.order);

@@ -2,12 +2,12 @@
  * A Canvas 2D context that produces SVG elements. It implements only the subset that the timeline
  * painter uses.
  */
-import type { Shape } from './tree';
-import { add } from './tree';
+import type { SvgNode } from './tree';
+import { appendSvgNode } from './tree';
 
-const tenth = (value: number): number => Math.round(value * 10) / 10;
+const roundToTenth = (value: number): number => Math.round(value * 10) / 10;
 
-interface State {
+interface CanvasState {
   fillStyle: unknown;
   strokeStyle: unknown;
   lineWidth: number;
@@ -18,32 +18,32 @@ interface State {
   textAlign: string;
   dash: readonly number[];
   /** The accumulated translations and rotations, as an SVG `transform` value. */
-  moved: string;
-  parent: Shape;
+  transform: string;
+  parent: SvgNode;
 }
 
 /** A stand-in for the browser's `Path2D`. */
-export class KeptPath {
+export class SvgPath2D {
   constructor(readonly d: string) {}
 }
 
 const ANCHORS: { readonly [align: string]: string } = { center: 'middle', right: 'end' };
 
 /** The distance from the vertical middle of the text to its baseline, in em. */
-const MIDDLE = 0.34;
+const BASELINE_OFFSET_EM = 0.34;
 
-export class SvgPen {
-  private readonly defs: Shape;
+export class SvgCanvasContext {
+  private readonly defs: SvgNode;
   private d = '';
-  private readonly kept: State[] = [];
-  private state: State;
+  private readonly savedStates: CanvasState[] = [];
+  private state: CanvasState;
 
   constructor(
-    readonly root: Shape,
+    readonly root: SvgNode,
     /** The prefix of every element ID, so that two images on one page do not collide. */
     private readonly name: string,
   ) {
-    this.defs = add(root, 'defs');
+    this.defs = appendSvgNode(root, 'defs');
     this.state = {
       fillStyle: '#000',
       strokeStyle: '#000',
@@ -54,7 +54,7 @@ export class SvgPen {
       font: '',
       textAlign: 'left',
       dash: [],
-      moved: '',
+      transform: '',
       parent: root,
     };
   }
@@ -93,19 +93,19 @@ export class SvgPen {
   setTransform(): void {}
 
   save(): void {
-    this.kept.push({ ...this.state });
+    this.savedStates.push({ ...this.state });
   }
 
   restore(): void {
-    this.state = this.kept.pop() ?? this.state;
+    this.state = this.savedStates.pop() ?? this.state;
   }
 
   translate(x: number, y: number): void {
-    this.state.moved += `translate(${tenth(x)} ${tenth(y)})`;
+    this.state.transform += `translate(${roundToTenth(x)} ${roundToTenth(y)})`;
   }
 
   rotate(angle: number): void {
-    if (angle !== 0) this.state.moved += `rotate(${tenth((angle * 180) / Math.PI)})`;
+    if (angle !== 0) this.state.transform += `rotate(${roundToTenth((angle * 180) / Math.PI)})`;
   }
 
   setLineDash(dash: readonly number[]): void {
@@ -117,11 +117,11 @@ export class SvgPen {
   }
 
   moveTo(x: number, y: number): void {
-    this.d += `M${tenth(x)} ${tenth(y)}`;
+    this.d += `M${roundToTenth(x)} ${roundToTenth(y)}`;
   }
 
   lineTo(x: number, y: number): void {
-    this.d += `L${tenth(x)} ${tenth(y)}`;
+    this.d += `L${roundToTenth(x)} ${roundToTenth(y)}`;
   }
 
   closePath(): void {
@@ -129,29 +129,29 @@ export class SvgPen {
   }
 
   rect(x: number, y: number, width: number, height: number): void {
-    this.d += `M${tenth(x)} ${tenth(y)}h${tenth(width)}v${tenth(height)}h${tenth(-width)}Z`;
+    this.d += `M${roundToTenth(x)} ${roundToTenth(y)}h${roundToTenth(width)}v${roundToTenth(height)}h${roundToTenth(-width)}Z`;
   }
 
   /** Always draws a full circle. */
   arc(x: number, y: number, radius: number): void {
-    const r = tenth(radius);
-    this.d += `M${tenth(x - r)} ${tenth(y)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`;
+    const r = roundToTenth(radius);
+    this.d += `M${roundToTenth(x - r)} ${roundToTenth(y)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0Z`;
   }
 
-  fill(path?: KeptPath): void {
-    this.put('path', { d: path?.d ?? this.d, ...this.filled() });
+  fill(path?: SvgPath2D): void {
+    this.appendShape('path', { d: path?.d ?? this.d, ...this.filled() });
   }
 
-  stroke(path?: KeptPath): void {
-    this.put('path', { d: path?.d ?? this.d, ...this.stroked() });
+  stroke(path?: SvgPath2D): void {
+    this.appendShape('path', { d: path?.d ?? this.d, ...this.stroked() });
   }
 
   fillRect(x: number, y: number, width: number, height: number): void {
-    this.put('rect', { ...box(x, y, width, height), ...this.filled() });
+    this.appendShape('rect', { ...toRectAttributes(x, y, width, height), ...this.filled() });
   }
 
   strokeRect(x: number, y: number, width: number, height: number): void {
-    this.put('rect', { ...box(x, y, width, height), ...this.stroked() });
+    this.appendShape('rect', { ...toRectAttributes(x, y, width, height), ...this.stroked() });
   }
 
   fillText(text: string, x: number, y: number): void {
@@ -165,22 +165,22 @@ export class SvgPen {
   /** Clips later drawing to the current path, until `restore` is called. */
   clip(): void {
     const id = this.newId();
-    add(add(this.defs, 'clipPath', { id }), 'path', { d: this.d });
-    this.state.parent = add(this.state.parent, 'g', { 'clip-path': `url(#${id})` });
+    appendSvgNode(appendSvgNode(this.defs, 'clipPath', { id }), 'path', { d: this.d });
+    this.state.parent = appendSvgNode(this.state.parent, 'g', { 'clip-path': `url(#${id})` });
   }
 
   /** Creates a stand-in for the small canvas that holds a pattern tile. */
-  tile(px: number): { readonly width: number; readonly getContext: () => SvgPen } {
-    const pattern = add(this.defs, 'pattern', {
+  tile(px: number): { readonly width: number; readonly getContext: () => SvgCanvasContext } {
+    const pattern = appendSvgNode(this.defs, 'pattern', {
       id: this.newId(),
       patternUnits: 'userSpaceOnUse',
       width: px,
       height: px,
     });
-    return { width: px, getContext: () => new SvgPen(pattern, `${this.name}-tile`) };
+    return { width: px, getContext: () => new SvgCanvasContext(pattern, `${this.name}-tile`) };
   }
 
-  createPattern(tile: { readonly getContext: () => SvgPen }): string {
+  createPattern(tile: { readonly getContext: () => SvgCanvasContext }): string {
     return `url(#${tile.getContext().root.attribs['id'] ?? ''})`;
   }
 
@@ -212,30 +212,30 @@ export class SvgPen {
   ): void {
     const size = Number.parseFloat(this.state.font);
     const anchor = ANCHORS[this.state.textAlign];
-    const place = { x: tenth(x), y: tenth(y + MIDDLE * size), 'font-size': size };
-    this.put(
+    const place = { x: roundToTenth(x), y: roundToTenth(y + BASELINE_OFFSET_EM * size), 'font-size': size };
+    this.appendShape(
       'text',
       { ...place, ...(anchor !== undefined && { 'text-anchor': anchor }), ...paint },
       text,
     );
   }
 
-  private put(tag: string, look: { readonly [name: string]: string | number }, text = ''): void {
-    const { globalAlpha, moved, parent } = this.state;
-    if (look['d'] === '') return;
-    add(
+  private appendShape(tag: string, attributes: { readonly [name: string]: string | number }, text = ''): void {
+    const { globalAlpha, transform, parent } = this.state;
+    if (attributes['d'] === '') return;
+    appendSvgNode(
       parent,
       tag,
       {
-        ...look,
+        ...attributes,
         ...(globalAlpha < 1 && { opacity: globalAlpha }),
-        ...(moved !== '' && { transform: moved }),
+        ...(transform !== '' && { transform }),
       },
       text,
     );
   }
 }
 
-function box(x: number, y: number, width: number, height: number) {
-  return { x: tenth(x), y: tenth(y), width: tenth(width), height: tenth(height) };
+function toRectAttributes(x: number, y: number, width: number, height: number) {
+  return { x: roundToTenth(x), y: roundToTenth(y), width: roundToTenth(width), height: roundToTenth(height) };
 }

@@ -3,29 +3,29 @@
  * message and a note for each key event.
  */
 import type { MessageShape } from '../engine/protocol';
-import { beatsOf } from '../narration/beats';
-import { story } from '../narration/story';
-import { looksOfSent } from '../scene/messageLooks';
+import { getKeyEvents } from '../narration/beats';
+import { isNotableMessage } from '../narration/story';
+import { getSentMessageAppearance } from '../scene/messageLooks';
 import { formatMessageLabel } from '../narration/messageName';
 import type { RunView } from '../session/types';
-import type { Speech } from './speech';
+import type { ExportFormatter } from './speech';
 
 /** `from` is inclusive and `to` is exclusive. */
-export interface Stretch {
+export interface EventIndexRange {
   readonly from: number;
   readonly to: number;
 }
 
 /** Mermaid's default limit on the length of a diagram's source. */
-export const MERMAID_MAX = 50_000;
+export const MERMAID_MAX_CHARACTERS = 50_000;
 
-const NOTE_LETTERS = 60;
+const NOTE_LINE_LENGTH = 60;
 
 /**
  * Escapes one line of text with Mermaid's entity codes, such as `#59;`. A colon is safe only before a space: Mermaid
  * takes `style...:x#...;` for CSS and drops the semicolon. A leading `wrap:` would be read as an option.
  */
-export function escapeText(text: string): string {
+export function escapeMermaidText(text: string): string {
   return text
     .replace(/\s+/g, ' ')
     .trim()
@@ -34,51 +34,51 @@ export function escapeText(text: string): string {
 }
 
 /** Escapes the text and wraps it into short lines. */
-function asNote(text: string): string {
-  const lines = text.match(new RegExp(`.{1,${NOTE_LETTERS}}(?= |$)|\\S+`, 'gsu')) ?? [];
-  return lines.map(escapeText).join('<br/>');
+function formatNote(text: string): string {
+  const lines = text.match(new RegExp(`.{1,${NOTE_LINE_LENGTH}}(?= |$)|\\S+`, 'gsu')) ?? [];
+  return lines.map(escapeMermaidText).join('<br/>');
 }
 
 /** Responses are drawn as dashed lines, by convention. */
-const ANSWERS: readonly MessageShape[] = ['grant', 'refusal', 'answer'];
+const RESPONSE_SHAPES: readonly MessageShape[] = ['grant', 'refusal', 'answer'];
 
-export function sequenceOf(
+export function formatMermaidDiagram(
   run: RunView,
-  { say, instant }: Speech,
-  { from, to }: Stretch,
+  { say, instant }: ExportFormatter,
+  { from, to }: EventIndexRange,
   all: boolean,
 ): readonly string[] {
   const { trace, world, scenario } = run;
-  const place = new Map(world.ids.map((id, index) => [id, `p${index + 1}`]));
+  const participants = new Map(world.ids.map((id, index) => [id, `p${index + 1}`]));
   const lines = ['sequenceDiagram'];
-  const title = escapeText(scenario.name ?? '');
+  const title = escapeMermaidText(scenario.name ?? '');
   if (title !== '') lines.push(`title: ${title}`);
-  for (const [id, name] of place) lines.push(`participant ${name} as ${escapeText(id)}`);
-  const ends = [...new Set([place.get(world.ids[0] ?? ''), place.get(world.ids.at(-1) ?? '')])];
+  for (const [id, name] of participants) lines.push(`participant ${name} as ${escapeMermaidText(id)}`);
+  const ends = [...new Set([participants.get(world.ids[0] ?? ''), participants.get(world.ids.at(-1) ?? '')])];
 
   const arrow = (sent: number): void => {
     const message = trace.sent(sent);
-    if (!(all || story(run, message, to))) return;
-    const looks = looksOfSent(run, sent);
-    const word = formatMessageLabel(looks);
-    const line = ANSWERS.includes(looks.face.shape) ? '--' : '-';
-    const isThere = message.fate === 'delivered';
-    const head = isThere ? '>>' : message.endedBy < 0 || message.endedBy >= to ? ')' : 'x';
+    if (!(all || isNotableMessage(run, message, to))) return;
+    const appearance = getSentMessageAppearance(run, sent);
+    const label = formatMessageLabel(appearance);
+    const line = RESPONSE_SHAPES.includes(appearance.face.shape) ? '--' : '-';
+    const isDelivered = message.fate === 'delivered';
+    const head = isDelivered ? '>>' : message.endedBy < 0 || message.endedBy >= to ? ')' : 'x';
     lines.push(
-      `${place.get(message.from)}${line}${head}${place.get(message.to)}: ${escapeText(word)}`,
+      `${participants.get(message.from)}${line}${head}${participants.get(message.to)}: ${escapeMermaidText(label)}`,
     );
   };
 
-  const beats = beatsOf(run).all.filter(({ event }) => event >= from && event < to);
-  let told = 0;
+  const keyEvents = getKeyEvents(run).all.filter(({ event }) => event >= from && event < to);
+  let nextKeyEvent = 0;
   for (let event = from; event < to; event++) {
     const kind = trace.kind(event);
     // A message from a node to itself crosses no link, so the trace has no record of it.
     const sent = trace.messageOf(event);
     if (sent >= 0 && (kind === 'deliver' || kind === 'drop')) arrow(sent);
-    for (let beat = beats[told]; beat?.event === event; beat = beats[++told]) {
+    for (let keyEvent = keyEvents[nextKeyEvent]; keyEvent?.event === event; keyEvent = keyEvents[++nextKeyEvent]) {
       lines.push(
-        `Note over ${ends.join(',')}: ${asNote(`${instant(beat.us)}: ${say(beat.phrase)}`)}`,
+        `Note over ${ends.join(',')}: ${formatNote(`${instant(keyEvent.us)}: ${say(keyEvent.phrase)}`)}`,
       );
     }
   }

@@ -1,17 +1,17 @@
 /** The legend under an exported image that explains its event symbols. */
 import type { ReactNode } from 'react';
-import type { Sign } from '../narration/beat';
-import { SIGNS, SIGN_NAMES } from '../narration/beat';
-import { MarkGlyph } from '../render/leader-bar/MarkGlyph';
-import { textWidth } from '../scene/fontMetrics';
-import type { Speech } from './speech';
+import type { EventSymbol } from '../narration/beat';
+import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../narration/beat';
+import { KeyEventIcon } from '../render/leader-bar/MarkGlyph';
+import { estimateTextWidth } from '../scene/fontMetrics';
+import type { ExportFormatter } from './speech';
 
 const TEXT_PX = 14;
 const LINE_PX = 24;
-const BETWEEN_PX = 20;
-const DRAWING_PX = 20;
+const ENTRY_GAP_PX = 20;
+const SYMBOL_PX = 20;
 
-export interface SignKey {
+export interface SymbolLegend {
   readonly drawn: ReactNode;
   readonly height: number;
 }
@@ -23,23 +23,23 @@ interface Entry {
 }
 
 /** `extraEntries` are listed before the symbols. */
-export function signKey(
-  seen: ReadonlySet<Sign>,
-  { t }: Speech,
+export function drawSymbolLegend(
+  seen: ReadonlySet<EventSymbol>,
+  { t }: ExportFormatter,
   width: number,
-  others: readonly Entry[] = [],
-): SignKey {
-  const signs = SIGN_NAMES.filter((sign) => seen.has(sign)).map((name) => ({
+  extraEntries: readonly Entry[] = [],
+): SymbolLegend {
+  const symbols = EVENT_SYMBOLS_BY_SEVERITY.filter((sign) => seen.has(sign)).map((name) => ({
     name,
     text: t(`strip.${name}`),
-    drawn: <MarkGlyph look={SIGNS[name]} x={6} />,
+    drawn: <KeyEventIcon look={EVENT_SYMBOL_STYLES[name]} x={6} />,
   }));
   let [x, line] = [0, 0];
-  const placed = [...others, ...signs].map((entry) => {
-    const room = DRAWING_PX + textWidth(entry.text, TEXT_PX);
-    if (x > 0 && x + room > width) [x, line] = [0, line + 1];
+  const placed = [...extraEntries, ...symbols].map((entry) => {
+    const entryPx = SYMBOL_PX + estimateTextWidth(entry.text, TEXT_PX);
+    if (x > 0 && x + entryPx > width) [x, line] = [0, line + 1];
     const place = { ...entry, x, y: (line + 0.5) * LINE_PX };
-    x += room + BETWEEN_PX;
+    x += entryPx + ENTRY_GAP_PX;
     return place;
   });
   return {
@@ -47,7 +47,7 @@ export function signKey(
     drawn: placed.map(({ name, drawn, text, ...at }) => (
       <g key={name} transform={`translate(${at.x} ${at.y})`}>
         {drawn}
-        <text x={DRAWING_PX} y={5} fontSize={TEXT_PX} fill="var(--muted)">
+        <text x={SYMBOL_PX} y={5} fontSize={TEXT_PX} fill="var(--muted)">
           {text}
         </text>
       </g>

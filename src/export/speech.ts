@@ -5,24 +5,24 @@
 import type { TOptions } from 'i18next';
 import { createInstance } from 'i18next';
 import type { Algorithm, Micros, Phrase } from '../engine/protocol';
-import { texts as narration } from '../narration/texts';
-import { NAMESPACE, say } from '../narration/words';
-import type { SceneView } from '../scene/types';
-import { axis, instant } from '../i18n/format';
+import { narrationTexts as narration } from '../narration/texts';
+import { NARRATION_NAMESPACE, formatPhrase } from '../narration/words';
+import type { SceneViewOptions } from '../scene/types';
+import { formatAxisTick, formatTime } from '../i18n/format';
 import { legendTexts } from '../i18n/en/legend';
-import { page } from '../i18n/en/page';
+import { pageTexts } from '../i18n/en/page';
 import { timeTexts } from '../i18n/en/time';
 import { timelineTexts } from '../i18n/en/timeline';
-import { fineAxis } from '../i18n/axis';
+import { formatZoomedAxisTick } from '../i18n/axis';
 
 /** English is the only language so far. */
 const LANGUAGE = 'en';
 
-export interface Speech {
+export interface ExportFormatter {
   /** Translates a UI text key. */
-  readonly t: SceneView['words'];
+  readonly t: SceneViewOptions['words'];
   /** Translates one of the algorithm's text keys. */
-  readonly words: SceneView['words'];
+  readonly words: SceneViewOptions['words'];
   readonly say: (phrase: Phrase) => string;
   readonly instant: (us: Micros) => string;
   readonly axis: (us: Micros) => string;
@@ -30,28 +30,28 @@ export interface Speech {
   readonly fineAxis: (us: Micros, stepUs: Micros) => string;
 }
 
-export function speechOf({ face }: Pick<Algorithm, 'face'>): Speech {
+export function createExportFormatter({ presentation }: Pick<Algorithm, 'presentation'>): ExportFormatter {
   const i18n = createInstance();
-  const ofPage = { ...page, ...legendTexts, ...timeTexts, ...timelineTexts };
+  const uiTexts = { ...pageTexts, ...legendTexts, ...timeTexts, ...timelineTexts };
   void i18n.init({
     lng: LANGUAGE,
-    resources: { [LANGUAGE]: { page: ofPage, face: face.texts.en, [NAMESPACE]: narration } },
+    resources: { [LANGUAGE]: { page: uiTexts, face: presentation.texts.en, [NARRATION_NAMESPACE]: narration } },
     keySeparator: false,
     nsSeparator: ':',
     interpolation: { escapeValue: false },
     initAsync: false,
   });
-  const from =
-    (ns: string): SceneView['words'] =>
+  const createTranslator =
+    (ns: string): SceneViewOptions['words'] =>
     (key, values: TOptions = {}) =>
       i18n.t(key, { ns, ...values });
-  const words = from('face');
+  const words = createTranslator('face');
   return {
-    t: from('page'),
+    t: createTranslator('page'),
     words,
-    say: (phrase) => say(phrase, words),
-    instant: (us) => instant(us, LANGUAGE),
-    axis: (us) => axis(us, LANGUAGE),
-    fineAxis: (us, stepUs) => fineAxis(us, stepUs, LANGUAGE),
+    say: (phrase) => formatPhrase(phrase, words),
+    instant: (us) => formatTime(us, LANGUAGE),
+    axis: (us) => formatAxisTick(us, LANGUAGE),
+    fineAxis: (us, stepUs) => formatZoomedAxisTick(us, stepUs, LANGUAGE),
   };
 }

@@ -1,26 +1,26 @@
 /** Exports the leader bar, which shows who led when, as an image with a legend. */
 import type { ReactNode } from 'react';
 import type { Micros } from '../engine/protocol';
-import { Patterns } from '../render/leader-bar/Patterns';
-import { Axis, Believers, Marks, StripBody, TALL } from '../render/leader-bar/StripBody';
-import { moments } from '../scene/leader-bar/moments';
-import { canBothLead } from '../narration/rivals';
-import { stripPicture } from '../scene/leader-bar/stripGeometry';
-import type { StripPicture } from '../scene/leader-bar/stripTypes';
-import { countedUsOf } from '../session/runEnd';
+import { LeaderBarPatterns } from '../render/leader-bar/Patterns';
+import { LeaderBarTimeAxis, SelfDeclaredLeaderLabels, LeaderBarEventMarkers, LeaderBarBody, TALL_LEADER_BAR_ROWS } from '../render/leader-bar/StripBody';
+import { getKeyEventMarkers } from '../scene/leader-bar/moments';
+import { isSplitBrain } from '../narration/rivals';
+import { buildLeaderBarLayout } from '../scene/leader-bar/stripGeometry';
+import type { LeaderBarLayout } from '../scene/leader-bar/stripTypes';
+import { getRunMetricsEndUs } from '../session/runEnd';
 import type { RunView } from '../session/types';
-import { drawInto } from './fromReact';
-import type { Drawing } from './sheet';
-import type { SignKey } from './signKey';
-import { signKey } from './signKey';
-import type { Speech } from './speech';
-import { Shape } from './tree';
+import { renderReactInto } from './fromReact';
+import type { SvgDrawing } from './sheet';
+import type { SymbolLegend } from './signKey';
+import { drawSymbolLegend } from './signKey';
+import type { ExportFormatter } from './speech';
+import { SvgNode } from './tree';
 
 const MARGIN = 24;
-const KEY_GAP = 12;
+const LEGEND_GAP = 12;
 
 /** Legend entries for the unlabeled parts: leaderless gaps and self-belief lines. */
-function othersOf({ gaps, lines }: Pick<StripPicture, 'gaps' | 'lines'>, { t }: Speech) {
+function buildExtraLegendEntries({ gaps, lines }: Pick<LeaderBarLayout, 'gaps' | 'lines'>, { t }: ExportFormatter) {
   const gap = (
     <rect className="strip__gap" x={0} y={-6} width={13} height={12} fill="url(#strip-hatch)" />
   );
@@ -31,51 +31,51 @@ function othersOf({ gaps, lines }: Pick<StripPicture, 'gaps' | 'lines'>, { t }: 
   ];
 }
 
-interface Strip {
+interface DrawnLeaderBar {
   readonly drawn: ReactNode;
-  readonly picture: StripPicture;
+  readonly picture: LeaderBarLayout;
 }
 
 /**
  * Draws the leader bar at the origin. `name` keeps its element IDs distinct from those of other
  * bars in the same image.
  */
-export function strip(
+export function drawLeaderBar(
   run: RunView,
-  speech: Speech,
+  formatter: ExportFormatter,
   width: number,
   spanUs: Micros,
   name = 'strip',
-): Strip {
-  const picture = stripPicture({
+): DrawnLeaderBar {
+  const picture = buildLeaderBarLayout({
     reigns: run.reigns,
     selfBeliefs: run.selfBeliefs,
     facts: run.facts,
-    canBothLead: (reigns) => canBothLead(run, reigns),
-    moments: moments(run),
+    canBothLead: (reigns) => isSplitBrain(run, reigns),
+    moments: getKeyEventMarkers(run),
     spanUs,
     frontierUs: run.frontier.us,
     widthPx: width,
     nodes: run.world.candidates,
   });
-  const all = { picture, rows: TALL, words: speech };
+  const all = { picture, rows: TALL_LEADER_BAR_ROWS, words: formatter };
   const x = (us: number): number => (Math.min(us, spanUs) / spanUs) * width;
   const headX = x(run.playhead.us);
-  const baseY = TALL.band + TALL.bandHeight - 0.5;
-  const foot = TALL.marks + 8;
+  const baseY = TALL_LEADER_BAR_ROWS.band + TALL_LEADER_BAR_ROWS.bandHeight - 0.5;
+  const foot = TALL_LEADER_BAR_ROWS.marks + 8;
   const drawn = (
     <g className="strip">
       <clipPath id={`${name}-known`}>
-        <rect x={0} y={0} width={x(run.frontier.us)} height={TALL.height} />
+        <rect x={0} y={0} width={x(run.frontier.us)} height={TALL_LEADER_BAR_ROWS.height} />
       </clipPath>
       <line className="strip__base" x1={0} x2={width} y1={baseY} y2={baseY} />
       <g clipPath={`url(#${name}-known)`}>
-        <StripBody {...all} atUs={run.playhead.us} countedUs={countedUsOf(run)} />
+        <LeaderBarBody {...all} atUs={run.playhead.us} countedUs={getRunMetricsEndUs(run)} />
       </g>
-      <Marks {...all} />
+      <LeaderBarEventMarkers {...all} />
       <rect className="strip__pale" x={headX} y={0} width={width - headX} height={foot} />
-      <Axis {...all} />
-      <Believers {...all} knownX={x(run.frontier.us)} headX={headX} />
+      <LeaderBarTimeAxis {...all} />
+      <SelfDeclaredLeaderLabels {...all} knownX={x(run.frontier.us)} headX={headX} />
       <g className="strip__head" transform={`translate(${headX} 0)`}>
         <line x1={0} x2={0} y1={3} y2={foot} />
         <circle cx={0} cy={4} r={4} />
@@ -86,36 +86,36 @@ export function strip(
 }
 
 /** Draws one legend for the symbols of all the given leader bars. */
-export function stripKey(strips: readonly Strip[], speech: Speech, width: number): SignKey {
-  const marks = strips.flatMap(({ picture }) => picture.marks);
+export function drawLeaderBarLegend(leaderBars: readonly DrawnLeaderBar[], formatter: ExportFormatter, width: number): SymbolLegend {
+  const marks = leaderBars.flatMap(({ picture }) => picture.marks);
   const seen = new Set(marks.flatMap(({ signs }) => signs.map(({ kind }) => kind)));
-  const gaps = strips.flatMap(({ picture }) => picture.gaps);
-  const lines = strips.flatMap(({ picture }) => picture.lines);
-  return signKey(seen, speech, width, othersOf({ gaps, lines }, speech));
+  const gaps = leaderBars.flatMap(({ picture }) => picture.gaps);
+  const lines = leaderBars.flatMap(({ picture }) => picture.lines);
+  return drawSymbolLegend(seen, formatter, width, buildExtraLegendEntries({ gaps, lines }, formatter));
 }
 
 /**
  * Spans only the simulated part of the run. Unlike the app, an image needs no space for future
  * events.
  */
-export function stripDrawing(run: RunView, speech: Speech, widthPx: number): Drawing {
+export function drawLeaderBarWithLegend(run: RunView, formatter: ExportFormatter, widthPx: number): SvgDrawing {
   const width = widthPx - 2 * MARGIN;
-  const one = strip(run, speech, width, Math.max(1, run.frontier.us));
-  const key = stripKey([one], speech, width);
-  const shape = new Shape('g');
-  drawInto(
+  const leaderBar = drawLeaderBar(run, formatter, width, Math.max(1, run.frontier.us));
+  const legend = drawLeaderBarLegend([leaderBar], formatter, width);
+  const shape = new SvgNode('g');
+  renderReactInto(
     shape,
     <g transform={`translate(${MARGIN} ${MARGIN})`}>
-      <Patterns />
-      {one.drawn}
-      <g transform={`translate(0 ${TALL.height + KEY_GAP})`}>{key.drawn}</g>
+      <LeaderBarPatterns />
+      {leaderBar.drawn}
+      <g transform={`translate(0 ${TALL_LEADER_BAR_ROWS.height + LEGEND_GAP})`}>{legend.drawn}</g>
     </g>,
   );
   return {
     shape,
     width: widthPx,
-    height: 2 * MARGIN + TALL.height + KEY_GAP + key.height,
+    height: 2 * MARGIN + TALL_LEADER_BAR_ROWS.height + LEGEND_GAP + legend.height,
     title: run.scenario.name ?? '',
-    text: speech.t('strip.label'),
+    text: formatter.t('strip.label'),
   };
 }

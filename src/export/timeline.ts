@@ -2,26 +2,26 @@
  * Exports the timeline as an image by running the app's canvas painter on a context that produces
  * SVG.
  */
-import { spokenWord } from '../narration/attempts';
-import { BEATS } from '../narration/beat';
-import { beatsOf } from '../narration/beats';
+import { getCaptionAttemptLabelKey } from '../narration/attempts';
+import { KEY_EVENT_KINDS } from '../narration/beat';
+import { getKeyEvents } from '../narration/beats';
 import { TimelinePainter } from '../render/timeline/painter';
-import { Bins } from '../scene/timeline/bins';
-import { TimelineIndex } from '../scene/timeline/messageIndex';
-import { TimelineKinds } from '../scene/timeline/messageKinds';
-import { timelinePicture } from '../scene/timeline/picture';
-import { TimelineSpans } from '../scene/timeline/spans';
-import type { TimelinePicture, TimelineView } from '../scene/timeline/types';
-import type { Window } from '../scene/timeline/window';
+import { MessageHistogram } from '../scene/timeline/bins';
+import { TimelineMessageIndex } from '../scene/timeline/messageIndex';
+import { MessageKindRegistry } from '../scene/timeline/messageKinds';
+import { buildTimelineScene } from '../scene/timeline/picture';
+import { NodeStatusHistory } from '../scene/timeline/spans';
+import type { TimelineScene, TimelineView } from '../scene/timeline/types';
+import type { TimeWindow } from '../scene/timeline/window';
 import type { RunView } from '../session/types';
-import { drawInto } from './fromReact';
-import type { Look } from './looks';
-import { tokens } from './looks';
-import { KeptPath, SvgPen } from './pen';
-import type { Drawing } from './sheet';
-import { signKey } from './signKey';
-import type { Speech } from './speech';
-import { Shape, add } from './tree';
+import { renderReactInto } from './fromReact';
+import type { ExportTheme } from './looks';
+import { getThemeTokens } from './looks';
+import { SvgPath2D, SvgCanvasContext } from './pen';
+import type { SvgDrawing } from './sheet';
+import { drawSymbolLegend } from './signKey';
+import type { ExportFormatter } from './speech';
+import { SvgNode, appendSvgNode } from './tree';
 
 const ID = 'timeline';
 
@@ -29,42 +29,42 @@ const ID = 'timeline';
  * Message types are found by replay, so the timeline is built again once the visible ones are
  * resolved.
  */
-function pictureOf(run: RunView, view: TimelineView): TimelinePicture {
-  const index = new TimelineIndex(run, run.revision);
+function buildResolvedTimeline(run: RunView, view: TimelineView): TimelineScene {
+  const index = new TimelineMessageIndex(run, run.revision);
   index.extend(Infinity);
-  const kinds = new TimelineKinds(run);
-  const spans = new TimelineSpans(run);
+  const kinds = new MessageKindRegistry(run);
+  const spans = new NodeStatusHistory(run);
   spans.extend();
-  const sources = { run, index, kinds, spans, bins: new Bins(index), cone: null };
-  const first = timelinePicture(sources, view);
+  const sources = { run, index, kinds, spans, bins: new MessageHistogram(index), cone: null };
+  const first = buildTimelineScene(sources, view);
   if (first.unknown.length === 0) return first;
   for (const sent of first.unknown) kinds.resolve(sent);
-  return timelinePicture(sources, view);
+  return buildTimelineScene(sources, view);
 }
 
 const MARGIN = 24;
-const KEY_GAP = 8;
+const LEGEND_GAP = 8;
 /** Top padding that keeps the event symbols away from the edge. */
 const TOP = 8;
 
-export function timelineDrawing(
+export function drawTimeline(
   run: RunView,
-  speech: Speech,
-  look: Look,
+  formatter: ExportFormatter,
+  theme: ExportTheme,
   { width, height }: { readonly width: number; readonly height: number },
-  window: Window,
-): Drawing {
-  const { t, words } = speech;
-  const inSight = beatsOf(run).all.filter(
-    (beat) => beat.us >= window.fromUs && beat.us <= window.fromUs + window.spanUs,
+  window: TimeWindow,
+): SvgDrawing {
+  const { t, words } = formatter;
+  const visibleKeyEvents = getKeyEvents(run).all.filter(
+    (keyEvent) => keyEvent.us >= window.fromUs && keyEvent.us <= window.fromUs + window.spanUs,
   );
-  const key = signKey(
-    new Set(inSight.map(({ kind }) => BEATS[kind].sign)),
-    speech,
+  const legend = drawSymbolLegend(
+    new Set(visibleKeyEvents.map(({ kind }) => KEY_EVENT_KINDS[kind].sign)),
+    formatter,
     width - 2 * MARGIN,
   );
-  const plotHeight = height - TOP - key.height - KEY_GAP - (key.height > 0 ? MARGIN / 2 : 0);
-  const picture = pictureOf(run, {
+  const plotHeight = height - TOP - legend.height - LEGEND_GAP - (legend.height > 0 ? MARGIN / 2 : 0);
+  const picture = buildResolvedTimeline(run, {
     window,
     width,
     height: plotHeight,
@@ -72,22 +72,22 @@ export function timelineDrawing(
     cursor: null,
     selectedNode: null,
     hiddenKey: '',
-    axis: speech.fineAxis,
+    axis: formatter.fineAxis,
     attempt: (attempt) => {
-      const badge = spokenWord(run);
+      const badge = getCaptionAttemptLabelKey(run);
       return badge === null ? '' : t('timeline.attempt', { word: words(badge), attempt });
     },
     initials: false,
     loop: { fromUs: null, toUs: null },
   });
-  const colour = tokens(look);
-  const token = (name: string): string => colour[`--${name}`] ?? '';
-  const shape = new Shape('g');
-  const pen = new SvgPen(add(shape, 'g', { transform: `translate(0 ${TOP})` }), ID);
+  const colors = getThemeTokens(theme);
+  const token = (name: string): string => colors[`--${name}`] ?? '';
+  const shape = new SvgNode('g');
+  const context = new SvgCanvasContext(appendSvgNode(shape, 'g', { transform: `translate(0 ${TOP})` }), ID);
   const painter = new TimelinePainter(
-    pen as unknown as CanvasRenderingContext2D,
-    (px) => pen.tile(px) as unknown as HTMLCanvasElement,
-    (d) => new KeptPath(d) as unknown as Path2D,
+    context as unknown as CanvasRenderingContext2D,
+    (px) => context.tile(px) as unknown as HTMLCanvasElement,
+    (d) => new SvgPath2D(d) as unknown as Path2D,
   );
   painter.paint(
     picture,
@@ -106,10 +106,10 @@ export function timelineDrawing(
     },
     1,
   );
-  const below = add(shape, 'g', {
-    transform: `translate(${MARGIN} ${TOP + plotHeight + KEY_GAP})`,
+  const below = appendSvgNode(shape, 'g', {
+    transform: `translate(${MARGIN} ${TOP + plotHeight + LEGEND_GAP})`,
   });
-  drawInto(below, key.drawn);
+  renderReactInto(below, legend.drawn);
   return {
     shape,
     width,

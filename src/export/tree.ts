@@ -6,24 +6,24 @@ import { render } from 'dom-serializer';
 import type { ChildNode } from 'domhandler';
 import { Element, Text, isTag } from 'domhandler';
 import { appendChild, removeElement, textContent } from 'domutils';
-import type { Maker } from '../render/elements';
+import type { SvgElementFactory } from '../render/elements';
 
 /** Characters that XML forbids even when escaped: control characters and unpaired surrogates. */
-const UNFIT =
+const INVALID_XML_CHARACTERS =
   // oxlint-disable-next-line no-control-regex -- these are the characters that are meant
   /[\u0000-\u0008\u000B\u000C\u000E-\u001F\uFFFE\uFFFF]|[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/g;
 
-const fit = (text: string): string => text.replace(UNFIT, '\uFFFD');
+const sanitizeXmlText = (text: string): string => text.replace(INVALID_XML_CHARACTERS, '\uFFFD');
 
 /** Implements the part of `SVGElement` that the painters use. */
-export class Shape extends Element {
+export class SvgNode extends Element {
   constructor(tag: string, attributes: { readonly [name: string]: string | number } = {}) {
     super(tag, {});
     for (const [name, value] of Object.entries(attributes)) this.setAttribute(name, String(value));
   }
 
   setAttribute(name: string, value: string): void {
-    this.attribs[name] = fit(value);
+    this.attribs[name] = sanitizeXmlText(value);
   }
 
   appendChild(child: ChildNode): void {
@@ -40,29 +40,29 @@ export class Shape extends Element {
 
   set textContent(text: string) {
     for (const child of this.children) removeElement(child);
-    if (text !== '') appendChild(this, new Text(fit(text)));
+    if (text !== '') appendChild(this, new Text(sanitizeXmlText(text)));
   }
 }
 
 /** Creates an element, appends it to `parent` and returns it. */
-export function add(
-  parent: Shape,
+export function appendSvgNode(
+  parent: SvgNode,
   tag: string,
   attributes?: { readonly [name: string]: string | number },
   text = '',
-): Shape {
-  const shape = new Shape(tag, attributes);
+): SvgNode {
+  const shape = new SvgNode(tag, attributes);
   if (text !== '') shape.textContent = text;
   parent.appendChild(shape);
   return shape;
 }
 
-export const shapesIn = (shape: Element): readonly Element[] => shape.children.filter(isTag);
+export const getChildElements = (shape: Element): readonly Element[] => shape.children.filter(isTag);
 
 /** The casts are safe because `SvgNode` has every `SVGElement` member that the painters use. */
-export const makeShape: Maker = (tag) => new Shape(tag) as unknown as SVGElement;
+export const createSvgElement: SvgElementFactory = (tag) => new SvgNode(tag) as unknown as SVGElement;
 
-export const asPainted = (shape: Shape): SVGElement => shape as unknown as SVGElement;
+export const asSvgElement = (shape: SvgNode): SVGElement => shape as unknown as SVGElement;
 
-export const textOf = (shape: Element): string =>
+export const serializeSvg = (shape: Element): string =>
   render(shape, { xmlMode: true, encodeEntities: 'utf8' });

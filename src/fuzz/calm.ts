@@ -5,21 +5,21 @@
  * without being prompted.
  */
 import type { Algorithm, NodeId } from '../engine/protocol';
-import { canServe } from '../scenario/fitting';
+import { supportsClientRequests } from '../scenario/fitting';
 import type { Command } from '../scenario/types';
-import type { Draws } from './draws';
-import type { Setting } from './setting';
+import type { TrialRandom } from './draws';
+import type { ClusterSetup } from './setting';
 
 /** The ID of the command that marks the time from which progress is required. */
-export const DEMAND_ID = 'demand';
+export const LIVENESS_START_COMMAND_ID = 'demand';
 
 /**
  * The times of client requests after progress becomes required, in multiples of the longest
  * timeout.
  */
-const REQUESTS_AT: readonly number[] = [0.5, 1.5, 3, 6, 12, 25, 45];
+const REQUEST_OFFSETS: readonly number[] = [0.5, 1.5, 3, 6, 12, 25, 45];
 
-export interface CalmPlan {
+export interface RecoveryPlan {
   readonly core: readonly NodeId[];
   /** When the core's new leader is crashed, or null if it is left running. */
   readonly blowMs: number | null;
@@ -30,24 +30,24 @@ export interface CalmPlan {
 }
 
 /** Returns the smallest core that can be expected to elect a leader. */
-export function leastCore({ mandate, quorum }: Algorithm, ids: readonly NodeId[]): number {
-  return mandate === 'majority' || quorum === true ? Math.floor(ids.length / 2) + 1 : 1;
+export function getMinCoreSize({ leadershipRule, quorum }: Algorithm, ids: readonly NodeId[]): number {
+  return leadershipRule === 'majority' || quorum === true ? Math.floor(ids.length / 2) + 1 : 1;
 }
 
 /** Picks the nodes to repair: at least as many as the leadership rule requires. */
-export function drawCore(
+export function pickCoreNodes(
   algorithm: Algorithm,
   ids: readonly NodeId[],
-  draws: Draws,
+  random: TrialRandom,
 ): readonly NodeId[] {
-  const least = leastCore(algorithm, ids);
+  const minSize = getMinCoreSize(algorithm, ids);
   // An algorithm that does not tolerate faults makes progress only with all nodes present.
-  if (algorithm.recovers === false && draws.chance(2, 3)) return ids;
-  return draws.subset(ids, draws.chance(1, 3) ? ids.length : draws.whole(least, ids.length));
+  if (algorithm.recovers === false && random.chance(2, 3)) return ids;
+  return random.subset(ids, random.chance(1, 3) ? ids.length : random.integer(minSize, ids.length));
 }
 
 /** Undoes each `block` command with an exactly matching `unblock`. */
-function unblocks(commands: readonly Command[], atMs: number): readonly Command[] {
+function buildUnblockCommands(commands: readonly Command[], atMs: number): readonly Command[] {
   return commands.flatMap((command) => {
     if (command.do !== 'block') return [];
     const { types, from, to } = command;
@@ -57,22 +57,22 @@ function unblocks(commands: readonly Command[], atMs: number): readonly Command[
 }
 
 /** Returns the nodes of the coordination service, without which no candidate can become leader. */
-function serviceOf(algorithm: Algorithm, { scenario }: Setting): readonly NodeId[] {
-  const { kinds = {} } = algorithm.face;
+function getServiceNodes(algorithm: Algorithm, { scenario }: ClusterSetup): readonly NodeId[] {
+  const { kinds = {} } = algorithm.presentation;
   const otherNodes = algorithm.otherNodes?.(scenario.params ?? {}) ?? [];
   return otherNodes.filter(({ kind }) => kinds[kind]?.place === 'service').map(({ id }) => id);
 }
 
 /** Crashes the nodes outside the core, or partitions them from it. */
-function leaveOut(
-  { core, calmMs: atMs }: CalmPlan,
+function excludeNonCoreNodes(
+  { core, calmMs: atMs }: RecoveryPlan,
   ids: readonly NodeId[],
   service: readonly NodeId[],
-  draws: Draws,
+  random: TrialRandom,
 ): readonly Command[] {
   const others = ids.filter((id) => !core.includes(id));
   if (others.length === 0) return [];
-  if (draws.chance(1, 2)) return [{ atMs, do: 'crash', node: others }];
+  if (random.chance(1, 2)) return [{ atMs, do: 'crash', node: others }];
   return [{ atMs, do: 'partition', groups: [[...core, ...service], others] }];
 }
 
@@ -81,18 +81,18 @@ function leaveOut(
  * Restarting the core or firing its timeouts forces a new election. Majority-based algorithms do
  * not need this.
  */
-function wake(
-  { mandate, rejoinsBy }: Algorithm,
-  { scenario: { params = {} } }: Setting,
-  { core, calmMs, drainMs }: CalmPlan,
-  draws: Draws,
+function forceLeaderDiscovery(
+  { leadershipRule, rejoinsBy }: Algorithm,
+  { scenario: { params = {} } }: ClusterSetup,
+  { core, calmMs, drainMs }: RecoveryPlan,
+  random: TrialRandom,
 ): readonly Command[] {
   const node = [...core];
   const atMs = calmMs + drainMs;
-  const way = rejoinsBy?.(params) ?? null;
-  const isNeeded = mandate === 'component' || way === 'suspicion';
-  const startsAnew = draws.chance(1, isNeeded ? 2 : 4);
-  if (startsAnew || way === 'restart') {
+  const rejoinMethod = rejoinsBy?.(params) ?? null;
+  const isNeeded = leadershipRule === 'component' || rejoinMethod === 'suspicion';
+  const shouldRestart = random.chance(1, isNeeded ? 2 : 4);
+  if (shouldRestart || rejoinMethod === 'restart') {
     return [
       { atMs, do: 'crash', node },
       { atMs, do: 'restart', node },
@@ -105,38 +105,38 @@ function wake(
  * A fault can leave some algorithms leaderless forever, so liveness cannot be required of them.
  * Instead, trigger a few fault-free elections for the properties to check.
  */
-function undisturbed(
+function triggerFaultFreeElections(
   { recovers }: Algorithm,
-  { core, demandMs }: CalmPlan,
+  { core, demandMs }: RecoveryPlan,
   longestMs: number,
-  draws: Draws,
+  random: TrialRandom,
 ): readonly Command[] {
   if (recovers !== false) return [];
   return [0.5, 1.5, 2.5].map((units) => ({
     atMs: Math.round((demandMs + units * longestMs) * 1000) / 1000,
     do: 'timeout',
-    node: draws.pick(core),
+    node: random.pick(core),
   }));
 }
 
 /** `faults` are the commands of the preceding fault phase. */
-export function calmCommands(
+export function buildRecoveryCommands(
   algorithm: Algorithm,
-  setting: Setting,
-  plan: CalmPlan,
+  setup: ClusterSetup,
+  plan: RecoveryPlan,
   faults: readonly Command[],
-  draws: Draws,
+  random: TrialRandom,
 ): readonly Command[] {
   const { core, calmMs: atMs, demandMs, blowMs } = plan;
-  const { ids, everyone, calmRules, liveParams, longestMs } = setting;
+  const { ids, everyone, calmRules, liveParams, longestMs } = setup;
   // Non-candidate nodes are always repaired, whichever nodes form the core.
   const node = [...core, ...everyone.filter((id) => !ids.includes(id))];
-  const has = (word: Command['do']): boolean => faults.some((command) => command.do === word);
+  const has = (commandName: Command['do']): boolean => faults.some((command) => command.do === commandName);
   const hasParams = faults.some((command) => command.do === 'set' && 'params' in command);
   const hasDisks = faults.some((command) => command.do === 'set' && 'disk' in command);
-  const writeMs = setting.scenario.disk?.writeMs ?? 0;
-  const requests: Command[] = canServe(algorithm)
-    ? REQUESTS_AT.map((units, index) => ({
+  const writeMs = setup.scenario.disk?.writeMs ?? 0;
+  const requests: Command[] = supportsClientRequests(algorithm)
+    ? REQUEST_OFFSETS.map((units, index) => ({
         atMs: demandMs + Math.round(units * longestMs * 1000) / 1000,
         do: 'request',
         node: 'leader',
@@ -146,7 +146,7 @@ export function calmCommands(
   return [
     ...(has('hold') ? [{ atMs, do: 'unhold' as const }] : []),
     { atMs, do: 'heal' },
-    ...unblocks(faults, atMs),
+    ...buildUnblockCommands(faults, atMs),
     { atMs, do: 'set', network: calmRules },
     ...(hasParams ? [{ atMs, do: 'set' as const, params: liveParams }] : []),
     ...(hasDisks
@@ -155,11 +155,11 @@ export function calmCommands(
     { atMs, do: 'clock', node: [...everyone], ppm: 0 },
     { atMs, do: 'resume', node },
     { atMs, do: 'restart', node },
-    ...leaveOut(plan, ids, serviceOf(algorithm, setting), draws),
-    ...wake(algorithm, setting, plan, draws),
-    { atMs: demandMs, do: 'set', network: calmRules, id: DEMAND_ID },
+    ...excludeNonCoreNodes(plan, ids, getServiceNodes(algorithm, setup), random),
+    ...forceLeaderDiscovery(algorithm, setup, plan, random),
+    { atMs: demandMs, do: 'set', network: calmRules, id: LIVENESS_START_COMMAND_ID },
     ...(blowMs === null ? [] : [{ atMs: blowMs, do: 'crash' as const, node: 'leader' }]),
     ...requests,
-    ...undisturbed(algorithm, plan, longestMs, draws),
+    ...triggerFaultFreeElections(algorithm, plan, longestMs, random),
   ];
 }

@@ -3,38 +3,38 @@
  * its trial. The engine never uses this stream: the choices are stored in the scenario as plain
  * values.
  */
-import { Stream } from '../lib/random';
+import { RandomStream } from '../lib/random';
 
-export class Draws {
-  private readonly stream: Stream;
+export class TrialRandom {
+  private readonly stream: RandomStream;
 
   constructor(seed: string) {
-    this.stream = new Stream(seed);
+    this.stream = new RandomStream(seed);
   }
 
   /** True with probability `numerator / denominator`. */
-  chance(of: number, among: number): boolean {
-    return this.stream.between(1, among) <= of;
+  chance(numerator: number, denominator: number): boolean {
+    return this.stream.between(1, denominator) <= numerator;
   }
 
   /** Returns an integer from `lo` to `hi`, inclusive. */
-  whole(lo: number, hi: number): number {
+  integer(lo: number, hi: number): number {
     return this.stream.between(lo, Math.max(lo, hi));
   }
 
   /** Returns a time in milliseconds from `lo` to `hi`, with three decimals. */
   ms(lo: number, hi: number): number {
-    return this.whole(Math.round(lo * 1000), Math.round(hi * 1000)) / 1000;
+    return this.integer(Math.round(lo * 1000), Math.round(hi * 1000)) / 1000;
   }
 
   /** The list must not be empty. */
   pick<T>(list: readonly [T, ...T[]] | readonly T[]): T {
-    return list[this.whole(0, list.length - 1)] as T;
+    return list[this.integer(0, list.length - 1)] as T;
   }
 
   /** Picks from 1 to `max` items of a non-empty list, preserving their order. */
   some<T>(list: readonly T[], max = list.length): readonly T[] {
-    const count = this.whole(1, Math.min(max, list.length));
+    const count = this.integer(1, Math.min(max, list.length));
     return this.subset(list, count);
   }
 
@@ -48,18 +48,18 @@ export class Draws {
   shuffled<T>(list: readonly T[]): readonly T[] {
     const order = [...list];
     for (let left = order.length - 1; left > 0; left--) {
-      const other = this.whole(0, left);
+      const other = this.integer(0, left);
       [order[left], order[other]] = [order[other] as T, order[left] as T];
     }
     return order;
   }
 
   /** Picks one item by weight. Weights must be non-negative and not all 0. */
-  weighted<T>(list: readonly T[], weightOf: (one: T) => number): T {
-    const total = list.reduce((sum, one) => sum + weightOf(one), 0);
-    let left = this.whole(1, total);
+  weighted<T>(list: readonly T[], getWeight: (one: T) => number): T {
+    const total = list.reduce((sum, one) => sum + getWeight(one), 0);
+    let left = this.integer(1, total);
     for (const one of list) {
-      left -= weightOf(one);
+      left -= getWeight(one);
       if (left <= 0) return one;
     }
     return list[list.length - 1] as T;

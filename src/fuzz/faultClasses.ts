@@ -2,10 +2,10 @@
  * The classes of faults and commands in a fuzz trial. Each class is enabled or disabled for the
  * whole trial.
  */
-import { variantsOf } from '../engine/variants';
+import { listVariants } from '../engine/variants';
 import type { Algorithm } from '../engine/protocol';
-import { actionNames, canServe, liveParams } from '../scenario/fitting';
-import type { Draws } from './draws';
+import { getActionNames, supportsClientRequests, getLiveParams } from '../scenario/fitting';
+import type { TrialRandom } from './draws';
 
 export const FAULT_CLASSES = [
   'crash',
@@ -33,16 +33,16 @@ export type FaultClass = (typeof FAULT_CLASSES)[number];
 /**
  * Classes that violate no algorithm's assumptions, and without which the cluster has no work to do.
  */
-const HARMLESS: readonly FaultClass[] = ['request'];
+const HARMLESS_CLASSES: readonly FaultClass[] = ['request'];
 
 /** Returns the fault classes that apply to at least one variant of the algorithm. */
-export function classesOf(algorithm: Algorithm, wipes: boolean): readonly FaultClass[] {
-  const variants = variantsOf(algorithm);
+export function listFaultClasses(algorithm: Algorithm, allowsDiskLoss: boolean): readonly FaultClass[] {
+  const variants = listVariants(algorithm);
   return FAULT_CLASSES.filter((one) => {
-    if (one === 'wipe') return wipes;
-    if (one === 'request') return variants.some(canServe);
-    if (one === 'act') return variants.some((variant) => actionNames(variant).length > 0);
-    if (one === 'params') return variants.some((variant) => liveParams(variant).length > 0);
+    if (one === 'wipe') return allowsDiskLoss;
+    if (one === 'request') return variants.some(supportsClientRequests);
+    if (one === 'act') return variants.some((variant) => getActionNames(variant).length > 0);
+    if (one === 'params') return variants.some((variant) => getLiveParams(variant).length > 0);
     return true;
   });
 }
@@ -51,10 +51,10 @@ export function classesOf(algorithm: Algorithm, wipes: boolean): readonly FaultC
  * Enables each class with probability 1/2. One trial in four gets only one or two classes, so that
  * properties with many assumptions are also tested.
  */
-export function drawClasses(classes: readonly FaultClass[], draws: Draws): ReadonlySet<FaultClass> {
-  const isGentle = draws.chance(1, 4);
-  const tossed = classes.filter(() => draws.chance(1, 2));
+export function pickFaultClasses(classes: readonly FaultClass[], random: TrialRandom): ReadonlySet<FaultClass> {
+  const isGentle = random.chance(1, 4);
+  const tossed = classes.filter(() => random.chance(1, 2));
   if (!isGentle) return new Set(tossed);
-  const few = draws.some(classes, 2);
-  return new Set([...few, ...tossed.filter((one) => HARMLESS.includes(one))]);
+  const few = random.some(classes, 2);
+  return new Set([...few, ...tossed.filter((one) => HARMLESS_CLASSES.includes(one))]);
 }

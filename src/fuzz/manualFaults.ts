@@ -4,13 +4,13 @@
  * ordinary scenario.
  */
 import { Kernel } from '../engine/kernel';
-import type { Algorithm, Flight, Pending, Micros } from '../engine/protocol';
-import { assemble, assembleCommand } from '../scenario/assemble';
-import type { Command, Deed, Scenario } from '../scenario/types';
-import type { Draws } from './draws';
+import type { Algorithm, InFlightMessage, PendingEvent, Micros } from '../engine/protocol';
+import { buildRunSpec, buildCommandSpec } from '../scenario/assemble';
+import type { Command, CommandAction, Scenario } from '../scenario/types';
+import type { TrialRandom } from './draws';
 
 /** The times at which the simulated user acts, and the longest delay it may add to a message. */
-export interface HandPlan {
+export interface ManualCommandPlan {
   readonly messageUs: readonly Micros[];
   readonly chooseUs: readonly Micros[];
   readonly delayMsMax: number;
@@ -19,17 +19,17 @@ export interface HandPlan {
 }
 
 /** The maximum number of events to wait for a message to be in flight. */
-const PATIENCE = 60;
+const MAX_EVENTS_TO_WAIT = 60;
 
 /**
  * Drops, duplicates, delivers or delays one message that is in flight or in an inbox. Returns null
  * if there is none.
  */
-function toMessage(flights: readonly Flight[], plan: HandPlan, draws: Draws): Deed | null {
+function pickMessageFault(flights: readonly InFlightMessage[], plan: ManualCommandPlan, random: TrialRandom): CommandAction | null {
   if (flights.length === 0) return null;
-  const { name, message } = draws.pick(flights);
-  const one = { message: name, ...(draws.chance(1, 2) && { type: message.type }) };
-  switch (draws.whole(0, 3)) {
+  const { name, message } = random.pick(flights);
+  const one = { message: name, ...(random.chance(1, 2) && { type: message.type }) };
+  switch (random.integer(0, 3)) {
     case 0:
       return { do: 'drop', ...one };
     case 1:
@@ -37,17 +37,17 @@ function toMessage(flights: readonly Flight[], plan: HandPlan, draws: Draws): De
     case 2:
       return { do: 'deliver', ...one };
     default:
-      return { do: 'delay', ...one, byMs: draws.ms(0.001, plan.delayMsMax) };
+      return { do: 'delay', ...one, byMs: random.ms(0.001, plan.delayMsMax) };
   }
 }
 
 /**
  * Returns a `choose` command for one held message, timer or disk write, or null if nothing is held.
  */
-function toChoose(pending: readonly Pending[], draws: Draws): Deed | null {
+function pickHeldEvent(pending: readonly PendingEvent[], random: TrialRandom): CommandAction | null {
   const held = pending.filter((one) => one.held);
   if (held.length === 0) return null;
-  const one = draws.pick(held);
+  const one = random.pick(held);
   const { node } = one;
   switch (one.what) {
     case 'message':
@@ -64,44 +64,44 @@ function toChoose(pending: readonly Pending[], draws: Draws): Deed | null {
 /**
  * A message from a node to itself does not cross the network, although it may wait in the inbox.
  */
-const isMail = ({ from, to }: Flight): boolean => from !== to;
+const isNetworkMessage = ({ from, to }: InFlightMessage): boolean => from !== to;
 
 /** Advances to `us`. With `waitsForMessage`, keeps stepping until a message is in flight. */
-function goTo(kernel: Kernel, us: Micros, untilUs: Micros, waits: boolean): void {
+function advanceTo(kernel: Kernel, us: Micros, untilUs: Micros, waitsForMessage: boolean): void {
   let next = kernel.nextUs();
   for (; next !== null && next < us; next = kernel.nextUs()) kernel.step();
-  if (!waits) return;
-  for (let left = PATIENCE; left > 0 && next !== null && next < untilUs; left--) {
-    if (kernel.flights().some(isMail)) return;
+  if (!waitsForMessage) return;
+  for (let left = MAX_EVENTS_TO_WAIT; left > 0 && next !== null && next < untilUs; left--) {
+    if (kernel.flights().some(isNetworkMessage)) return;
     kernel.step();
     next = kernel.nextUs();
   }
 }
 
 /** Returns the scenario's commands followed by those of the simulated user. */
-export function withHands(
+export function addManualCommands(
   scenario: Scenario,
   algorithm: Algorithm,
-  plan: HandPlan,
-  draws: Draws,
+  plan: ManualCommandPlan,
+  random: TrialRandom,
 ): readonly Command[] {
   const commands: Command[] = [...(scenario.commands ?? [])];
-  const instants = [
+  const steps = [
     ...plan.messageUs.map((us) => ({ us, chooses: false })),
     ...plan.chooseUs.map((us) => ({ us, chooses: true })),
   ].sort((a, b) => a.us - b.us);
-  if (instants.length === 0) return commands;
-  const kernel = new Kernel(assemble(scenario, algorithm));
-  for (const { us, chooses } of instants) {
-    goTo(kernel, us, plan.untilUs, !chooses);
-    const deed = chooses
-      ? toChoose(kernel.pending(), draws)
-      : toMessage(kernel.flights().filter(isMail), plan, draws);
-    if (deed === null) continue;
+  if (steps.length === 0) return commands;
+  const kernel = new Kernel(buildRunSpec(scenario, algorithm));
+  for (const { us, chooses } of steps) {
+    advanceTo(kernel, us, plan.untilUs, !chooses);
+    const command = chooses
+      ? pickHeldEvent(kernel.pending(), random)
+      : pickMessageFault(kernel.flights().filter(isNetworkMessage), plan, random);
+    if (command === null) continue;
     const atUs = Math.max(us, kernel.us);
     const after = kernel.us === atUs ? kernel.instantCount : 0;
-    commands.push({ atMs: atUs / 1000, ...(after > 0 && { after }), ...deed });
-    kernel.setCommands(commands.map(assembleCommand));
+    commands.push({ atMs: atUs / 1000, ...(after > 0 && { after }), ...command });
+    kernel.setCommands(commands.map(buildCommandSpec));
   }
   return commands;
 }

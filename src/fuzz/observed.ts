@@ -6,9 +6,9 @@ import { Kernel } from '../engine/kernel';
 import type { Fact, Step, Micros } from '../engine/protocol';
 import type { RunSpec } from '../engine/spec';
 import { Trace } from '../engine/trace';
-import { Monitor } from '../properties/monitor';
-import type { Finding, Property } from '../properties/types';
-import { monitorOf, runFactsOf } from '../session/recorder';
+import { PropertyMonitor } from '../properties/monitor';
+import type { PropertyResult, Property } from '../properties/types';
+import { createRunMonitor, buildRunFacts } from '../session/recorder';
 
 export class ObservedRun {
   readonly kernel: Kernel;
@@ -19,8 +19,8 @@ export class ObservedRun {
    */
   readonly rules = new Set<string>();
   readonly handled = new Set<string>();
-  private readonly monitor: Monitor;
-  private late: Monitor | null = null;
+  private readonly monitor: PropertyMonitor;
+  private late: PropertyMonitor | null = null;
 
   constructor(
     readonly spec: RunSpec,
@@ -28,7 +28,7 @@ export class ObservedRun {
   ) {
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map((actor) => actor.id));
-    this.monitor = monitorOf(spec, properties, this.trace);
+    this.monitor = createRunMonitor(spec, properties, this.trace);
     this.kernel.observe({
       trace: this.trace,
       facts: this.facts,
@@ -38,7 +38,7 @@ export class ObservedRun {
 
   /** The number of messages that the network has duplicated so far. */
   get duplicated(): number {
-    return this.monitor.mark().ledger.book.duplicated;
+    return this.monitor.mark().ledger.stats.duplicated;
   }
 
   private see(step: Step): void {
@@ -51,9 +51,9 @@ export class ObservedRun {
   /**
    * From the next event on, also checks these properties on these nodes as if the run began now.
    */
-  beginAnew(candidates: readonly string[], properties: readonly Property[]): void {
-    const monitor = new Monitor(
-      { ...runFactsOf(this.spec), candidates },
+  startLateMonitor(candidates: readonly string[], properties: readonly Property[]): void {
+    const monitor = new PropertyMonitor(
+      { ...buildRunFacts(this.spec), candidates },
       [],
       properties,
       this.trace,
@@ -63,13 +63,13 @@ export class ObservedRun {
   }
 
   /** Evaluates every property over the whole run up to `us`. */
-  findings(us: Micros): readonly Finding[] {
+  findings(us: Micros): readonly PropertyResult[] {
     const { kernel } = this;
     return this.monitor.findings(kernel.view, us, kernel.oldestFlightUs());
   }
 
   /** Evaluates the properties passed to `startLateMonitor`. Empty if it was not called. */
-  lateFindings(us: Micros): readonly Finding[] {
+  lateFindings(us: Micros): readonly PropertyResult[] {
     const { kernel } = this;
     return this.late?.findings(kernel.view, us, kernel.oldestFlightUs()) ?? [];
   }

@@ -4,15 +4,15 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
-import { lookoutsOf, sightsOf } from './coverage/sights';
-import type { Row, Sight } from './coverage/types';
-import { drawTrial } from './schedule';
+import { listCoverageObservers, listCoverageGoals } from './coverage/sights';
+import type { CoverageRow, CoverageGoal } from './coverage/types';
+import { generateTrial } from './schedule';
 import type { TrialOptions } from './schedule';
-import { played } from './teach';
+import { runObservedToEnd } from './teach';
 import { runTrial } from './trial';
 
 /** A pseudo-property that never fails and only reports the goals that the run reaches. */
-function spyOf(algorithm: Algorithm, saw: (id: string) => void): Property {
+function createCoverageProbe(algorithm: Algorithm, markReached: (id: string) => void): Property {
   return {
     id: 'REACH',
     kind: 'MUST',
@@ -20,10 +20,10 @@ function spyOf(algorithm: Algorithm, saw: (id: string) => void): Property {
     assumes: '',
     source: 'properties that must be seen',
     start: (run) => {
-      const eyes = lookoutsOf(algorithm).map((lookout) => lookout(run, saw));
+      const observers = listCoverageObservers(algorithm).map((createObserver) => createObserver(run, markReached));
       return {
         see: (step, facts) => {
-          for (const eye of eyes) eye(step, facts);
+          for (const observer of observers) observer(step, facts);
           return null;
         },
         // These runs are never rewound.
@@ -34,49 +34,49 @@ function spyOf(algorithm: Algorithm, saw: (id: string) => void): Property {
   };
 }
 
-const KINDS: { readonly [kind in 'swarm' | 'crashes']: TrialOptions } = {
+const TRIAL_OPTIONS: { readonly [kind in 'swarm' | 'crashes']: TrialOptions } = {
   swarm: {},
   crashes: { exactly: ['crash', 'timeout'], nodes: 5 },
 };
 
 /** Counts the seeds that reach each goal in one kind of run. */
-function count(
+function countGoalHits(
   algorithm: Algorithm,
   seeds: number,
-  where: Sight['where'],
+  where: CoverageGoal['where'],
 ): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (let number = 1; number <= seeds; number++) {
     const seed = String(number);
     const seen = new Set<string>();
-    const spy = spyOf(algorithm, (id) => void seen.add(id));
-    if (typeof where === 'function') played(where(seed), algorithm, [spy]);
-    else runTrial(drawTrial(algorithm, seed, KINDS[where]), algorithm, [spy]);
+    const probe = createCoverageProbe(algorithm, (id) => void seen.add(id));
+    if (typeof where === 'function') runObservedToEnd(where(seed), algorithm, [probe]);
+    else runTrial(generateTrial(algorithm, seed, TRIAL_OPTIONS[where]), algorithm, [probe]);
     for (const id of seen) counts.set(id, (counts.get(id) ?? 0) + 1);
   }
   return counts;
 }
 
-function rowOf(sight: Sight, seen: number, seeds: number): Row {
-  const wanted = Math.max(1, Math.ceil(sight.share * seeds));
+function createGoalRow(goal: CoverageGoal, seen: number, seeds: number): CoverageRow {
+  const required = Math.max(1, Math.ceil(goal.share * seeds));
   const why =
-    seen >= wanted
+    seen >= required
       ? ''
-      : `Reached in ${seen} of ${seeds} runs, but the goal is at least ${wanted}.`;
-  const verdict = seen >= wanted ? 'ok' : 'vacuous';
+      : `Reached in ${seen} of ${seeds} runs, but the goal is at least ${required}.`;
+  const verdict = seen >= required ? 'ok' : 'vacuous';
   const counts = { with: seen, without: null, seeds };
-  const fault = typeof sight.where === 'function' ? 'a dedicated scenario' : PLACES[sight.where];
-  return { id: sight.id, kind: 'REACH', what: sight.what, fault, ...counts, verdict, why };
+  const fault = typeof goal.where === 'function' ? 'a dedicated scenario' : SOURCE_LABELS[goal.where];
+  return { id: goal.id, kind: 'REACH', what: goal.what, fault, ...counts, verdict, why };
 }
 
-const PLACES = { swarm: 'random faults', crashes: 'random crashes and timeouts' } as const;
+const SOURCE_LABELS = { swarm: 'random faults', crashes: 'random crashes and timeouts' } as const;
 
 /** Returns one row for each of the algorithm's coverage goals. */
-export function reach(algorithm: Algorithm, seeds: number): readonly Row[] {
-  const counted = new Map<Sight['where'], ReadonlyMap<string, number>>();
-  return sightsOf(algorithm).map((sight) => {
-    const counts = counted.get(sight.where) ?? count(algorithm, seeds, sight.where);
-    counted.set(sight.where, counts);
-    return rowOf(sight, counts.get(sight.id) ?? 0, seeds);
+export function measureCoverage(algorithm: Algorithm, seeds: number): readonly CoverageRow[] {
+  const counted = new Map<CoverageGoal['where'], ReadonlyMap<string, number>>();
+  return listCoverageGoals(algorithm).map((goal) => {
+    const counts = counted.get(goal.where) ?? countGoalHits(algorithm, seeds, goal.where);
+    counted.set(goal.where, counts);
+    return createGoalRow(goal, counts.get(goal.id) ?? 0, seeds);
   });
 }

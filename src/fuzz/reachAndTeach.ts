@@ -1,38 +1,38 @@
 /** Combines an algorithm's coverage goals and fault experiments into one report. */
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
-import type { Row } from './coverage/types';
-import { reach } from './reach';
-import { cellsOf, teach } from './teach';
+import type { CoverageRow } from './coverage/types';
+import { measureCoverage } from './reach';
+import { getFaultExperiments, runFaultExperiment } from './teach';
 
 /** With fewer seeds, the results are not meaningful. */
-export const SEEDS_MIN = 50;
+export const MIN_COVERAGE_SEEDS = 50;
 
-export interface Report {
+export interface CoverageReport {
   readonly algorithm: string;
   readonly seedsASide: number;
   /** True if every row is ok. With few seeds, a rare coverage goal can be missed by chance. */
   readonly ok: boolean;
-  readonly rows: readonly Row[];
+  readonly rows: readonly CoverageRow[];
 }
 
 /**
  * Runs the coverage goals and fault experiments with `seedsASide` seeds each. `properties` are the
  * algorithm's loaded properties. `onRow` receives each row as soon as it is complete.
  */
-export function reachAndTeach(
+export function buildCoverageReport(
   algorithm: Algorithm,
   properties: readonly Property[],
   seedsASide: number,
-  onRow: (row: Row) => void = () => undefined,
-): Report {
+  onRow: (row: CoverageRow) => void = () => undefined,
+): CoverageReport {
   const { id, workload } = algorithm;
   // Coverage goals belong to the algorithm, so they are measured only without a workload.
-  const rows: Row[] = workload === undefined ? [...reach(algorithm, seedsASide)] : [];
+  const rows: CoverageRow[] = workload === undefined ? [...measureCoverage(algorithm, seedsASide)] : [];
   rows.forEach(onRow);
-  for (const cell of cellsOf(workload?.id ?? id)) {
-    if (cell.scenario('1', true).algorithm !== id) continue;
-    const row = teach(cell, seedsASide, algorithm, properties);
+  for (const experiment of getFaultExperiments(workload?.id ?? id)) {
+    if (experiment.scenario('1', true).algorithm !== id) continue;
+    const row = runFaultExperiment(experiment, seedsASide, algorithm, properties);
     rows.push(row);
     onRow(row);
   }

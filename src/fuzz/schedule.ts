@@ -3,23 +3,23 @@
  * result is an ordinary scenario, so a share link or one command replays it. Start at
  * `generateTrial`.
  */
-import { variantFor } from '../engine/variants';
+import { selectVariant } from '../engine/variants';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, NodeId, Micros } from '../engine/protocol';
-import { assemble } from '../scenario/assemble';
+import { buildRunSpec } from '../scenario/assemble';
 import type { Command, Scenario } from '../scenario/types';
-import { calmCommands, drawCore, leastCore } from './calm';
-import type { CalmPlan } from './calm';
-import { Draws } from './draws';
+import { buildRecoveryCommands, pickCoreNodes, getMinCoreSize } from './calm';
+import type { RecoveryPlan } from './calm';
+import { TrialRandom } from './draws';
 import type { FaultClass } from './faultClasses';
-import { classesOf, drawClasses } from './faultClasses';
-import { STRETCH_MAX, drawDiskFaults, drawFaults } from './faults';
-import type { Theatre } from './faults';
-import { withHands } from './manualFaults';
-import { drawSetting } from './setting';
-import type { Setting } from './setting';
+import { listFaultClasses, pickFaultClasses } from './faultClasses';
+import { MAX_TIMEOUT_SCALE, generateDiskFaults, generateRandomFaults } from './faults';
+import type { FaultContext } from './faults';
+import { addManualCommands } from './manualFaults';
+import { generateClusterSetup } from './setting';
+import type { ClusterSetup } from './setting';
 
-export interface Trial {
+export interface FuzzTrial {
   readonly seed: string;
   /** An ordinary scenario that `run` accepts and that a share link can hold. */
   readonly scenario: Scenario;
@@ -53,25 +53,25 @@ export interface TrialOptions {
 }
 
 /** The core must have a leader within this multiple of the longest timeout. */
-const PATIENCE = 50;
+const RECOVERY_DEADLINE_UNITS = 50;
 /** The core's leader is crashed after this multiple of the longest timeout. */
-const BLOW = 5;
+const LEADER_CRASH_UNITS = 5;
 /** The core must keep its leader for this multiple of the longest timeout. */
-const STAY = 4;
+const STABLE_LEADER_UNITS = 4;
 
-const usOf = (ms: number): Micros => Math.round(ms * 1000);
-const exactMs = (ms: number): number => Math.round(ms * 1000) / 1000;
+const msToUs = (ms: number): Micros => Math.round(ms * 1000);
+const roundToMicrosecond = (ms: number): number => Math.round(ms * 1000) / 1000;
 
-const keepsNothing = new WeakMap<Algorithm, boolean>();
+const disklessCache = new WeakMap<Algorithm, boolean>();
 
 /**
  * True if the algorithm never writes to disk, so that disk loss cannot harm it. Determined from a
  * short run, to avoid special cases per algorithm.
  */
 export function isDiskless(algorithm: Algorithm): boolean {
-  const known = keepsNothing.get(algorithm);
+  const known = disklessCache.get(algorithm);
   if (known !== undefined) return known;
-  const kernel = new Kernel(assemble({ v: 2, algorithm: algorithm.id, nodes: 3 }, algorithm));
+  const kernel = new Kernel(buildRunSpec({ v: 2, algorithm: algorithm.id, nodes: 3 }, algorithm));
   let writes = false;
   kernel.observe({
     trace: null,
@@ -81,94 +81,94 @@ export function isDiskless(algorithm: Algorithm): boolean {
     },
   });
   for (let events = 0; events < 500 && !writes && kernel.step(); events++);
-  keepsNothing.set(algorithm, !writes);
+  disklessCache.set(algorithm, !writes);
   return !writes;
 }
 
 /** Picks the core and the times of the recovery phase. */
-function drawPlan(algorithm: Algorithm, setting: Setting, draws: Draws): CalmPlan {
+function generateRecoveryPlan(algorithm: Algorithm, setting: ClusterSetup, draws: TrialRandom): RecoveryPlan {
   const { ids, shortestMs, longestMs } = setting;
-  const calmMs = exactMs(longestMs * draws.whole(3, 12) + 200);
+  const calmMs = roundToMicrosecond(longestMs * draws.integer(3, 12) + 200);
   // A message of the fault phase takes at most six times the shortest timeout, and a manual command
   // may delay it twice.
-  const drainMs = exactMs(shortestMs * 13);
-  const demandMs = exactMs(calmMs + drainMs + STRETCH_MAX * longestMs + shortestMs);
-  const core = drawCore(algorithm, ids, draws);
-  const canLose = algorithm.recovers !== false && core.length > leastCore(algorithm, ids);
-  const blowMs = canLose && draws.chance(1, 2) ? exactMs(demandMs + BLOW * longestMs) : null;
+  const drainMs = roundToMicrosecond(shortestMs * 13);
+  const demandMs = roundToMicrosecond(calmMs + drainMs + MAX_TIMEOUT_SCALE * longestMs + shortestMs);
+  const core = pickCoreNodes(algorithm, ids, draws);
+  const canLose = algorithm.recovers !== false && core.length > getMinCoreSize(algorithm, ids);
+  const blowMs = canLose && draws.chance(1, 2) ? roundToMicrosecond(demandMs + LEADER_CRASH_UNITS * longestMs) : null;
   return { core, calmMs, drainMs, demandMs, blowMs };
 }
 
 /** Picks the times in the fault phase at which the simulated user acts. */
-function instants(
+function pickCommandTimes(
   isOn: boolean,
-  most: number,
+  maxCount: number,
   fromMs: number,
-  plan: CalmPlan,
-  draws: Draws,
+  plan: RecoveryPlan,
+  draws: TrialRandom,
 ): Micros[] {
   if (!isOn) return [];
-  return Array.from({ length: draws.whole(1, most) }, () => usOf(draws.ms(fromMs, plan.calmMs)));
+  return Array.from({ length: draws.integer(1, maxCount) }, () => msToUs(draws.ms(fromMs, plan.calmMs)));
 }
 
 /**
  * Adds disk faults to one trial in three. They use a separate random stream, so the rest of the
  * trial is unaffected.
  */
-function disksOf(
-  theatre: Theatre,
+function maybeGenerateDiskFaults(
+  context: FaultContext,
   seed: string,
   { disks = false }: TrialOptions,
 ): readonly Command[] {
-  const draws = new Draws(`disks/${theatre.algorithm.id}/${seed}`);
-  return disks && draws.chance(1, 3) ? drawDiskFaults({ ...theatre, draws }) : [];
+  const draws = new TrialRandom(`disks/${context.algorithm.id}/${seed}`);
+  return disks && draws.chance(1, 3) ? generateDiskFaults({ ...context, draws }) : [];
 }
 
 /** A seed always gives the same trial, as long as the generator and the algorithm are unchanged. */
-export function drawTrial(whole: Algorithm, seed: string, options: TrialOptions = {}): Trial {
-  const draws = new Draws(`trial/${whole.id}/${seed}`);
-  const classes = options.classes ?? classesOf(whole, isDiskless(whole));
-  const tossed = drawClasses(classes, draws);
-  const on = options.exactly === undefined ? tossed : new Set(options.exactly);
-  const setting = drawSetting(whole, seed, on, draws, options.nodes);
-  const algorithm = variantFor(whole, setting.scenario.params);
-  const plan = drawPlan(algorithm, setting, draws);
+export function generateTrial(baseAlgorithm: Algorithm, seed: string, options: TrialOptions = {}): FuzzTrial {
+  const draws = new TrialRandom(`trial/${baseAlgorithm.id}/${seed}`);
+  const classes = options.classes ?? listFaultClasses(baseAlgorithm, isDiskless(baseAlgorithm));
+  const picked = pickFaultClasses(classes, draws);
+  const on = options.exactly === undefined ? picked : new Set(options.exactly);
+  const setting = generateClusterSetup(baseAlgorithm, seed, on, draws, options.nodes);
+  const algorithm = selectVariant(baseAlgorithm, setting.scenario.params);
+  const plan = generateRecoveryPlan(algorithm, setting, draws);
   const { shortestMs, longestMs, scenario } = setting;
   // The initial state must be persisted before the first fault.
-  const fromMs = exactMs(shortestMs);
-  const untilMs = exactMs(plan.calmMs - 0.001);
+  const fromMs = roundToMicrosecond(shortestMs);
+  const untilMs = roundToMicrosecond(plan.calmMs - 0.001);
   // A chosen fault class may not apply to the chosen variant.
-  const possible = new Set(classesOf(algorithm, true).filter((one) => on.has(one)));
-  const theatre = { algorithm, setting, draws, fromMs, untilMs, on: possible };
-  const faults = [...drawFaults(theatre), ...disksOf(theatre, seed, options)];
-  const calm = calmCommands(algorithm, setting, plan, faults, draws);
-  const stayMs = STAY * longestMs;
-  const deadlineMs = exactMs((plan.blowMs ?? plan.demandMs) + PATIENCE * longestMs);
-  const endMs = exactMs(deadlineMs + stayMs);
-  const script: Scenario = { ...scenario, commands: sorted([...faults, ...calm]), untilMs: endMs };
-  const handPlan = {
-    messageUs: instants(on.has('message'), 10, fromMs, plan, draws),
-    chooseUs: instants(on.has('hold'), 12, fromMs, plan, draws),
+  const possible = new Set(listFaultClasses(algorithm, true).filter((one) => on.has(one)));
+  const context = { algorithm, setting, draws, fromMs, untilMs, on: possible };
+  const faults = [...generateRandomFaults(context), ...maybeGenerateDiskFaults(context, seed, options)];
+  const recovery = buildRecoveryCommands(algorithm, setting, plan, faults, draws);
+  const stayMs = STABLE_LEADER_UNITS * longestMs;
+  const deadlineMs = roundToMicrosecond((plan.blowMs ?? plan.demandMs) + RECOVERY_DEADLINE_UNITS * longestMs);
+  const endMs = roundToMicrosecond(deadlineMs + stayMs);
+  const script: Scenario = { ...scenario, commands: sortByTime([...faults, ...recovery]), untilMs: endMs };
+  const manualPlan = {
+    messageUs: pickCommandTimes(on.has('message'), 10, fromMs, plan, draws),
+    chooseUs: pickCommandTimes(on.has('hold'), 12, fromMs, plan, draws),
     delayMsMax: shortestMs * 3,
-    untilUs: usOf(plan.calmMs),
+    untilUs: msToUs(plan.calmMs),
   };
   return {
     seed,
-    scenario: { ...script, commands: withHands(script, algorithm, handPlan, draws) },
+    scenario: { ...script, commands: addManualCommands(script, algorithm, manualPlan, draws) },
     classes: [...on].filter((one) => possible.has(one)),
     core: plan.core,
-    calmUs: usOf(plan.calmMs),
-    demandUs: usOf(plan.demandMs),
-    blowUs: plan.blowMs === null ? null : usOf(plan.blowMs),
-    deadlineUs: usOf(deadlineMs),
-    stayUs: usOf(stayMs),
-    longestUs: usOf(longestMs),
-    endUs: usOf(endMs),
+    calmUs: msToUs(plan.calmMs),
+    demandUs: msToUs(plan.demandMs),
+    blowUs: plan.blowMs === null ? null : msToUs(plan.blowMs),
+    deadlineUs: msToUs(deadlineMs),
+    stayUs: msToUs(stayMs),
+    longestUs: msToUs(longestMs),
+    endUs: msToUs(endMs),
   };
 }
 
 /** A stable sort: commands with the same time keep their order. */
-function sorted(commands: readonly Command[]): readonly Command[] {
+function sortByTime(commands: readonly Command[]): readonly Command[] {
   return commands
     .map((command, index) => ({ command, index }))
     .sort((a, b) => Number(a.command.atMs) - Number(b.command.atMs) || a.index - b.index)

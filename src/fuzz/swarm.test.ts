@@ -4,48 +4,48 @@
  * the regression list.
  */
 import { describe, expect, it } from 'vitest';
-import { loadAlgorithm, registry } from '../algorithms/registry';
+import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
-import { loadLink } from '../scenario/load';
-import { loadWithWorkload } from '../scenario/withWorkload';
+import { loadScenarioLink } from '../scenario/load';
+import { loadAlgorithmWithWorkload } from '../scenario/withWorkload';
 import { runToEnd } from '../session/runToEnd';
-import { drawTrial } from './schedule';
-import { SWIFT, runSwarm, swarmJobs, swarmReport } from './swarm';
-import { onGrid } from './testing/grid';
-import { FAILED_SEEDS, REGRESSIONS } from './testing/regressions';
+import { generateTrial } from './schedule';
+import { MAX_P99_RECOVERY_TIMEOUTS, runSwarmJob, createSwarmJobs, buildSwarmReport } from './swarm';
+import { alignTrialToGrid } from './testing/grid';
+import { FAILED_SEEDS, REGRESSION_LINKS } from './testing/regressions';
 import { runTrial } from './trial';
-import { part } from '../lib/testing/amount';
+import { sampleTestCases } from '../lib/testing/amount';
 
 const RUNS = 3;
 const GRID_RUNS = 4;
-async function algorithmOf(id: string): Promise<Algorithm> {
+async function requireAlgorithm(id: string): Promise<Algorithm> {
   return (await loadAlgorithm(id)) as Algorithm;
 }
 
-describe.each(registry.map(({ id }) => id))("fuzzing %s", (id) => {
+describe.each(algorithmRegistry.map(({ id }) => id))("fuzzing %s", (id) => {
   it(`satisfies every property in ${RUNS} random trials`, { timeout: 120_000 }, async () => {
-    const algorithm = await algorithmOf(id);
+    const algorithm = await requireAlgorithm(id);
     const properties = await loadProperties(id);
-    const report = swarmReport(algorithm, properties, 1, [
-      runSwarm({ firstSeed: 1, runs: RUNS }, algorithm, properties),
+    const report = buildSwarmReport(algorithm, properties, 1, [
+      runSwarmJob({ firstSeed: 1, runs: RUNS }, algorithm, properties),
     ]);
     expect(report.failures.map(({ seed, verdict, why }) => `${seed} ${verdict} ${why}`)).toEqual(
       [],
     );
     expect(report.verdicts).toEqual({ fine: RUNS });
-    expect(report.settled.p99).toBeLessThanOrEqual(SWIFT);
+    expect(report.settled.p99).toBeLessThanOrEqual(MAX_P99_RECOVERY_TIMEOUTS);
     expect(report.events).toBeGreaterThan(100 * RUNS);
   });
 });
 
-describe.each(registry.map(({ id }) => id))("trials of %s with faults aligned to a time grid", (id) => {
-  it.each(part([60, 5, 250]))("pass with a grid of %d ms", { timeout: 60_000 }, async (gridMs) => {
-    const algorithm = await algorithmOf(id);
+describe.each(algorithmRegistry.map(({ id }) => id))("trials of %s with faults aligned to a time grid", (id) => {
+  it.each(sampleTestCases([60, 5, 250]))("pass with a grid of %d ms", { timeout: 60_000 }, async (gridMs) => {
+    const algorithm = await requireAlgorithm(id);
     const properties = await loadProperties(id);
     const found: string[] = [];
     for (let seed = 1; seed <= GRID_RUNS; seed++) {
-      const trial = onGrid(drawTrial(algorithm, `grid ${seed}`), gridMs);
+      const trial = alignTrialToGrid(generateTrial(algorithm, `grid ${seed}`), gridMs);
       const { verdict, why } = runTrial(trial, algorithm, properties);
       if (verdict !== 'fine') found.push(`${seed} ${verdict} ${why}`);
     }
@@ -57,8 +57,8 @@ describe('regressions', () => {
   it.each(FAILED_SEEDS)(
     '$algorithm passes seed $seed ($was)',
     async ({ algorithm: id, workload, seed }) => {
-      const algorithm = (await loadWithWorkload(id, workload)) as Algorithm;
-      const { failures } = runSwarm(
+      const algorithm = (await loadAlgorithmWithWorkload(id, workload)) as Algorithm;
+      const { failures } = runSwarmJob(
         { firstSeed: seed, runs: 1 },
         algorithm,
         await loadProperties(id, workload),
@@ -67,8 +67,8 @@ describe('regressions', () => {
     },
   );
 
-  it.each(REGRESSIONS)("$algorithm is fixed: $was", async ({ algorithm: id, link }) => {
-    const loaded = await loadLink(link);
+  it.each(REGRESSION_LINKS)("$algorithm is fixed: $was", async ({ algorithm: id, link }) => {
+    const loaded = await loadScenarioLink(link);
     if (!loaded.ok) throw new Error(loaded.problems.map(({ problem }) => problem).join(' '));
     await loadProperties(id);
     const { scenario, algorithm } = loaded.value;
@@ -80,24 +80,24 @@ describe('regressions', () => {
 
 describe("swarm report", () => {
   it("does not depend on how the seeds are split into jobs", async () => {
-    const algorithm = await algorithmOf('bully');
+    const algorithm = await requireAlgorithm('bully');
     const properties = await loadProperties('bully');
     const inJobsOf = (size: number) =>
-      swarmReport(
+      buildSwarmReport(
         algorithm,
         properties,
         5,
-        swarmJobs('bully', 5, 30, size).map((job) => runSwarm(job, algorithm, properties)),
+        createSwarmJobs('bully', 5, 30, size).map((job) => runSwarmJob(job, algorithm, properties)),
       );
     expect(inJobsOf(7)).toEqual(inJobsOf(30));
     expect(inJobsOf(30)).toMatchObject({ runs: 30, firstSeed: 5, failures: [] });
   });
 
   it("includes everything needed to reproduce a failure", async () => {
-    const sound = await algorithmOf('bully');
-    const broken: Algorithm = { ...sound, version: 7, mandate: 'majority' };
+    const original = await requireAlgorithm('bully');
+    const broken: Algorithm = { ...original, version: 7, leadershipRule: 'majority' };
     const properties = await loadProperties('bully');
-    const batch = runSwarm({ firstSeed: 1, runs: 40 }, broken, properties);
+    const batch = runSwarmJob({ firstSeed: 1, runs: 40 }, broken, properties);
     const failure = batch.failures.find(({ verdict }) => verdict === 'liveness');
     expect(failure).toBeDefined();
     expect(failure?.made).toEqual({ engine: expect.any(Number) as number, algorithm: 7 });

@@ -3,17 +3,17 @@
  * plain data, and `buildSwarmReport` combines the jobs regardless of how they were scheduled.
  */
 import type { Algorithm } from '../engine/protocol';
-import { variantsOf } from '../engine/variants';
-import { Sink, hashText } from '../lib/hash';
+import { listVariants } from '../engine/variants';
+import { RollingHash, hashText } from '../lib/hash';
 import type { Property } from '../properties/types';
-import { wireNames } from '../scenario/fitting';
+import { getMessageWireNames } from '../scenario/fitting';
 import { encodeLink } from '../scenario/link';
-import { versionsNow } from '../scenario/versions';
+import { getCurrentVersions } from '../scenario/versions';
 import type { Versions } from '../scenario/types';
-import { sightsOf } from './coverage/sights';
-import { classesOf } from './faultClasses';
-import { drawTrial, isDiskless } from './schedule';
-import type { Trial } from './schedule';
+import { listCoverageGoals } from './coverage/sights';
+import { listFaultClasses } from './faultClasses';
+import { generateTrial, isDiskless } from './schedule';
+import type { FuzzTrial } from './schedule';
 import { runTrial } from './trial';
 import type { TrialOutcome, TrialVerdict } from './trial';
 
@@ -39,17 +39,17 @@ export interface SwarmFailure {
   readonly link: string | null;
 }
 
-export type Tally = { readonly [name: string]: number };
+export type NamedCounts = { readonly [name: string]: number };
 
 export interface SwarmBatch {
   /** The trace hash of each run, in seed order. */
   readonly hashes: readonly string[];
   readonly events: number;
-  readonly verdicts: Tally;
+  readonly verdicts: NamedCounts;
   /** The number of runs with an expected violation, by property ID. */
-  readonly lessons: Tally;
+  readonly lessons: NamedCounts;
   /** The number of runs that reached each coverage item. */
-  readonly seen: Tally;
+  readonly seen: NamedCounts;
   /**
    * Each run's recovery time in multiples of the longest timeout, or -1 if no leader was elected.
    */
@@ -67,39 +67,39 @@ export interface SwarmReport {
   readonly events: number;
   /** A hash of all trace hashes. It is the same wherever the same seeds are run. */
   readonly hash: string;
-  readonly verdicts: Tally;
-  readonly lessons: Tally;
+  readonly verdicts: NamedCounts;
+  readonly lessons: NamedCounts;
   /**
    * The time from the end of the faults until the core had a leader, in multiples of the longest
    * timeout.
    */
   readonly settled: { readonly p50: number; readonly p99: number; readonly max: number };
-  readonly seen: Tally;
+  readonly seen: NamedCounts;
   /** The required coverage items that no run reached. Empty if there were too few runs to judge. */
   readonly unseen: readonly string[];
   readonly failures: readonly SwarmFailure[];
 }
 
 /** One seed in this many is run twice to check determinism. */
-const TWICE_EVERY = 10;
+const DETERMINISM_CHECK_INTERVAL = 10;
 /** Further failures are only counted. */
-const FAILURES_MAX = 20;
+const MAX_REPORTED_FAILURES = 20;
 /** Coverage gaps are reported only with at least this many runs. */
-const ENOUGH_RUNS = 200;
+const MIN_RUNS_FOR_COVERAGE = 200;
 /** 99% of the runs must have a leader within this multiple of the longest timeout. */
-export const SWIFT = 10;
+export const MAX_P99_RECOVERY_TIMEOUTS = 10;
 
-function add(tally: Map<string, number>, names: readonly string[]): void {
+function incrementCounts(tally: Map<string, number>, names: readonly string[]): void {
   for (const name of names) tally.set(name, (tally.get(name) ?? 0) + 1);
 }
 
-function tallyOf(counts: ReadonlyMap<string, number>): Tally {
+function toSortedCounts(counts: ReadonlyMap<string, number>): NamedCounts {
   return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function failureOf(trial: Trial, outcome: TrialOutcome, algorithm: Algorithm): SwarmFailure {
+function createFailure(trial: FuzzTrial, outcome: TrialOutcome, algorithm: Algorithm): SwarmFailure {
   const { seed, verdict, why } = outcome;
-  const made = versionsNow(algorithm);
+  const made = getCurrentVersions(algorithm);
   const link = encodeLink({ scenario: trial.scenario, made });
   const on = algorithm.workload === undefined ? '' : ` --workload ${algorithm.workload.id}`;
   const command = `npm run -s sim -- check --algorithm ${algorithm.id}${on} --first-seed ${seed} --runs 1`;
@@ -107,7 +107,7 @@ function failureOf(trial: Trial, outcome: TrialOutcome, algorithm: Algorithm): S
 }
 
 /** Runs one independent trial for each seed of the job. */
-export function runSwarm(
+export function runSwarmJob(
   { firstSeed, runs }: Pick<SwarmJob, 'firstSeed' | 'runs'>,
   algorithm: Algorithm,
   properties: readonly Property[],
@@ -120,38 +120,38 @@ export function runSwarm(
   const failures: SwarmFailure[] = [];
   let events = 0;
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
-    const trial = drawTrial(algorithm, String(seed), { disks: true });
-    const twice = runs === 1 || seed % TWICE_EVERY === 0;
+    const trial = generateTrial(algorithm, String(seed), { disks: true });
+    const twice = runs === 1 || seed % DETERMINISM_CHECK_INTERVAL === 0;
     const outcome = runTrial(trial, algorithm, properties, { twice });
     hashes.push(outcome.hash);
     events += outcome.events;
-    add(verdicts, [outcome.verdict]);
-    add(lessons, outcome.lessons);
-    add(seen, [...outcome.seen, ...trial.classes.map((name) => `class:${name}`)]);
+    incrementCounts(verdicts, [outcome.verdict]);
+    incrementCounts(lessons, outcome.lessons);
+    incrementCounts(seen, [...outcome.seen, ...trial.classes.map((name) => `class:${name}`)]);
     const { settledUs } = outcome;
     settled.push(settledUs === null ? -1 : Math.round((100 * settledUs) / trial.longestUs) / 100);
-    if (outcome.verdict !== 'fine') failures.push(failureOf(trial, outcome, algorithm));
+    if (outcome.verdict !== 'fine') failures.push(createFailure(trial, outcome, algorithm));
   }
   return {
     hashes,
     events,
     settled,
     failures,
-    verdicts: tallyOf(verdicts),
-    lessons: tallyOf(lessons),
-    seen: tallyOf(seen),
+    verdicts: toSortedCounts(verdicts),
+    lessons: toSortedCounts(lessons),
+    seen: toSortedCounts(seen),
   };
 }
 
 /** Lists the items that a large swarm must reach. A missed item is a blind spot of the fuzzer. */
-function wanted(algorithm: Algorithm, properties: readonly Property[]): readonly string[] {
+function listRequiredCoverage(algorithm: Algorithm, properties: readonly Property[]): readonly string[] {
   // A workload's conditional properties may assume something that this algorithm never has, such as
   // a majority.
-  const isAsked = ({ kind }: Property): boolean =>
+  const isRequired = ({ kind }: Property): boolean =>
     kind === 'MUST' || (kind === 'IF' && algorithm.workload === undefined);
-  const claims = properties.filter(isAsked);
-  const classes = classesOf(algorithm, isDiskless(algorithm));
-  const deeds = [
+  const requiredProperties = properties.filter(isRequired);
+  const classes = listFaultClasses(algorithm, isDiskless(algorithm));
+  const faultCommands = [
     'crash',
     'restart',
     'pause',
@@ -162,19 +162,19 @@ function wanted(algorithm: Algorithm, properties: readonly Property[]): readonly
     'heal',
     'block',
   ];
-  const hands = ['unblock', 'set', 'clock', 'drop', 'duplicate', 'delay', 'deliver', 'timeout'];
-  const seats = ['hold', 'choose', 'unhold'];
-  const some = (['wipe', 'request', 'act'] as const).filter((one) => classes.includes(one));
+  const otherCommands = ['unblock', 'set', 'clock', 'drop', 'duplicate', 'delay', 'deliver', 'timeout'];
+  const holdCommands = ['hold', 'choose', 'unhold'];
+  const optionalCommands = (['wipe', 'request', 'act'] as const).filter((one) => classes.includes(one));
   const fates = ['delivered', 'lost', 'cut', 'crashed', 'blocked', 'byHand'];
   // Goals that random trials rarely reach have dedicated runs, and are not required here.
-  const elsewhere = sightsOf(algorithm).filter(({ where }) => where !== 'swarm');
-  const isRare = (name: string): boolean => elsewhere.some(({ id }) => id === name);
+  const dedicatedGoals = listCoverageGoals(algorithm).filter(({ where }) => where !== 'swarm');
+  const isRare = (name: string): boolean => dedicatedGoals.some(({ id }) => id === name);
   return [
     ...classes.map((name) => `class:${name}`),
-    ...[...deeds, ...hands, ...seats, ...some].map((word) => `do:${word}`),
+    ...[...faultCommands, ...otherCommands, ...holdCommands, ...optionalCommands].map((commandName) => `do:${commandName}`),
     ...fates.map((fate) => `fate:${fate}`),
-    ...new Set(variantsOf(algorithm).flatMap(seenOf)),
-    ...claims.map(({ id }) => `asked:${id}`),
+    ...new Set(listVariants(algorithm).flatMap(listVariantGoals)),
+    ...requiredProperties.map(({ id }) => `asked:${id}`),
   ].filter((name) => !isRare(name));
 }
 
@@ -183,54 +183,54 @@ function wanted(algorithm: Algorithm, properties: readonly Property[]): readonly
  * required without it, and the workload's have their own tests. The rarest need the right node to
  * pause within a few milliseconds.
  */
-function seenOf({ workload, ...variant }: Algorithm): readonly string[] {
+function listVariantGoals({ workload, ...variant }: Algorithm): readonly string[] {
   const rules = workload === undefined ? variant.rules : [];
   return [
-    ...wireNames(variant).map((type) => `handled:${type}`),
+    ...getMessageWireNames(variant).map((type) => `handled:${type}`),
     ...rules.map(({ id }) => `rule:${id}`),
   ];
 }
 
-function sum(tallies: readonly Tally[]): Tally {
+function sumCounts(tallies: readonly NamedCounts[]): NamedCounts {
   const counts = new Map<string, number>();
   for (const tally of tallies) {
     for (const [name, count] of Object.entries(tally)) {
       counts.set(name, (counts.get(name) ?? 0) + count);
     }
   }
-  return tallyOf(counts);
+  return toSortedCounts(counts);
 }
 
 /** Nearest-rank percentile of sorted values. */
 function quantile(sorted: readonly number[], percent: number): number {
-  const place = Math.ceil((sorted.length * percent) / 100) - 1;
-  return sorted[Math.max(0, place)] ?? 0;
+  const index = Math.ceil((sorted.length * percent) / 100) - 1;
+  return sorted[Math.max(0, index)] ?? 0;
 }
 
 /** The batches must be in seed order. */
-export function swarmReport(
+export function buildSwarmReport(
   algorithm: Algorithm,
   properties: readonly Property[],
   firstSeed: number,
   batches: readonly SwarmBatch[],
 ): SwarmReport {
   const hashes = batches.flatMap((batch) => batch.hashes);
-  const sink = new Sink();
+  const sink = new RollingHash();
   for (const hash of hashes) sink.word(hashText(hash));
   const settled = batches.flatMap((batch) => batch.settled).filter((units) => units >= 0);
   settled.sort((a, b) => a - b);
-  const seen = sum(batches.map((batch) => batch.seen));
-  const isEnough = hashes.length >= ENOUGH_RUNS;
+  const seen = sumCounts(batches.map((batch) => batch.seen));
+  const isEnough = hashes.length >= MIN_RUNS_FOR_COVERAGE;
   return {
     algorithm: algorithm.id,
-    engine: versionsNow(algorithm).engine,
+    engine: getCurrentVersions(algorithm).engine,
     version: algorithm.version,
     runs: hashes.length,
     firstSeed,
     events: batches.reduce((total, batch) => total + batch.events, 0),
     hash: sink.digest(),
-    verdicts: sum(batches.map((batch) => batch.verdicts)),
-    lessons: sum(batches.map((batch) => batch.lessons)),
+    verdicts: sumCounts(batches.map((batch) => batch.verdicts)),
+    lessons: sumCounts(batches.map((batch) => batch.lessons)),
     settled: {
       p50: quantile(settled, 50),
       p99: quantile(settled, 99),
@@ -238,14 +238,14 @@ export function swarmReport(
     },
     seen,
     unseen: isEnough
-      ? wanted(algorithm, properties).filter((name) => !Object.hasOwn(seen, name))
+      ? listRequiredCoverage(algorithm, properties).filter((name) => !Object.hasOwn(seen, name))
       : [],
-    failures: batches.flatMap((batch) => batch.failures).slice(0, FAILURES_MAX),
+    failures: batches.flatMap((batch) => batch.failures).slice(0, MAX_REPORTED_FAILURES),
   };
 }
 
 /** Splits a range of seeds into jobs of at most `size` runs. */
-export function swarmJobs(
+export function createSwarmJobs(
   algorithm: string,
   firstSeed: number,
   runs: number,

@@ -5,15 +5,15 @@
 import { findInFolder } from '../lib/findInFolder';
 import type { Algorithm } from '../engine/protocol';
 import type { Property } from '../properties/types';
-import { assemble } from '../scenario/assemble';
+import { buildRunSpec } from '../scenario/assemble';
 import type { Scenario } from '../scenario/types';
-import type { Cell, Row, RowVerdict } from './coverage/types';
+import type { FaultExperiment, CoverageRow, CoverageVerdict } from './coverage/types';
 import { ObservedRun } from './observed';
 
 /** The effect must appear in at least one faulty run in this many. */
-const ONE_IN = 5;
+const MIN_EFFECT_ONE_IN = 5;
 
-const files = import.meta.glob<{ readonly cells: readonly Cell[] }>(
+const files = import.meta.glob<{ readonly faultExperiments: readonly FaultExperiment[] }>(
   '../{algorithms,workloads}/*/fuzz/faultExperiments.ts',
   {
     eager: true,
@@ -21,23 +21,23 @@ const files = import.meta.glob<{ readonly cells: readonly Cell[] }>(
 );
 
 /** `id` is the ID of an algorithm or a workload. */
-export function cellsOf(id: string): readonly Cell[] {
-  return findInFolder(files, id)?.cells ?? [];
+export function getFaultExperiments(id: string): readonly FaultExperiment[] {
+  return findInFolder(files, id)?.faultExperiments ?? [];
 }
 
 /** Runs a scenario to its end while checking the given properties. */
-export function played(
+export function runObservedToEnd(
   scenario: Scenario,
   algorithm: Algorithm,
   properties: readonly Property[],
 ): ObservedRun {
-  const run = new ObservedRun(assemble(scenario, algorithm), properties);
+  const run = new ObservedRun(buildRunSpec(scenario, algorithm), properties);
   while (run.kernel.step());
   return run;
 }
 
 /** The results of the faulty runs or of the control runs, over all seeds. */
-interface Side {
+interface SideResult {
   readonly seen: readonly string[];
   /**
    * Unexpected violations, such as `R4 with seed 7`: bugs, stalls, and violations of the properties
@@ -46,40 +46,40 @@ interface Side {
   readonly broken: readonly string[];
 }
 
-function sideOf(
-  cell: Cell,
+function runSide(
+  experiment: FaultExperiment,
   isFaulty: boolean,
   seeds: number,
   algorithm: Algorithm,
   properties: readonly Property[],
-): Side {
-  const asked = properties.filter(({ id }) => cell.properties.includes(id));
+): SideResult {
+  const checked = properties.filter(({ id }) => experiment.properties.includes(id));
   const seen: string[] = [];
   const broken: string[] = [];
   for (let number = 1; number <= seeds; number++) {
     const seed = String(number);
-    const run = played(cell.scenario(seed, isFaulty), algorithm, asked);
-    if (cell.isSeen(run)) seen.push(seed);
+    const run = runObservedToEnd(experiment.scenario(seed, isFaulty), algorithm, checked);
+    if (experiment.isSeen(run)) seen.push(seed);
     for (const { id, verdict } of run.findings(run.kernel.us)) {
       const isBug = verdict === 'bug' || verdict === 'stalled';
-      const isKept = verdict === 'holds' || !cell.unbroken.includes(id);
+      const isKept = verdict === 'holds' || !experiment.unbroken.includes(id);
       if (isBug || !isKept) broken.push(`${id} with seed ${seed}`);
     }
   }
   return { seen, broken };
 }
 
-function verdictOf(faulty: Side, sound: Side, seeds: number): readonly [RowVerdict, string] {
-  const broken = [...faulty.broken, ...sound.broken];
+function evaluateSides(faulty: SideResult, control: SideResult, seeds: number): readonly [CoverageVerdict, string] {
+  const broken = [...faulty.broken, ...control.broken];
   if (broken.length > 0)
     return ['leaks', `Unexpected violations: ${broken.slice(0, 5).join(', ')}.`];
-  if (sound.seen.length > 0) {
+  if (control.seen.length > 0) {
     return [
       'leaks',
-      `The effect also occurred without the fault (seeds: ${sound.seen.slice(0, 5).join(', ')}).`,
+      `The effect also occurred without the fault (seeds: ${control.seen.slice(0, 5).join(', ')}).`,
     ];
   }
-  if (faulty.seen.length * ONE_IN >= seeds) return ['ok', ''];
+  if (faulty.seen.length * MIN_EFFECT_ONE_IN >= seeds) return ['ok', ''];
   return [
     'weak',
     `The fault had the expected effect in only ${faulty.seen.length} of ${seeds} runs.`,
@@ -87,16 +87,16 @@ function verdictOf(faulty: Side, sound: Side, seeds: number): readonly [RowVerdi
 }
 
 /** Runs `seeds` seeds with the fault and the same seeds without it. */
-export function teach(
-  cell: Cell,
+export function runFaultExperiment(
+  experiment: FaultExperiment,
   seeds: number,
   algorithm: Algorithm,
   properties: readonly Property[],
-): Row {
-  const faulty = sideOf(cell, true, seeds, algorithm, properties);
-  const sound = sideOf(cell, false, seeds, algorithm, properties);
-  const [verdict, why] = verdictOf(faulty, sound, seeds);
-  const { id, what, fault } = cell;
-  const counts = { with: faulty.seen.length, without: sound.seen.length, seeds };
+): CoverageRow {
+  const faulty = runSide(experiment, true, seeds, algorithm, properties);
+  const control = runSide(experiment, false, seeds, algorithm, properties);
+  const [verdict, why] = evaluateSides(faulty, control, seeds);
+  const { id, what, fault } = experiment;
+  const counts = { with: faulty.seen.length, without: control.seen.length, seeds };
   return { id, kind: 'TEACH', what, fault, ...counts, verdict, why };
 }

@@ -4,29 +4,29 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
-import type { Algorithm, AnyMessage, Part } from '../engine/protocol';
-import { loadProperties, propertiesOf } from '../properties/registry';
+import type { Algorithm, AnyMessage, ProtocolLayer } from '../engine/protocol';
+import { loadProperties, getLoadedProperties } from '../properties/registry';
 import type { Property } from '../properties/types';
-import type { Trial } from './schedule';
-import { drawTrial } from './schedule';
+import type { FuzzTrial } from './schedule';
+import { generateTrial } from './schedule';
 import type { TrialOutcome } from './trial';
 import { runTrial } from './trial';
 
 let raft: Algorithm;
 let properties: readonly Property[];
-let trial: Trial;
+let trial: FuzzTrial;
 
 beforeAll(async () => {
   raft = (await loadAlgorithm('raft')) as Algorithm;
   await loadProperties('raft');
-  properties = propertiesOf('raft');
-  trial = drawTrial(raft, 'sound 3', { exactly: ['request'], nodes: 3 });
+  properties = getLoadedProperties('raft');
+  trial = generateTrial(raft, 'sound 3', { exactly: ['request'], nodes: 3 });
 });
 
 /** Returns Raft with its protocol layer replaced. */
-function altered(change: (part: Part) => Part): Algorithm {
+function mutateRaft(change: (part: ProtocolLayer) => ProtocolLayer): Algorithm {
   const kind = raft.kinds[raft.candidates];
-  const part = kind?.parts['raft'] as Part;
+  const part = kind?.parts['raft'] as ProtocolLayer;
   return {
     ...raft,
     kinds: { [raft.candidates]: { order: ['raft'], parts: { raft: change(part) } } },
@@ -34,10 +34,10 @@ function altered(change: (part: Part) => Part): Algorithm {
 }
 
 /** Returns Raft with its election timeout handler wrapped. */
-function onTimeout(
-  change: (sound: () => void, ctx: Parameters<Part['onStart']>[1]) => void,
+function mutateElectionTimeout(
+  change: (original: () => void, ctx: Parameters<ProtocolLayer['onStart']>[1]) => void,
 ): Algorithm {
-  return altered((part) => ({
+  return mutateRaft((part) => ({
     ...part,
     timeouts: {
       ...part.timeouts,
@@ -47,13 +47,13 @@ function onTimeout(
   }));
 }
 
-function judged(algorithm: Algorithm): TrialOutcome {
+function evaluate(algorithm: Algorithm): TrialOutcome {
   return runTrial(trial, algorithm, properties, { twice: true });
 }
 
 describe("runTrial", () => {
   it("passes for correct Raft and reports the recovery time", () => {
-    const outcome = judged(raft);
+    const outcome = evaluate(raft);
     expect(outcome).toMatchObject({ verdict: 'fine', why: '', broken: [] });
     expect(outcome.settledUs).not.toBeNull();
     expect(outcome.seen).toContain('rule:L1');
@@ -61,8 +61,8 @@ describe("runTrial", () => {
   });
 
   it("reports an error thrown by a handler", () => {
-    const outcome = judged(
-      onTimeout(() => {
+    const outcome = evaluate(
+      mutateElectionTimeout(() => {
         throw new Error('out of votes');
       }),
     );
@@ -71,19 +71,19 @@ describe("runTrial", () => {
 
   it("detects a run that differs when repeated", () => {
     let calls = 0;
-    const outcome = judged(
-      onTimeout((sound, ctx) => {
+    const outcome = evaluate(
+      mutateElectionTimeout((original, ctx) => {
         calls += 1;
         ctx.setTimer('heartbeat', 1000 + calls);
-        sound();
+        original();
       }),
     );
     expect(outcome.verdict).toBe('nondeterminism');
   });
 
   it("detects a core without a leader", () => {
-    const outcome = judged(
-      onTimeout((_sound, ctx) => {
+    const outcome = evaluate(
+      mutateElectionTimeout((_original, ctx) => {
         ctx.setTimer('election', 100_000);
       }),
     );
@@ -92,7 +92,7 @@ describe("runTrial", () => {
   });
 
   it("detects a core without a leader even if no properties are checked", () => {
-    const idle = onTimeout((_sound, ctx) => ctx.setTimer('election', 100_000));
+    const idle = mutateElectionTimeout((_original, ctx) => ctx.setTimer('election', 100_000));
     const outcome = runTrial(trial, idle, []);
     expect(outcome.verdict).toBe('liveness');
     expect(outcome.why).toContain('n1 has no leader');
@@ -100,8 +100,8 @@ describe("runTrial", () => {
   });
 
   it("reports a violated property with its event", () => {
-    const outcome = judged(
-      altered((part) => ({
+    const outcome = evaluate(
+      mutateRaft((part) => ({
         ...part,
         on: {
           ...part.on,
@@ -119,8 +119,8 @@ describe("runTrial", () => {
   });
 
   it("stops an endless run at the resource limit", () => {
-    const outcome = judged(
-      onTimeout((_sound, ctx) => {
+    const outcome = evaluate(
+      mutateElectionTimeout((_original, ctx) => {
         ctx.setTimer('election', 0);
       }),
     );

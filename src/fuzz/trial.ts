@@ -3,12 +3,12 @@
  * elected a leader and kept it. Start at `runTrial`.
  */
 import type { Algorithm, NodeId, Micros } from '../engine/protocol';
-import { GUARD_TEXT, isGuardReason } from '../engine/guards';
+import { RUN_LIMIT_TEXT, isRunLimitReason } from '../engine/guards';
 import { Kernel } from '../engine/kernel';
-import type { Finding, Property } from '../properties/types';
-import { assemble } from '../scenario/assemble';
+import type { PropertyResult, Property } from '../properties/types';
+import { buildRunSpec } from '../scenario/assemble';
 import { ObservedRun } from './observed';
-import type { Trial } from './schedule';
+import type { FuzzTrial } from './schedule';
 
 /** The verdict of a trial is the first of these that applies. */
 export type TrialVerdict = 'crash' | 'budget' | 'nondeterminism' | 'safety' | 'liveness' | 'fine';
@@ -20,7 +20,7 @@ export interface TrialOutcome {
   readonly seed: string;
   readonly verdict: TrialVerdict;
   /** The property results that are bugs or stalls, earliest first. */
-  readonly broken: readonly Finding[];
+  readonly broken: readonly PropertyResult[];
   /** The IDs of properties with an expected violation, because their assumptions did not hold. */
   readonly lessons: readonly string[];
   readonly events: number;
@@ -39,7 +39,7 @@ export interface TrialOutcome {
   readonly seen: readonly string[];
 }
 
-export interface TrialRun {
+export interface RunTrialOptions {
   /** Repeat the run without observers and compare the trace hashes. */
   readonly twice?: boolean;
 }
@@ -48,66 +48,66 @@ export interface TrialRun {
  * Returns the established leader that all live core nodes follow, or null if they disagree. At most
  * `maxDown` core nodes may be down.
  */
-function agreedLeader(
+function findAgreedLeader(
   { kernel }: ObservedRun,
   core: readonly NodeId[],
-  down: number,
+  maxDown: number,
 ): NodeId | null {
   const { view } = kernel;
   const live = core.filter((id) => view.node(id).up);
   const { leader } = view.node(live[0] ?? core[0] ?? '').belief;
-  if (leader === null || live.length < core.length - down) return null;
+  if (leader === null || live.length < core.length - maxDown) return null;
   // A workload may have restarted a node outside the core, which is then allowed to lead.
-  const isFound = kernel.spec.algorithm.workload !== undefined && view.node(leader).up;
-  if (!live.includes(leader) && !isFound) return null;
+  const isRestartedLeader = kernel.spec.algorithm.workload !== undefined && view.node(leader).up;
+  if (!live.includes(leader) && !isRestartedLeader) return null;
   const agrees = live.every((id) => view.node(id).belief.leader === leader);
-  return agrees && view.seats.some((seat) => seat.node === leader) ? leader : null;
+  return agrees && view.leaderships.some((leadership) => leadership.node === leader) ? leader : null;
 }
 
 /** Tracks which leader the core agrees on, and since when. */
-class Agreement {
+class LeaderAgreementTracker {
   private leader: NodeId | null = null;
   private facts = 0;
   sinceUs: Micros = 0;
   /** The recovery time of the first leader, which is later crashed. 0 if no crash is planned. */
   private firstUs: Micros = 0;
-  private isStruck = false;
+  private hasLeaderCrashed = false;
 
   constructor(
     private readonly run: ObservedRun,
-    private readonly trial: Trial,
+    private readonly trial: FuzzTrial,
   ) {}
 
   /** Called just before the core's leader is crashed. Starts timing the next recovery. */
-  strike(us: Micros): void {
-    if (this.isStruck) return;
-    this.isStruck = true;
-    this.firstUs = (this.isThere ? this.sinceUs : us) - this.trial.calmUs;
+  noteLeaderCrash(us: Micros): void {
+    if (this.hasLeaderCrashed) return;
+    this.hasLeaderCrashed = true;
+    this.firstUs = (this.hasLeader ? this.sinceUs : us) - this.trial.calmUs;
   }
 
   /** The longer of the recovery times after the faults and after the leader crash. */
   get waitedUs(): Micros {
     const { calmUs, blowUs } = this.trial;
-    return Math.max(0, this.firstUs, this.sinceUs - (this.isStruck ? (blowUs ?? 0) : calmUs));
+    return Math.max(0, this.firstUs, this.sinceUs - (this.hasLeaderCrashed ? (blowUs ?? 0) : calmUs));
   }
 
-  look(): void {
+  update(): void {
     const { facts, kernel } = this.run;
     if (facts.length === this.facts) return;
     this.facts = facts.length;
-    const leader = agreedLeader(this.run, this.trial.core, this.isStruck ? 1 : 0);
+    const leader = findAgreedLeader(this.run, this.trial.core, this.hasLeaderCrashed ? 1 : 0);
     if (leader !== this.leader) {
       this.leader = leader;
       this.sinceUs = kernel.us;
     }
   }
 
-  get isThere(): boolean {
+  get hasLeader(): boolean {
     return this.leader !== null;
   }
 }
 
-interface Stop {
+interface VerdictWithReason {
   readonly verdict: TrialVerdict;
   readonly why: string;
 }
@@ -116,11 +116,11 @@ interface Stop {
  * Runs to the end, or until the core has kept a leader for long enough. Once progress is required,
  * conditional properties are also checked as if the run began there.
  */
-function playOn(
+function runUntilStable(
   run: ObservedRun,
-  trial: Trial,
+  trial: FuzzTrial,
   properties: readonly Property[],
-  agreement: Agreement,
+  agreement: LeaderAgreementTracker,
 ): void {
   const { kernel } = run;
   const { core, demandUs, blowUs, stayUs, endUs } = trial;
@@ -131,24 +131,24 @@ function playOn(
   const limitUs = Math.max(0, ...properties.map((one) => one.timeLimitUs?.(run.spec.params) ?? 0));
   let isDemanded = false;
   const isDone = (us: Micros): boolean => {
-    if (us <= lastUs || !agreement.isThere) return false;
+    if (us <= lastUs || !agreement.hasLeader) return false;
     const fromUs = Math.max(agreement.sinceUs, lastUs + limitUs);
     // The leader needs time to complete the next client request.
-    const askedUs = requestsUs.find((at) => at > fromUs) ?? fromUs;
-    return us > askedUs + stayUs;
+    const requestUs = requestsUs.find((at) => at > fromUs) ?? fromUs;
+    return us > requestUs + stayUs;
   };
   for (let us = kernel.nextUs(); us !== null && us <= endUs; us = kernel.nextUs()) {
     if (isDone(us)) break;
     if (!isDemanded && us >= demandUs) {
-      run.beginAnew(
+      run.startLateMonitor(
         core,
         properties.filter(({ kind }) => kind === 'IF'),
       );
       isDemanded = true;
     }
-    if (blowUs !== null && us >= blowUs) agreement.strike(us);
+    if (blowUs !== null && us >= blowUs) agreement.noteLeaderCrash(us);
     kernel.step();
-    agreement.look();
+    agreement.update();
   }
 }
 
@@ -158,24 +158,24 @@ function isDuplicateStorm(run: ObservedRun): boolean {
 }
 
 /** Returns the reason if an error or a resource limit ended the trial early, and otherwise null. */
-function play(
+function runCatchingErrors(
   run: ObservedRun,
-  trial: Trial,
+  trial: FuzzTrial,
   properties: readonly Property[],
-  agreement: Agreement,
-): Stop | null {
+  agreement: LeaderAgreementTracker,
+): VerdictWithReason | null {
   try {
-    playOn(run, trial, properties, agreement);
+    runUntilStable(run, trial, properties, agreement);
   } catch (error) {
     return { verdict: 'crash', why: error instanceof Error ? error.message : String(error) };
   }
   const ended = run.kernel.ended?.reason;
-  if (!isGuardReason(ended) || isDuplicateStorm(run)) return null;
-  return { verdict: 'budget', why: `The run stopped at the limit of ${GUARD_TEXT[ended]}.` };
+  if (!isRunLimitReason(ended) || isDuplicateStorm(run)) return null;
+  return { verdict: 'budget', why: `The run stopped at the limit of ${RUN_LIMIT_TEXT[ended]}.` };
 }
 
 /** Repeats the run without observers and returns its trace hash. */
-function hashOfAnother(run: ObservedRun): string {
+function computeReplayHash(run: ObservedRun): string {
   const kernel = new Kernel(run.spec);
   while (kernel.events < run.kernel.events && kernel.step());
   return kernel.hash();
@@ -185,17 +185,17 @@ function hashOfAnother(run: ObservedRun): string {
  * After a membership change, the core's progress requirement no longer applies, and only the
  * properties are checked.
  */
-function hasOtherVoters({ spec, kernel }: ObservedRun): boolean {
+function hasMembershipChanged({ spec, kernel }: ObservedRun): boolean {
   return (spec.algorithm.voters?.(kernel.view, null) ?? null) !== null;
 }
 
 /** Explains why the core has no stable leader. Empty if it has one, or if none is required. */
-function stallOf(run: ObservedRun, trial: Trial, agreement: Agreement): string {
+function describeStall(run: ObservedRun, trial: FuzzTrial, agreement: LeaderAgreementTracker): string {
   const { core, demandUs, blowUs, deadlineUs } = trial;
-  if (agreement.isThere && agreement.sinceUs <= deadlineUs) return '';
+  if (agreement.hasLeader && agreement.sinceUs <= deadlineUs) return '';
   const { algorithm, params } = run.spec;
-  const keepsNone = algorithm.doubts?.(params).includes('doubt.noLeader') === true;
-  if (algorithm.recovers === false || keepsNone || hasOtherVoters(run)) return '';
+  const mayHaveNoLeader = algorithm.getParamWarnings?.(params).includes('doubt.noLeader') === true;
+  if (algorithm.recovers === false || mayHaveNoLeader || hasMembershipChanged(run)) return '';
   const { view } = run.kernel;
   const beliefs = core.map((id) => {
     const { up, belief } = view.node(id);
@@ -205,17 +205,17 @@ function stallOf(run: ObservedRun, trial: Trial, agreement: Agreement): string {
   return `The healthy nodes did not agree on a stable leader within ${ms} ms of the last fault: ${beliefs.join(', ')}.`;
 }
 
-const isBroken = ({ verdict }: Finding): boolean => verdict === 'bug' || verdict === 'stalled';
+const isUnexpectedViolation = ({ verdict }: PropertyResult): boolean => verdict === 'bug' || verdict === 'stalled';
 
-function judge(
+function decideVerdict(
   run: ObservedRun,
-  stop: Stop | null,
-  broken: readonly Finding[],
+  stop: VerdictWithReason | null,
+  broken: readonly PropertyResult[],
   stall: string,
   twice: boolean,
-): Stop {
+): VerdictWithReason {
   if (stop !== null) return stop;
-  if (twice && hashOfAnother(run) !== run.kernel.hash()) {
+  if (twice && computeReplayHash(run) !== run.kernel.hash()) {
     return {
       verdict: 'nondeterminism',
       why: 'Two runs of the same scenario produced different traces.',
@@ -234,7 +234,7 @@ function judge(
 /**
  * Lists the coverage items that the run reached. `asked:` marks a property whose assumptions held.
  */
-function seenIn(run: ObservedRun, findings: readonly Finding[]): readonly string[] {
+function collectCoverage(run: ObservedRun, findings: readonly PropertyResult[]): readonly string[] {
   const seen = new Set<string>();
   for (const { id, assumed } of findings) if (assumed) seen.add(`asked:${id}`);
   for (const rule of run.rules) seen.add(`rule:${rule}`);
@@ -251,38 +251,38 @@ function seenIn(run: ObservedRun, findings: readonly Finding[]): readonly string
 /**
  * True if a workload restarted a node outside the core, which invalidates checks of the core alone.
  */
-function isJoined({ kernel: { spec, view } }: ObservedRun, { core }: Trial): boolean {
+function hasNonCoreNodeUp({ kernel: { spec, view } }: ObservedRun, { core }: FuzzTrial): boolean {
   if (spec.algorithm.workload === undefined) return false;
   return view.candidates.some((id) => view.node(id).up && !core.includes(id));
 }
 
 /** Errors thrown during the run are reported as a `crash` verdict instead of being rethrown. */
 export function runTrial(
-  trial: Trial,
+  trial: FuzzTrial,
   algorithm: Algorithm,
   properties: readonly Property[],
-  { twice = false }: TrialRun = {},
+  { twice = false }: RunTrialOptions = {},
 ): TrialOutcome {
-  const run = new ObservedRun(assemble(trial.scenario, algorithm), properties);
-  const agreement = new Agreement(run, trial);
-  const stop = play(run, trial, properties, agreement);
+  const run = new ObservedRun(buildRunSpec(trial.scenario, algorithm), properties);
+  const agreement = new LeaderAgreementTracker(run, trial);
+  const stop = runCatchingErrors(run, trial, properties, agreement);
   const { kernel } = run;
   const endUs = kernel.us;
-  const whole = stop?.verdict === 'crash' ? [] : run.findings(endUs);
-  const late = stop?.verdict === 'crash' || isJoined(run, trial) ? [] : run.lateFindings(endUs);
-  const broken = [...whole, ...late]
-    .filter(isBroken)
+  const overall = stop?.verdict === 'crash' ? [] : run.findings(endUs);
+  const late = stop?.verdict === 'crash' || hasNonCoreNodeUp(run, trial) ? [] : run.lateFindings(endUs);
+  const broken = [...overall, ...late]
+    .filter(isUnexpectedViolation)
     .sort((a, b) => (a.breach?.event ?? 0) - (b.breach?.event ?? 0));
-  const stall = stallOf(run, trial, agreement);
-  const lessons = whole.filter(({ verdict }) => verdict === 'lesson').map(({ id }) => id);
+  const stall = describeStall(run, trial, agreement);
+  const lessons = overall.filter(({ verdict }) => verdict === 'lesson').map(({ id }) => id);
   return {
     seed: trial.seed,
-    ...judge(run, stop, broken, stall, twice),
+    ...decideVerdict(run, stop, broken, stall, twice),
     broken,
     lessons,
     events: kernel.events,
     hash: kernel.hash(),
-    settledUs: stall === '' && !hasOtherVoters(run) ? agreement.waitedUs : null,
-    seen: seenIn(run, [...whole, ...late]),
+    settledUs: stall === '' && !hasMembershipChanged(run) ? agreement.waitedUs : null,
+    seen: collectCoverage(run, [...overall, ...late]),
   };
 }

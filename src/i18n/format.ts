@@ -7,11 +7,11 @@ import type { Micros } from '../engine/protocol';
  */
 const formats = new Map<string, Intl.NumberFormat>();
 
-function formatOf(language: string, least: number, most: number): Intl.NumberFormat {
-  const key = `${language} ${least} ${most}`;
+function getNumberFormat(language: string, minDecimals: number, maxDecimals: number): Intl.NumberFormat {
+  const key = `${language} ${minDecimals} ${maxDecimals}`;
   let format = formats.get(key);
   if (format === undefined) {
-    const options = { minimumFractionDigits: least, maximumFractionDigits: most };
+    const options = { minimumFractionDigits: minDecimals, maximumFractionDigits: maxDecimals };
     format = new Intl.NumberFormat(language, options);
     formats.set(key, format);
   }
@@ -23,35 +23,35 @@ function formatOf(language: string, least: number, most: number): Intl.NumberFor
  * otherwise. The first `Intl.NumberFormat` takes 14 ms to create, which would delay the first
  * frame.
  */
-function plain(value: number, decimals: number, language: string): number | null {
+function roundWithoutIntl(value: number, decimals: number, language: string): number | null {
   if (language !== 'en' || value < 0 || value >= 999 || decimals > 3) return null;
-  const parts = Number(`1e${decimals}`);
-  return Math.round(value * parts) / parts;
+  const factor = Number(`1e${decimals}`);
+  return Math.round(value * factor) / factor;
 }
 
 /** Formats a number with at most `decimals` decimals and the language's digit grouping. */
-export function number(value: number, decimals: number, language: string): string {
-  const rounded = plain(value, decimals, language);
+export function formatNumber(value: number, decimals: number, language: string): string {
+  const rounded = roundWithoutIntl(value, decimals, language);
   if (rounded !== null) return String(rounded);
-  return formatOf(language, 0, decimals).format(value);
+  return getNumberFormat(language, 0, decimals).format(value);
 }
 
 /** Formats a timestamp for display, such as `812.4 ms`. */
-export function instant(us: Micros, language: string): string {
-  return `${number(us / 1000, 1, language)} ms`;
+export function formatTime(us: Micros, language: string): string {
+  return `${formatNumber(us / 1000, 1, language)} ms`;
 }
 
 /** Always shows one decimal, so that the clock's width does not jitter. */
-export function clock(us: Micros, language: string): string {
+export function formatClock(us: Micros, language: string): string {
   const ms = us / 1000;
-  const text = plain(ms, 1, language)?.toFixed(1) ?? formatOf(language, 1, 1).format(ms);
+  const text = roundWithoutIntl(ms, 1, language)?.toFixed(1) ?? getNumberFormat(language, 1, 1).format(ms);
   return `${text} ms`;
 }
 
 /** Formats a tick label on the leader bar: `0`, `500 ms`, `1.5 s`, `2 min`. */
-export function axis(us: Micros, language: string): string {
+export function formatAxisTick(us: Micros, language: string): string {
   if (us === 0) return '0';
-  if (us < 1_000_000) return `${number(us / 1000, 0, language)} ms`;
-  if (us < 120_000_000) return `${number(us / 1_000_000, 2, language)} s`;
-  return `${number(us / 60_000_000, 2, language)} min`;
+  if (us < 1_000_000) return `${formatNumber(us / 1000, 0, language)} ms`;
+  if (us < 120_000_000) return `${formatNumber(us / 1_000_000, 2, language)} s`;
+  return `${formatNumber(us / 60_000_000, 2, language)} min`;
 }

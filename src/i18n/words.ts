@@ -8,22 +8,22 @@ import { initReactI18next } from 'react-i18next';
 import type { Algorithm } from '../engine/protocol';
 
 /** The namespaces that do not belong to an algorithm. */
-const PAGE = 'page';
-const NARRATION = 'narration';
+const PAGE_NAMESPACE = 'page';
+const NARRATION_NAMESPACE = 'narration';
 
 export type Texts = { readonly [key: string]: string };
 
 /** Texts added by lazily loaded modules, which may load before or after `initTranslations` runs. */
-let added: Texts = {};
+let lazyTexts: Texts = {};
 
 /** Initializes i18next synchronously, so `t` works as soon as this returns. */
-export function startWords(page: Texts, narration: Texts): void {
+export function initTranslations(page: Texts, narration: Texts): void {
   void i18next.use(initReactI18next).init({
     lng: 'en',
     fallbackLng: 'en',
-    resources: { en: { [PAGE]: { ...page, ...added }, [NARRATION]: narration } },
-    ns: [PAGE, NARRATION],
-    defaultNS: PAGE,
+    resources: { en: { [PAGE_NAMESPACE]: { ...page, ...lazyTexts }, [NARRATION_NAMESPACE]: narration } },
+    ns: [PAGE_NAMESPACE, NARRATION_NAMESPACE],
+    defaultNS: PAGE_NAMESPACE,
     keySeparator: false,
     nsSeparator: false,
     // React already escapes rendered text.
@@ -35,24 +35,24 @@ export function startWords(page: Texts, narration: Texts): void {
 
 /** Registers the texts of a lazily loaded module. */
 export function addPageTexts(texts: Texts): void {
-  added = { ...added, ...texts };
-  if (i18next.isInitialized) i18next.addResourceBundle('en', PAGE, texts, true, true);
+  lazyTexts = { ...lazyTexts, ...texts };
+  if (i18next.isInitialized) i18next.addResourceBundle('en', PAGE_NAMESPACE, texts, true, true);
 }
 
-const spaces = new WeakMap<Texts, string>();
-let formsAdded = 0;
+const namespaces = new WeakMap<Texts, string>();
+let variantCount = 0;
 
 /**
  * Returns the i18next namespace of an algorithm or variant, and registers its texts on first use.
  * Variants get separate namespaces because they may define different texts for the same key.
  */
-export function spaceOf({ id, face }: Pick<Algorithm, 'id' | 'face'>): string {
-  const texts = face.texts.en;
-  let space = spaces.get(texts);
-  if (space === undefined || !i18next.hasResourceBundle('en', space)) {
-    space = i18next.hasResourceBundle('en', id) ? `${id} ${++formsAdded}` : id;
-    i18next.addResourceBundle('en', space, texts);
-    spaces.set(texts, space);
+export function getAlgorithmNamespace({ id, presentation }: Pick<Algorithm, 'id' | 'presentation'>): string {
+  const texts = presentation.texts.en;
+  let namespace = namespaces.get(texts);
+  if (namespace === undefined || !i18next.hasResourceBundle('en', namespace)) {
+    namespace = i18next.hasResourceBundle('en', id) ? `${id} ${++variantCount}` : id;
+    i18next.addResourceBundle('en', namespace, texts);
+    namespaces.set(texts, namespace);
   }
-  return space;
+  return namespace;
 }

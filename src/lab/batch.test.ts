@@ -8,10 +8,10 @@ import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Scenario } from '../scenario/types';
 import { runToEnd } from '../session/runToEnd';
-import { summarise } from '../session/summary';
+import { buildRunSummary } from '../session/summary';
 import type { LabRow } from './batch';
-import { Batch, runBatch } from './batch';
-import type { Selection } from './selection';
+import { BatchRunner, runBatch } from './batch';
+import type { ElectionSelection } from './selection';
 
 const CRASH: Scenario = {
   v: 2,
@@ -66,18 +66,18 @@ const QUIET: Scenario = {
 };
 
 /** Builds the expected rows from a full session of the same run. */
-function rowsOfPlayer(scenario: Scenario, algorithm: Algorithm, seed: string): readonly object[] {
-  const { traceHash, leaderlessMs, splitBrainMs, elections } = summarise(
+function getSessionRows(scenario: Scenario, algorithm: Algorithm, seed: string): readonly object[] {
+  const { traceHash, leaderlessMs, splitBrainMs, elections } = buildRunSummary(
     runToEnd({ ...scenario, seed }, algorithm, () => []),
   );
-  const ofRun = { seed, traceHash, leaderlessMs, splitBrainMs };
+  const runTotals = { seed, traceHash, leaderlessMs, splitBrainMs };
   return elections.map(({ protocolMessages: _onlyInRun, ...election }) => ({
-    ...ofRun,
+    ...runTotals,
     ...election,
   }));
 }
 
-function rows(scenario: Scenario, algorithm: Algorithm, election: Selection): readonly LabRow[] {
+function rows(scenario: Scenario, algorithm: Algorithm, election: ElectionSelection): readonly LabRow[] {
   return runBatch({ scenario, firstSeed: 11, runs: 8, election }, algorithm).rows;
 }
 
@@ -90,7 +90,7 @@ describe("batch runner", () => {
     ['Bully in two halves', SPLIT, bully],
     ['two leaders of Bully that nothing will part', QUIET, bully],
   ] as const)("matches a full session: %s", (_, scenario, algorithm) => {
-    const expected = SEEDS.flatMap((seed) => rowsOfPlayer(scenario, algorithm, seed));
+    const expected = SEEDS.flatMap((seed) => getSessionRows(scenario, algorithm, seed));
     expect(expected.length).toBeGreaterThan(SEEDS.length);
     const actual = rows(scenario, algorithm, 'all').map(
       ({ outcome: _outcome, neverRecovered: _cut, ...row }) => row,
@@ -124,8 +124,8 @@ describe("batch runner", () => {
   });
 
   it("gives the same result regardless of earlier runs", () => {
-    const batch = new Batch(ROUGH, raft);
-    const alone = new Batch(ROUGH, raft).run('17', 'all');
+    const batch = new BatchRunner(ROUGH, raft);
+    const alone = new BatchRunner(ROUGH, raft).run('17', 'all');
     for (const seed of ['5', '99', '6']) batch.run(seed, 'all');
     expect(batch.run('17', 'all')).toEqual(alone);
     expect(batch.run('18', 'all')).not.toEqual(alone);
@@ -141,7 +141,7 @@ describe("batch runner", () => {
       network: { delayMs: 0 },
       untilMs: 1000,
     };
-    const { stopped, rows: found } = new Batch(endless, raft).run('1', 'last');
+    const { stopped, rows: found } = new BatchRunner(endless, raft).run('1', 'last');
     expect(stopped).toEqual([{ seed: '1', reason: 'guardInstant' }]);
     expect(found).toHaveLength(1);
   });

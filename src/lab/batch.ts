@@ -3,30 +3,30 @@
  * recorded, and property checks only on request. Each run goes to the scenario's end, so its hash
  * equals that of `sim run` with the same seed.
  */
-import { isGuardReason } from '../engine/guards';
-import type { GuardReason } from '../engine/guards';
+import { isRunLimitReason } from '../engine/guards';
+import type { RunLimitReason } from '../engine/guards';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
-import { History } from '../properties/reigns';
+import { LeadershipHistory } from '../properties/reigns';
 import type { ElectionRecord } from '../properties/reigns';
 import type { Property } from '../properties/types';
 import type { RunSpec } from '../engine/spec';
-import { assemble, reseeded } from '../scenario/assemble';
+import { buildRunSpec, reseedRunSpec } from '../scenario/assemble';
 import type { Command, Scenario } from '../scenario/types';
-import { electionFigures } from '../session/electionFigures';
-import type { ElectionFigures } from '../session/electionFigures';
-import { leaderlessSpans, sharedUs } from '../session/leaderless';
-import { countedUs } from '../session/runEnd';
-import { UNTIL_MS_HEADLESS } from '../session/runToEnd';
-import { splitBrainUs } from '../session/summary';
-import type { Counts } from '../session/summary';
-import type { SelfBelief } from '../session/types';
-import type { Outcome } from './censoring';
-import { findEndState, findOutcome, listCensored } from './censoring';
-import { Judge } from './claims';
-import type { Broken } from './claims';
-import { selected } from './selection';
-import type { Selection } from './selection';
+import { computeElectionMetrics } from '../session/electionFigures';
+import type { ElectionMetrics as ElectionFigures } from '../session/electionFigures';
+import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderless';
+import { getMetricsEndUs } from '../session/runEnd';
+import { DEFAULT_HEADLESS_UNTIL_MS } from '../session/runToEnd';
+import { computeSplitBrainUs } from '../session/summary';
+import type { MessageCounts } from '../session/summary';
+import type { LeadershipClaim } from '../session/types';
+import type { ElectionOutcome } from './censoring';
+import { findEndState, findElectionOutcome, listCensoredMetrics } from './censoring';
+import { PropertyEvaluator } from './claims';
+import type { SeedViolation } from './claims';
+import { selectElections } from './selection';
+import type { ElectionSelection } from './selection';
 import { SendLog } from './sendLog';
 
 /** A range of consecutive seeds for one worker. Must be serializable. */
@@ -35,13 +35,13 @@ export interface LabJob {
   /** The seeds are `firstSeed`, `firstSeed + 1` and so on, as strings. */
   readonly firstSeed: number;
   readonly runs: number;
-  readonly election: Selection;
+  readonly election: ElectionSelection;
   /** Check the properties in every run, which takes several times as long. */
   readonly claims?: boolean;
 }
 
 /** The fields shared by all rows of one run. */
-interface OfRun {
+interface RunMetrics {
   readonly seed: string;
   readonly traceHash: string;
   /** Time without an established leader. */
@@ -54,17 +54,17 @@ interface OfRun {
    * Leaderless and split-brain time since the start of the comparison. Present only when clusters
    * are compared.
    */
-  readonly compared?: Compared;
+  readonly compared?: ComparedMetrics;
 }
 
 /** Metrics measured over the same time range in each of the compared clusters. */
-export interface Compared {
+export interface ComparedMetrics {
   readonly leaderlessMs: number;
   readonly splitBrainMs: number;
 }
 
 /** Scenario settings that differ from seed to seed in a comparison. */
-export interface Own {
+export interface RunOverrides {
   readonly shiftMs: number;
   readonly untilMs: number;
   readonly commands: readonly Command[];
@@ -73,32 +73,32 @@ export interface Own {
 }
 
 /** One election of one run. Times are in milliseconds, or null if the run ended without a value. */
-export interface LabRow extends OfRun, Omit<ElectionFigures, 'startMs'> {
+export interface LabRow extends RunMetrics, Omit<ElectionFigures, 'startMs'> {
   readonly startMs: number | null;
   /** The number of messages sent during the election, by wire name. */
-  readonly messages: Counts;
-  readonly outcome: Outcome;
+  readonly messages: MessageCounts;
+  readonly outcome: ElectionOutcome;
   /** The metrics that the end of the run cut off; absent if there are none. */
   readonly neverRecovered?: readonly string[];
 }
 
 /** A run that reached a resource limit before its end. */
-export interface Stopped {
+export interface StoppedRun {
   readonly seed: string;
-  readonly reason: GuardReason;
+  readonly reason: RunLimitReason;
 }
 
 export interface BatchResult {
   readonly rows: readonly LabRow[];
-  readonly stopped: readonly Stopped[];
+  readonly stopped: readonly StoppedRun[];
   /** The violated properties. Empty unless properties were checked. */
-  readonly broken: readonly Broken[];
+  readonly broken: readonly SeedViolation[];
 }
 
-type Figures = Omit<LabRow, keyof OfRun | 'messages' | 'outcome' | 'neverRecovered'>;
+type ElectionMetrics = Omit<LabRow, keyof RunMetrics | 'messages' | 'outcome' | 'neverRecovered'>;
 
 /** Placeholder metrics for a run without the requested election. */
-const NO_ELECTION: Figures = {
+const NO_ELECTION: ElectionMetrics = {
   startMs: null,
   electedMs: null,
   endMs: null,
@@ -112,11 +112,11 @@ const NO_ELECTION: Figures = {
  * The election's fields come after the run's identity and before its totals, which fixes the key
  * order in the JSON.
  */
-function rowOf(
-  run: OfRun,
-  election: Figures,
-  messages: Counts,
-  outcome: Outcome,
+function createRow(
+  run: RunMetrics,
+  election: ElectionMetrics,
+  messages: MessageCounts,
+  outcome: ElectionOutcome,
   censored: readonly string[],
 ): LabRow {
   const { seed, traceHash, leaderlessMs, splitBrainMs, workload, compared } = run;
@@ -144,14 +144,14 @@ function rowOf(
   return row;
 }
 
-function since(spans: readonly SelfBelief[], us: Micros): readonly SelfBelief[] {
+function clipSpansFrom(spans: readonly LeadershipClaim[], us: Micros): readonly LeadershipClaim[] {
   return spans
     .filter(({ toUs }) => toUs === null || toUs > us)
     .map((span) => ({ ...span, fromUs: Math.max(span.fromUs, us) }));
 }
 
 /** Runs one scenario with one seed after another, reusing buffers between runs. */
-export class Batch {
+export class BatchRunner {
   /**
    * The scenario with `seed` and `untilMs` already present, because copying an object is much
    * faster when no key is added.
@@ -170,23 +170,23 @@ export class Batch {
     private readonly algorithm: Algorithm,
     private readonly properties: readonly Property[] = [],
   ) {
-    this.complete = { seed: '', ...scenario, untilMs: scenario.untilMs ?? UNTIL_MS_HEADLESS };
+    this.complete = { seed: '', ...scenario, untilMs: scenario.untilMs ?? DEFAULT_HEADLESS_UNTIL_MS };
   }
 
   /**
    * Runs one seed to the end. An error from a handler is rethrown with the seed and time in its
    * message.
    */
-  run(seed: string, selection: Selection, own?: Own): BatchResult {
+  run(seed: string, selection: ElectionSelection, overrides?: RunOverrides): BatchResult {
     const facts: Fact[] = [];
     this.log.clear();
-    const spec = this.specOf(seed, own);
+    const spec = this.createSpec(seed, overrides);
     const kernel = new Kernel(spec);
-    const judge = this.properties.length > 0 ? new Judge(spec, this.properties, facts) : null;
+    const evaluator = this.properties.length > 0 ? new PropertyEvaluator(spec, this.properties, facts) : null;
     kernel.observe({
-      trace: judge?.trace ?? null,
+      trace: evaluator?.trace ?? null,
       facts,
-      onStep: judge?.see ?? null,
+      onStep: evaluator?.see ?? null,
       sends: this.log,
     });
     try {
@@ -195,59 +195,59 @@ export class Batch {
       const why = error instanceof Error ? error.message : String(error);
       throw new Error(`Seed ${seed}, at ${kernel.us / 1000} ms: ${why}`, { cause: error });
     }
-    return this.report(kernel, facts, seed, selection, judge, own?.fromUs);
+    return this.report(kernel, facts, seed, selection, evaluator, overrides?.fromUs);
   }
 
-  private specOf(seed: string, own?: Own): RunSpec {
+  private createSpec(seed: string, overrides?: RunOverrides): RunSpec {
     const { complete, algorithm } = this;
-    if (own !== undefined) {
-      const { shiftMs, untilMs: endMs, commands } = own;
-      return assemble({ ...complete, seed, shiftMs, untilMs: endMs, commands }, algorithm);
+    if (overrides !== undefined) {
+      const { shiftMs, untilMs: endMs, commands } = overrides;
+      return buildRunSpec({ ...complete, seed, shiftMs, untilMs: endMs, commands }, algorithm);
     }
     const seeded = { ...complete, seed };
-    this.first ??= assemble(seeded, algorithm);
-    return reseeded(this.first, seeded, algorithm);
+    this.first ??= buildRunSpec(seeded, algorithm);
+    return reseedRunSpec(this.first, seeded, algorithm);
   }
 
   private report(
     kernel: Kernel,
     facts: readonly Fact[],
     seed: string,
-    selection: Selection,
-    judge: Judge | null,
+    selection: ElectionSelection,
+    evaluator: PropertyEvaluator | null,
     fromUs?: Micros,
   ): BatchResult {
     const { ended, spec } = kernel;
-    const endUs = ended === null ? kernel.us : countedUs(ended, spec.untilUs, kernel.us);
-    const startsSeated = (spec.initial.seating?.leader ?? null) !== null;
-    const history = new History(kernel.view.candidates, startsSeated).upTo(facts, 0);
-    const leaderless = leaderlessSpans(history.reigns, endUs);
-    const workload = spec.algorithm.workload?.figures(kernel.view, facts, endUs);
-    const run: OfRun = {
+    const endUs = ended === null ? kernel.us : getMetricsEndUs(ended, spec.untilUs, kernel.us);
+    const startsWithLeader = (spec.initial.state?.leader ?? null) !== null;
+    const history = new LeadershipHistory(kernel.view.candidates, startsWithLeader).upTo(facts, 0);
+    const leaderless = findLeaderlessSpans(history.reigns, endUs);
+    const workload = spec.algorithm.workload?.metrics(kernel.view, facts, endUs);
+    const run: RunMetrics = {
       seed,
       traceHash: kernel.hash(),
-      leaderlessMs: sharedUs(leaderless, 0, endUs) / 1000,
-      splitBrainMs: splitBrainUs(history.selfBeliefs, endUs) / 1000,
+      leaderlessMs: sumSpansInRange(leaderless, 0, endUs) / 1000,
+      splitBrainMs: computeSplitBrainUs(history.selfBeliefs, endUs) / 1000,
       ...(workload && { workload }),
       ...(fromUs !== undefined && {
         compared: {
-          leaderlessMs: sharedUs(leaderless, fromUs, endUs) / 1000,
-          splitBrainMs: splitBrainUs(since(history.selfBeliefs, fromUs), endUs) / 1000,
+          leaderlessMs: sumSpansInRange(leaderless, fromUs, endUs) / 1000,
+          splitBrainMs: computeSplitBrainUs(clipSpansFrom(history.selfBeliefs, fromUs), endUs) / 1000,
         },
       }),
     };
     const end = findEndState(history);
     const ongoing = spec.algorithm.workload?.ongoing?.(kernel.view) ?? [];
-    const buildRow = (election: ElectionRecord | null, metrics: Figures, sends: Counts): LabRow =>
-      rowOf(run, metrics, sends, findOutcome(election, history, end, selection), [
-        ...listCensored(election, end),
+    const buildRow = (election: ElectionRecord | null, metrics: ElectionMetrics, sends: MessageCounts): LabRow =>
+      createRow(run, metrics, sends, findElectionOutcome(election, history, end, selection), [
+        ...listCensoredMetrics(election, end),
         ...ongoing.map((name) => `workload.${name}`),
       ]);
-    const rows = selected(history.elections, facts, selection).map((one) => {
-      let metrics = electionFigures(one, leaderless);
+    const rows = selectElections(history.elections, facts, selection).map((one) => {
+      let metrics = computeElectionMetrics(one, leaderless);
       // The election is still open, but the outage is over, so its length is known.
       if (one.endUs === null && end.hasLeader) {
-        metrics = { ...metrics, downtimeMs: sharedUs(leaderless, one.startUs, endUs) / 1000 };
+        metrics = { ...metrics, downtimeMs: sumSpansInRange(leaderless, one.startUs, endUs) / 1000 };
       }
       return buildRow(one, metrics, this.log.between(one.startEvent, one.endEvent));
     });
@@ -256,8 +256,8 @@ export class Batch {
       // A run without the requested election still gets a row, so that no run is dropped from the
       // statistics.
       rows: rows.length === 0 ? [buildRow(null, NO_ELECTION, {})] : rows,
-      stopped: isGuardReason(reason) ? [{ seed, reason }] : [],
-      broken: judge?.broken(kernel, endUs, seed) ?? [],
+      stopped: isRunLimitReason(reason) ? [{ seed, reason }] : [],
+      broken: evaluator?.broken(kernel, endUs, seed) ?? [],
     };
   }
 }
@@ -268,10 +268,10 @@ export function runBatch(
   algorithm: Algorithm,
   properties: readonly Property[] = [],
 ): BatchResult {
-  const batch = new Batch(scenario, algorithm, properties);
+  const batch = new BatchRunner(scenario, algorithm, properties);
   const rows: LabRow[] = [];
-  const stopped: Stopped[] = [];
-  const broken: Broken[] = [];
+  const stopped: StoppedRun[] = [];
+  const broken: SeedViolation[] = [];
   for (let seed = firstSeed; seed < firstSeed + runs; seed++) {
     const one = batch.run(String(seed), election);
     rows.push(...one.rows);

@@ -2,10 +2,10 @@
  * Right-censoring: a metric that is still growing when the run ends has no value, only a lower bound. Reports call
  * such a run "never recovered" for that metric.
  */
-import type { ElectionRecord, History } from '../properties/reigns';
-import type { Selection } from './selection';
+import type { ElectionRecord, LeadershipHistory } from '../properties/reigns';
+import type { ElectionSelection } from './selection';
 
-export const OUTCOMES = [
+export const ELECTION_OUTCOMES = [
   'elected',
   'leaderSurvived',
   'noLeader',
@@ -24,7 +24,7 @@ export const OUTCOMES = [
  * - `noSuchElection`: the Nth election was requested, and the run had fewer.
  * - `unknown`: the row comes from a report that did not record outcomes.
  */
-export type Outcome = (typeof OUTCOMES)[number];
+export type ElectionOutcome = (typeof ELECTION_OUTCOMES)[number];
 
 /** The metrics of an election that grow for as long as it is open, with or without a leader. */
 const OPEN_ELECTION_METRICS = ['doubtMs', 'electedMs', 'rounds', 'messages'];
@@ -37,7 +37,7 @@ export interface EndState {
   readonly hasSplitBrain: boolean;
 }
 
-export function findEndState({ reigns, selfBeliefs }: History): EndState {
+export function findEndState({ reigns, selfBeliefs }: LeadershipHistory): EndState {
   return {
     hasLeader: reigns.some(({ toUs }) => toUs === null),
     hasSplitBrain: selfBeliefs.filter(({ toUs }) => toUs === null).length > 1,
@@ -45,12 +45,12 @@ export function findEndState({ reigns, selfBeliefs }: History): EndState {
 }
 
 /** `election` is null if the run has no such election. */
-export function findOutcome(
+export function findElectionOutcome(
   election: ElectionRecord | null,
-  { reigns, elections }: History,
+  { reigns, elections }: LeadershipHistory,
   { hasLeader, hasSplitBrain }: EndState,
-  selection: Selection,
-): Outcome {
+  selection: ElectionSelection,
+): ElectionOutcome {
   if (election !== null && election.endUs !== null) return 'elected';
   if (!hasLeader) return 'noLeader';
   if (election === null) {
@@ -63,7 +63,7 @@ export function findOutcome(
 }
 
 /** The names of the cluster's metrics that the end of the run cut off. */
-export function listCensored(election: ElectionRecord | null, end: EndState): readonly string[] {
+export function listCensoredMetrics(election: ElectionRecord | null, end: EndState): readonly string[] {
   const names: string[] = [];
   const hasEnded = election !== null && election.endUs !== null;
   if (!hasEnded && !end.hasLeader) names.push(...ELECTION_METRICS);

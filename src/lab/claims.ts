@@ -6,20 +6,20 @@ import { Trace } from '../engine/trace';
 import type { Fact, Micros, Step } from '../engine/protocol';
 import type { Kernel } from '../engine/kernel';
 import type { RunSpec } from '../engine/spec';
-import type { Monitor } from '../properties/monitor';
-import { isJudgedPerRun } from '../properties/monitor';
+import type { PropertyMonitor } from '../properties/monitor';
+import { isCheckedPerRun } from '../properties/monitor';
 import type { Property, Verdict } from '../properties/types';
-import { monitorOf } from '../session/recorder';
+import { createRunMonitor } from '../session/recorder';
 
 /** A property that was violated in the run with this seed. Must be serializable. */
-export interface Broken {
+export interface SeedViolation {
   readonly seed: string;
   readonly id: string;
   readonly verdict: Verdict;
 }
 
 /** The results of one property across all runs. */
-export interface ClaimReport {
+export interface PropertyReport {
   readonly id: string;
   readonly claim: string;
   /** The number of runs that violated the property: the sum of `bugs`, `stalled` and `lessons`. */
@@ -35,9 +35,9 @@ export interface ClaimReport {
 }
 
 /** Observes one run and evaluates its properties at the end. */
-export class Judge {
+export class PropertyEvaluator {
   readonly trace: Trace;
-  private readonly monitor: Monitor;
+  private readonly monitor: PropertyMonitor;
 
   constructor(
     spec: RunSpec,
@@ -45,13 +45,13 @@ export class Judge {
     private readonly facts: readonly Fact[],
   ) {
     this.trace = new Trace(spec.actors.map(({ id }) => id));
-    this.monitor = monitorOf(spec, properties, this.trace);
+    this.monitor = createRunMonitor(spec, properties, this.trace);
   }
 
   readonly see = (step: Step): void => this.monitor.see(step, this.facts);
 
   /** Returns the properties violated up to time `us`, in declaration order. */
-  broken(kernel: Kernel, us: Micros, seed: string): readonly Broken[] {
+  broken(kernel: Kernel, us: Micros, seed: string): readonly SeedViolation[] {
     return this.monitor
       .findings(kernel.view, us, kernel.oldestFlightUs())
       .filter(({ verdict }) => verdict !== 'holds')
@@ -63,22 +63,22 @@ export class Judge {
  * Builds one report for each property that can be evaluated on a single run. `broken` must be in
  * seed order.
  */
-export function claimReports(
+export function buildPropertyReports(
   properties: readonly Property[],
-  broken: readonly Broken[],
-): readonly ClaimReport[] {
-  return properties.filter(isJudgedPerRun).map(({ id, claim }) => {
-    const ours = broken.filter((one) => one.id === id);
+  broken: readonly SeedViolation[],
+): readonly PropertyReport[] {
+  return properties.filter(isCheckedPerRun).map(({ id, claim }) => {
+    const violations = broken.filter((one) => one.id === id);
     const count = (verdict: Verdict): number =>
-      ours.filter((one) => one.verdict === verdict).length;
+      violations.filter((one) => one.verdict === verdict).length;
     return {
       id,
       claim,
-      broken: ours.length,
+      broken: violations.length,
       bugs: count('bug'),
       stalled: count('stalled'),
       lessons: count('lesson'),
-      firstSeed: ours[0]?.seed ?? null,
+      firstSeed: violations[0]?.seed ?? null,
     };
   });
 }

@@ -7,26 +7,26 @@
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
-import { History } from '../properties/reigns';
-import { assemble } from '../scenario/assemble';
-import { TIME_MS_MAX } from '../scenario/limits';
-import { shiftUsOf } from '../scenario/shift';
+import { LeadershipHistory } from '../properties/reigns';
+import { buildRunSpec } from '../scenario/assemble';
+import { MAX_TIME_MS } from '../scenario/limits';
+import { getScenarioShiftUs } from '../scenario/shift';
 import type { NodeSwap } from '../scenario/swapNodes';
-import { swapInCommands } from '../scenario/swapNodes';
+import { swapNodesInCommands } from '../scenario/swapNodes';
 import type { Command, Scenario } from '../scenario/types';
 import { findLeaderSwap } from '../session/comparedStart';
 import type { Property } from '../properties/types';
-import type { LabRow, Stopped } from './batch';
-import { Batch } from './batch';
-import { claimReports } from './claims';
-import type { Broken } from './claims';
-import type { RunJobs } from './lab';
-import { seedRanges } from './lab';
+import type { LabRow, StoppedRun } from './batch';
+import { BatchRunner } from './batch';
+import { buildPropertyReports } from './claims';
+import type { SeedViolation } from './claims';
+import type { JobRunner } from './lab';
+import { splitSeedRange } from './lab';
 import type { LabReport } from './measures';
-import { report } from './measures';
-import type { Selection } from './selection';
-import { usualSelection } from './selection';
-import { periodsMs, varied } from './vary';
+import { buildLabReport } from './measures';
+import type { ElectionSelection } from './selection';
+import { getDefaultElectionSelection } from './selection';
+import { getTimingPeriodsMs, withRandomFaultOffset } from './vary';
 
 /** A range of consecutive seeds for the compared clusters. Must be serializable. */
 export interface CompareJob {
@@ -50,8 +50,8 @@ export interface CompareRow extends LabRow {
 
 interface ClusterResult {
   readonly rows: readonly CompareRow[];
-  readonly stopped: readonly Stopped[];
-  readonly broken: readonly Broken[];
+  readonly stopped: readonly StoppedRun[];
+  readonly broken: readonly SeedViolation[];
 }
 
 export interface ClusterReport extends Omit<LabReport, 'perRun'> {
@@ -62,50 +62,50 @@ export interface ClusterReport extends Omit<LabReport, 'perRun'> {
 }
 
 export interface Comparison {
-  readonly election: Selection;
+  readonly election: ElectionSelection;
   readonly clusters: readonly ClusterReport[];
-  readonly stopped: readonly Stopped[];
+  readonly stopped: readonly StoppedRun[];
 }
 
 /** The other clusters stop waiting for a cluster that has no leader by this time. */
-const LEADER_US_MAX = 120_000_000;
+const MAX_LEADER_WAIT_US = 120_000_000;
 /**
  * A cluster counts as never recovering after this multiple of the longest failure detection time.
  */
-export const PATIENCE = 10;
+export const RECOVERY_TIMEOUT_FACTOR = 10;
 
 /** An open-ended run, used to find out how long the measured run must last. */
-class Probe {
+class ProbeRun {
   private readonly kernel: Kernel;
   private readonly facts: Fact[] = [];
-  private readonly history: History;
+  private readonly history: LeadershipHistory;
 
   constructor(scenario: Scenario, algorithm: Algorithm) {
     const { untilMs: _, ...endless } = scenario;
-    const spec = assemble(endless, algorithm);
+    const spec = buildRunSpec(endless, algorithm);
     this.kernel = new Kernel(spec);
     this.kernel.observe({ trace: null, facts: this.facts, onStep: null });
     const candidates = spec.actors.filter(({ candidate }) => candidate).map(({ id }) => id);
-    this.history = new History(candidates, (spec.initial.seating?.leader ?? null) !== null);
+    this.history = new LeadershipHistory(candidates, (spec.initial.state?.leader ?? null) !== null);
   }
 
   /**
    * Returns the first time from `fromUs` on at which `predicate` holds, or null if it does not hold
    * by `limitUs`.
    */
-  first(isSo: () => boolean, fromUs: Micros, limitUs: Micros): Micros | null {
+  runUntil(predicate: () => boolean, fromUs: Micros, limitUs: Micros): Micros | null {
     for (;;) {
       const next = this.kernel.nextUs();
-      if ((next === null || next > fromUs) && isSo()) return Math.max(fromUs, this.kernel.us);
+      if ((next === null || next > fromUs) && predicate()) return Math.max(fromUs, this.kernel.us);
       if (next === null || next > limitUs) return null;
       this.kernel.step();
     }
   }
 
-  readonly hasLeader = (): boolean => this.kernel.view.seats.length > 0;
+  readonly hasLeader = (): boolean => this.kernel.view.leaderships.length > 0;
 
   /** True if there is a leader, no other node believes that it leads, and no election is open. */
-  readonly isCalm = (): boolean => {
+  readonly hasRecovered = (): boolean => {
     if (!this.hasLeader()) return false;
     const { elections, selfBeliefs } = this.history.upTo(this.facts, 0);
     if (elections.at(-1)?.endEvent === null) return false;
@@ -115,32 +115,32 @@ class Probe {
 }
 
 /** Returns the first time at which all the clusters have a leader when run without commands. */
-export function allLedUs(scenarios: readonly Scenario[], algorithms: readonly Algorithm[]): Micros {
-  const waiting = scenarios.map(
-    (scenario, index) => new Probe({ ...scenario, commands: [] }, algorithms[index] as Algorithm),
+export function findAllHaveLeaderUs(scenarios: readonly Scenario[], algorithms: readonly Algorithm[]): Micros {
+  const probes = scenarios.map(
+    (scenario, index) => new ProbeRun({ ...scenario, commands: [] }, algorithms[index] as Algorithm),
   );
   let us: Micros = 0;
   for (let before = -1; before < us;) {
     before = us;
-    for (const probe of waiting) us = probe.first(probe.hasLeader, us, LEADER_US_MAX) ?? us;
+    for (const probe of probes) us = probe.runUntil(probe.hasLeader, us, MAX_LEADER_WAIT_US) ?? us;
   }
   return us;
 }
 
 /** Returns the time of the last command, or the end of a timed pause if that is later. */
-function lastDeedUs(scenario: Scenario, algorithm: Algorithm): Micros {
-  const spec = assemble(scenario, algorithm);
+function findLastCommandEndUs(scenario: Scenario, algorithm: Algorithm): Micros {
+  const spec = buildRunSpec(scenario, algorithm);
   const pauseMs = ({ command }: { readonly command: Command }): number =>
     command.do === 'pause' ? (command.forMs ?? 0) : 0;
   const times = new Kernel(spec).commandTimes();
   return spec.commands.reduce(
     (last, command, index) => Math.max(last, (times[index] ?? 0) + 1000 * pauseMs(command)),
-    shiftUsOf(scenario),
+    getScenarioShiftUs(scenario),
   );
 }
 
 /** The timing that all clusters share for one seed. */
-interface Frame {
+interface SeedTiming {
   readonly fromUs: Micros;
   readonly shiftUs: Micros;
   readonly endUs: Micros;
@@ -151,31 +151,31 @@ interface Frame {
 
 function applySwap(scenario: Scenario, swap: NodeSwap | null = null): Scenario {
   if (swap === null) return scenario;
-  return { ...scenario, commands: swapInCommands(scenario.commands ?? [], swap) };
+  return { ...scenario, commands: swapNodesInCommands(scenario.commands ?? [], swap) };
 }
 
-function frameOf(given: readonly Scenario[], algorithms: readonly Algorithm[]): Frame {
-  const fromUs = allLedUs(given, algorithms);
-  const shiftUs = fromUs + shiftUsOf(given[0] as Scenario);
-  const of = (index: number): Algorithm => algorithms[index] as Algorithm;
+function computeSeedTiming(given: readonly Scenario[], algorithms: readonly Algorithm[]): SeedTiming {
+  const fromUs = findAllHaveLeaderUs(given, algorithms);
+  const shiftUs = fromUs + getScenarioShiftUs(given[0] as Scenario);
+  const getAlgorithm = (index: number): Algorithm => algorithms[index] as Algorithm;
   const clusters = given.map((one, index) => ({
     scenario: { ...one, shiftMs: shiftUs / 1000 },
-    algorithm: of(index),
+    algorithm: getAlgorithm(index),
   }));
   const swaps = clusters.map((one, index) =>
     index === 0 ? null : findLeaderSwap(one, clusters[0] ?? one),
   );
   const scenarios = clusters.map(({ scenario }, index) => applySwap(scenario, swaps[index]));
-  const noticedUs = Math.max(
-    ...scenarios.map((one, index) => 1000 * periodsMs(one, of(index)).detectionMs),
+  const detectionUs = Math.max(
+    ...scenarios.map((one, index) => 1000 * getTimingPeriodsMs(one, getAlgorithm(index)).detectionMs),
   );
-  const lastUs = Math.max(...scenarios.map((one, index) => lastDeedUs(one, of(index))));
-  const limitUs = Math.min(lastUs + PATIENCE * noticedUs, shiftUs + 1000 * TIME_MS_MAX);
+  const lastUs = Math.max(...scenarios.map((one, index) => findLastCommandEndUs(one, getAlgorithm(index))));
+  const limitUs = Math.min(lastUs + RECOVERY_TIMEOUT_FACTOR * detectionUs, shiftUs + 1000 * MAX_TIME_MS);
   // An undetected fault looks like recovery, so every cluster first runs for the slowest cluster's
   // detection time.
   const ends = scenarios.map((one, index) => {
-    const probe = new Probe(one, of(index));
-    return probe.first(probe.isCalm, Math.min(lastUs + noticedUs, limitUs), limitUs);
+    const probe = new ProbeRun(one, getAlgorithm(index));
+    return probe.runUntil(probe.hasRecovered, Math.min(lastUs + detectionUs, limitUs), limitUs);
   });
   return {
     fromUs,
@@ -187,23 +187,23 @@ function frameOf(given: readonly Scenario[], algorithms: readonly Algorithm[]): 
 }
 
 /** Runs all seeds of a job and returns one result per cluster. */
-export function compareBatch(
+export function runComparisonBatch(
   { scenarios, firstSeed, runs }: CompareJob,
   algorithms: readonly Algorithm[],
   properties: readonly (readonly Property[])[] = [],
 ): readonly ClusterResult[] {
   const batches = scenarios.map(
-    (one, index) => new Batch(one, algorithms[index] as Algorithm, properties[index]),
+    (one, index) => new BatchRunner(one, algorithms[index] as Algorithm, properties[index]),
   );
-  const election = usualSelection(scenarios[0] as Scenario);
+  const election = getDefaultElectionSelection(scenarios[0] as Scenario);
   const results = scenarios.map(() => ({
     rows: [] as CompareRow[],
-    stopped: [] as Stopped[],
-    broken: [] as Broken[],
+    stopped: [] as StoppedRun[],
+    broken: [] as SeedViolation[],
   }));
   for (let number = firstSeed; number < firstSeed + runs; number++) {
     const seed = String(number);
-    const { fromUs, shiftUs, endUs, recovered, swaps } = frameOf(
+    const { fromUs, shiftUs, endUs, recovered, swaps } = computeSeedTiming(
       scenarios.map((one) => ({ ...one, seed })),
       algorithms,
     );
@@ -222,7 +222,7 @@ export function compareBatch(
 }
 
 /** Returns a standalone scenario that reproduces the row's trace hash. */
-export function scenarioOfRow(scenario: Scenario, row: CompareRow): Scenario {
+export function buildScenarioForRow(scenario: Scenario, row: CompareRow): Scenario {
   const { seed, shiftMs, untilMs, swapped } = row;
   return { ...applySwap(scenario, swapped), seed, shiftMs, untilMs };
 }
@@ -231,7 +231,7 @@ export function scenarioOfRow(scenario: Scenario, row: CompareRow): Scenario {
  * Gives every scenario the commands and `shiftMs` of the first. With `vary`, a scenario without a
  * shift gets a random one, up to the longest heartbeat or ping interval of any cluster.
  */
-export function underOneScript(
+export function applySharedFaults(
   scenarios: readonly Scenario[],
   algorithms: readonly Algorithm[],
   vary: boolean,
@@ -239,13 +239,13 @@ export function underOneScript(
   const [first] = scenarios;
   if (first === undefined) return [];
   const periods = scenarios.map(
-    (one, index) => periodsMs(one, algorithms[index] as Algorithm).routineMs,
+    (one, index) => getTimingPeriodsMs(one, algorithms[index] as Algorithm).routineMs,
   );
-  const { commands = [], shiftMs = 0 } = vary ? varied(first, Math.max(...periods)) : first;
+  const { commands = [], shiftMs = 0 } = vary ? withRandomFaultOffset(first, Math.max(...periods)) : first;
   return scenarios.map(({ untilMs: _, ...one }) => ({ ...one, commands, shiftMs }));
 }
 
-export interface CompareOrder extends Omit<CompareJob, 'claims'> {
+export interface ComparisonRequest extends Omit<CompareJob, 'claims'> {
   /** The properties to check, indexed by cluster. If absent, none are checked. */
   readonly properties?: readonly (readonly Property[])[];
 }
@@ -254,26 +254,26 @@ export interface CompareOrder extends Omit<CompareJob, 'claims'> {
  * Runs all seeds of all clusters. The scenarios must come from `applySharedFaults` and be
  * validated.
  */
-export async function runComparison(order: CompareOrder, runJobs: RunJobs): Promise<Comparison> {
-  const { scenarios, runs, properties } = order;
+export async function runComparison(request: ComparisonRequest, runJobs: JobRunner): Promise<Comparison> {
+  const { scenarios, runs, properties } = request;
   const claims = properties !== undefined && { claims: true };
-  const jobs = seedRanges(order).map((range) => ({ scenarios, ...range, ...claims }));
+  const jobs = splitSeedRange(request).map((range) => ({ scenarios, ...range, ...claims }));
   const results = await runJobs<readonly ClusterResult[]>('compare', jobs);
   const clusters = scenarios.map((scenario, index): ClusterReport => {
     const perRun = results.flatMap((one) => one[index]?.rows ?? []);
     const neverRecovered = perRun.filter(({ recovered }) => !recovered).length;
-    const judged = properties?.[index];
+    const checkedProperties = properties?.[index];
     const broken = results.flatMap((one) => one[index]?.broken ?? []);
     return {
       scenario,
       neverRecovered,
-      ...report(perRun, runs),
+      ...buildLabReport(perRun, runs),
       perRun,
-      ...(judged && { claims: claimReports(judged, broken) }),
+      ...(checkedProperties && { claims: buildPropertyReports(checkedProperties, broken) }),
     };
   });
   return {
-    election: usualSelection(scenarios[0] as Scenario),
+    election: getDefaultElectionSelection(scenarios[0] as Scenario),
     clusters,
     stopped: results.flatMap((one) => one.flatMap(({ stopped }) => stopped)),
   };

@@ -5,10 +5,10 @@
 import { formatCsvRow } from '../lib/csv';
 import type { LabRow } from './batch';
 import { isCensored } from './censoring';
-import { messagesOf, workloadFigures } from './measures';
+import { countElectionMessages, listWorkloadMetrics } from './measures';
 
 /** Returns the message types that occur in any row, in alphabetical order. */
-function typesOf(rows: readonly LabRow[]): readonly string[] {
+function listMessageTypes(rows: readonly LabRow[]): readonly string[] {
   const types = new Set<string>();
   // Key order does not matter here, because the result is sorted.
 
@@ -25,23 +25,23 @@ function formatStatus(row: LabRow, metric: string, value: number | null): string
 }
 
 /** Returns the CSV lines, starting with the header. */
-export function csvLines(rows: readonly LabRow[]): readonly string[] {
-  const types = typesOf(rows);
-  const figures = workloadFigures(rows);
-  const durations = figures.filter((name) => name.endsWith('Ms'));
+export function formatLabCsv(rows: readonly LabRow[]): readonly string[] {
+  const types = listMessageTypes(rows);
+  const workloadMetrics = listWorkloadMetrics(rows);
+  const durations = workloadMetrics.filter((name) => name.endsWith('Ms'));
   const fixed = 'seed traceHash startMs electedMs endMs downtimeMs rounds winner splitBrainMs';
-  const head = formatCsvRow([
+  const header = formatCsvRow([
     ...fixed.split(' '),
     'messages',
     ...types,
     'doubtMs',
     'leaderlessMs',
-    ...figures,
+    ...workloadMetrics,
     'outcome',
     ...[...DURATIONS, ...durations].map((name) => name.replace(/Ms$/, 'Status')),
   ]);
   return [
-    head,
+    header,
     ...rows.map((row) =>
       formatCsvRow([
         row.seed,
@@ -53,11 +53,11 @@ export function csvLines(rows: readonly LabRow[]): readonly string[] {
         row.rounds,
         row.winner,
         row.splitBrainMs,
-        messagesOf(row),
+        countElectionMessages(row),
         ...types.map((type) => row.messages[type] ?? 0),
         row.doubtMs,
         row.leaderlessMs,
-        ...figures.map((name) => row.workload?.[name] ?? null),
+        ...workloadMetrics.map((name) => row.workload?.[name] ?? null),
         row.outcome,
         ...DURATIONS.map((name) => formatStatus(row, name, row[name])),
         ...durations.map((name) =>

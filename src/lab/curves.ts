@@ -5,7 +5,7 @@
 import type { Json } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 
-export interface Curve {
+export interface ReferenceCurve {
   readonly id: 'raftFigure16' | 'bullyWorst' | 'changRoberts';
   readonly measure: 'downtimeMs' | 'messages';
   /** Returns the curve's value for a swept value, or null if the curve has none. */
@@ -25,7 +25,7 @@ const FIGURE_16: { readonly [range: string]: number } = {
   '[150,300]': 171,
 };
 
-const count = (value: Json): number | null =>
+const toNodeCount = (value: Json): number | null =>
   typeof value === 'number' && Number.isInteger(value) && value > 1 ? value : null;
 
 /**
@@ -33,7 +33,7 @@ const count = (value: Json): number | null =>
  * challenges all higher nodes and gets their answers.
  */
 const bullyWorst = (value: Json): number | null => {
-  const n = count(value);
+  const n = toNodeCount(value);
   return n && n * n - n - 1;
 };
 
@@ -42,7 +42,7 @@ const bullyWorst = (value: Json): number | null => {
  * leader.
  */
 const changRoberts = (value: Json): number | null => {
-  const n = count(value);
+  const n = toNodeCount(value);
   if (n === null) return null;
   let harmonic = 0;
   for (let k = 1; k <= n; k++) harmonic += 1 / k;
@@ -50,7 +50,7 @@ const changRoberts = (value: Json): number | null => {
 };
 
 /** Returns the curves that apply to a sweep of this scenario over the parameter `over`. */
-export function curvesFor({ algorithm, params }: Scenario, over: string): readonly Curve[] {
+export function findReferenceCurves({ algorithm, params }: Scenario, over: string): readonly ReferenceCurve[] {
   const variant = params?.['variant'];
   if (algorithm === 'raft' && over === 'electionTimeoutMs') {
     const at = (value: Json): number | null => FIGURE_16[JSON.stringify(value)] ?? null;

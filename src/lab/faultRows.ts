@@ -3,10 +3,10 @@
  * algorithm, scaled to its timeouts.
  */
 import type { NodeId } from '../engine/protocol';
-import type { Command, Network, Scenario } from '../scenario/types';
+import type { Command, NetworkConfig, Scenario } from '../scenario/types';
 
 /** The state of the stable cluster that a fault is injected into. */
-export interface Quiet {
+export interface StableCluster {
   /** The current leader. `others` are the remaining four nodes, in list order. */
   readonly leader: NodeId;
   readonly others: readonly NodeId[];
@@ -23,45 +23,45 @@ export interface Quiet {
   readonly isBacked: boolean;
 }
 
-export interface FaultRow {
+export interface FaultTableRow {
   readonly id: string;
   /** The row's label in the table. */
   readonly name: string;
-  readonly deed: string;
-  readonly disturb: (quiet: Quiet) => readonly Command[];
+  readonly description: string;
+  readonly createCommands: (cluster: StableCluster) => readonly Command[];
   /** Invalid scenario fields that validation must reject. Absent if the scenario is valid. */
   readonly refused?: Partial<Scenario>;
 }
 
-function row(
+function createRow(
   id: string,
   name: string,
-  deed: string,
-  disturb: FaultRow['disturb'],
-  more: Partial<FaultRow> = {},
-): FaultRow {
-  return { id, name, deed, disturb, ...more };
+  description: string,
+  disturb: FaultTableRow['createCommands'],
+  overrides: Partial<FaultTableRow> = {},
+): FaultTableRow {
+  return { id, name, description, createCommands: disturb, ...overrides };
 }
 
-function exact(ms: number): number {
+function roundToMicrosecond(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
 /** Makes two followers time out, so that elections happen during the fault. */
-function stirred({ others, atMs, unitMs }: Quiet): readonly Command[] {
+function triggerElections({ others, atMs, unitMs }: StableCluster): readonly Command[] {
   return [0.7, 1.9].map((units, index) => ({
-    atMs: exact(atMs + units * unitMs),
+    atMs: roundToMicrosecond(atMs + units * unitMs),
     do: 'timeout',
     node: others[index] ?? 'follower',
   }));
 }
 
 /** Changes the network settings and then triggers three elections. */
-function network(rules: (quiet: Quiet) => Network): FaultRow['disturb'] {
-  return (quiet) => [
-    { atMs: quiet.atMs, do: 'set', network: rules(quiet) },
-    ...stirred(quiet),
-    { atMs: exact(quiet.atMs + 3 * quiet.unitMs), do: 'timeout', node: 'follower' },
+function createNetworkFault(rules: (cluster: StableCluster) => NetworkConfig): FaultTableRow['createCommands'] {
+  return (cluster) => [
+    { atMs: cluster.atMs, do: 'set', network: rules(cluster) },
+    ...triggerElections(cluster),
+    { atMs: roundToMicrosecond(cluster.atMs + 3 * cluster.unitMs), do: 'timeout', node: 'follower' },
   ];
 }
 
@@ -69,28 +69,28 @@ function network(rules: (quiet: Quiet) => Network): FaultRow['disturb'] {
  * Combines clock faults with message delays close to the assumed bound. If leadership requires a
  * majority or a grant, the leader is then isolated, so that only its clock can make it step down.
  */
-function clocks(set: (quiet: Quiet) => readonly Command[]): FaultRow['disturb'] {
-  return (quiet) => [
-    { atMs: quiet.atMs, do: 'set', network: { delayMs: [14, 22] } },
-    ...set(quiet),
-    ...stirred(quiet),
-    ...(quiet.isBacked
+function createClockFault(set: (cluster: StableCluster) => readonly Command[]): FaultTableRow['createCommands'] {
+  return (cluster) => [
+    { atMs: cluster.atMs, do: 'set', network: { delayMs: [14, 22] } },
+    ...set(cluster),
+    ...triggerElections(cluster),
+    ...(cluster.isBacked
       ? [
           {
-            atMs: exact(quiet.atMs + 2.5 * quiet.unitMs),
+            atMs: roundToMicrosecond(cluster.atMs + 2.5 * cluster.unitMs),
             do: 'cut' as const,
-            from: quiet.leader,
-            to: [...quiet.others],
+            from: cluster.leader,
+            to: [...cluster.others],
           },
         ]
       : []),
   ];
 }
 
-function drift(ofLeader: number, ofOthers: number): FaultRow['disturb'] {
-  return clocks(({ leader, others, atMs }) => [
-    { atMs, do: 'clock', node: leader, ppm: ofLeader },
-    { atMs, do: 'clock', node: [...others], ppm: ofOthers },
+function createDriftFault(leaderPpm: number, othersPpm: number): FaultTableRow['createCommands'] {
+  return createClockFault(({ leader, others, atMs }) => [
+    { atMs, do: 'clock', node: leader, ppm: leaderPpm },
+    { atMs, do: 'clock', node: [...others], ppm: othersPpm },
   ]);
 }
 
@@ -99,10 +99,10 @@ function drift(ofLeader: number, ofOthers: number): FaultRow['disturb'] {
  * partitioned nodes, they form a majority that has never seen the entry. Two more disks are wiped
  * later.
  */
-function emptied({ leader, others, atMs, unitMs, serves, isBacked }: Quiet): readonly Command[] {
+function createDiskLossCommands({ leader, others, atMs, unitMs, serves, isBacked }: StableCluster): readonly Command[] {
   const [a = '', b = '', c = '', d = ''] = others;
-  const at = (units: number): number => exact(atMs + units * unitMs);
-  const apart: Command = {
+  const at = (units: number): number => roundToMicrosecond(atMs + units * unitMs);
+  const partition: Command = {
     atMs,
     do: 'partition',
     groups: [
@@ -113,7 +113,7 @@ function emptied({ leader, others, atMs, unitMs, serves, isBacked }: Quiet): rea
   const put: Command = { atMs: at(0.2), do: 'request', node: leader, op: { put: ['x', 'kept'] } };
   return [
     // The partition matters only if leadership requires a majority or a grant.
-    ...(isBacked ? [apart] : []),
+    ...(isBacked ? [partition] : []),
     ...(serves ? [put] : []),
     { atMs: at(1), do: 'crash', node: [leader, a, b] },
     { atMs: at(1), do: 'wipe', node: [a, b] },
@@ -126,107 +126,107 @@ function emptied({ leader, others, atMs, unitMs, serves, isBacked }: Quiet): rea
   ];
 }
 
-export const faultRows: readonly FaultRow[] = [
-  row(
+export const FAULT_TABLE_ROWS: readonly FaultTableRow[] = [
+  createRow(
     'minority-crash',
     'minority crash',
     'the leader and one other node crash (two of five)',
-    (quiet) => [
-      { atMs: quiet.atMs, do: 'crash', node: [quiet.leader, quiet.others[0] ?? 'any'] },
-      { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
+    (cluster) => [
+      { atMs: cluster.atMs, do: 'crash', node: [cluster.leader, cluster.others[0] ?? 'any'] },
+      { atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs), do: 'timeout', node: 'follower' },
     ],
   ),
-  row(
+  createRow(
     'majority-crash',
     'majority crash',
     'the leader and two other nodes crash (three of five)',
-    (quiet) => [
-      { atMs: quiet.atMs, do: 'crash', node: [quiet.leader, ...quiet.others.slice(0, 2)] },
-      { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
+    (cluster) => [
+      { atMs: cluster.atMs, do: 'crash', node: [cluster.leader, ...cluster.others.slice(0, 2)] },
+      { atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs), do: 'timeout', node: 'follower' },
     ],
   ),
-  row(
+  createRow(
     'crash-restart',
     'crash and restart',
     'the leader crashes and restarts with its disk intact',
-    (quiet) => [
-      { atMs: quiet.atMs, do: 'crash', node: quiet.leader },
-      { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: 'follower' },
-      { atMs: exact(quiet.atMs + 2.5 * quiet.unitMs), do: 'restart', node: quiet.leader },
+    (cluster) => [
+      { atMs: cluster.atMs, do: 'crash', node: cluster.leader },
+      { atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs), do: 'timeout', node: 'follower' },
+      { atMs: roundToMicrosecond(cluster.atMs + 2.5 * cluster.unitMs), do: 'restart', node: cluster.leader },
     ],
   ),
-  row('disk-lost', 'disk loss', 'the disks of a majority of nodes are wiped', emptied),
-  row(
+  createRow('disk-lost', 'disk loss', 'the disks of a majority of nodes are wiped', createDiskLossCommands),
+  createRow(
     'loss',
     'message loss ≤ 10%',
     '10% of messages are lost over the course of three elections',
-    network(() => ({ loss: 0.1 })),
+    createNetworkFault(() => ({ loss: 0.1 })),
   ),
-  row(
+  createRow(
     'duplicate',
     'duplication and reordering',
     '30% of messages are duplicated and any message may be reordered, but none arrives late',
-    network(() => ({ duplicate: 0.3, delayMs: [1, 20] })),
+    createNetworkFault(() => ({ duplicate: 0.3, delayMs: [1, 20] })),
   ),
-  row(
+  createRow(
     'delay',
     'delay > timeout',
     'messages take up to 1.5 times the failure detection time to arrive',
-    network(({ unitMs }) => ({ delayMs: [exact(unitMs / 20), exact(unitMs * 1.5)] })),
+    createNetworkFault(({ unitMs }) => ({ delayMs: [roundToMicrosecond(unitMs / 20), roundToMicrosecond(unitMs * 1.5)] })),
   ),
-  row(
+  createRow(
     'partition',
     'symmetric partition',
     'the leader and one other node are partitioned from the rest',
-    (quiet) => [
+    (cluster) => [
       {
-        atMs: quiet.atMs,
+        atMs: cluster.atMs,
         do: 'partition',
-        groups: [[quiet.leader, quiet.others[0] ?? ''], quiet.others.slice(1)],
+        groups: [[cluster.leader, cluster.others[0] ?? ''], cluster.others.slice(1)],
       },
-      { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: quiet.others[1] ?? '' },
+      { atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs), do: 'timeout', node: cluster.others[1] ?? '' },
     ],
   ),
-  row(
+  createRow(
     'one-way',
     'one-way partition',
     'one follower can send messages but cannot receive any',
-    (quiet) => [
+    (cluster) => [
       {
-        atMs: quiet.atMs,
+        atMs: cluster.atMs,
         do: 'cut',
         oneWay: true,
-        from: [quiet.leader, ...quiet.others.slice(1)],
-        to: quiet.others[0] ?? '',
+        from: [cluster.leader, ...cluster.others.slice(1)],
+        to: cluster.others[0] ?? '',
       },
     ],
   ),
-  row(
+  createRow(
     'pause',
     'pause > timeout or lease',
     'the leader pauses for twice the failure detection time',
-    (quiet) => [
-      { atMs: quiet.atMs, do: 'pause', node: quiet.leader, forMs: exact(2 * quiet.unitMs) },
-      { atMs: exact(quiet.atMs + 0.7 * quiet.unitMs), do: 'timeout', node: quiet.others[1] ?? '' },
+    (cluster) => [
+      { atMs: cluster.atMs, do: 'pause', node: cluster.leader, forMs: roundToMicrosecond(2 * cluster.unitMs) },
+      { atMs: roundToMicrosecond(cluster.atMs + 0.7 * cluster.unitMs), do: 'timeout', node: cluster.others[1] ?? '' },
     ],
   ),
-  row('drift-inside', 'clock drift within bound', 'clock rates differ by 0.1%', drift(-500, 500)),
-  row(
+  createRow('drift-inside', 'clock drift within bound', 'clock rates differ by 0.1%', createDriftFault(-500, 500)),
+  createRow(
     'drift-beyond',
     'clock drift beyond bound',
     'the leader’s clock runs at half speed, and the other clocks run at 1.5 times normal speed',
-    drift(-500_000, 500_000),
+    createDriftFault(-500_000, 500_000),
   ),
-  row(
+  createRow(
     'jump',
     'clock jump',
     'the leader’s clock jumps backward, and a follower’s clock jumps forward',
-    clocks(({ leader, others, atMs, unitMs }) => [
-      { atMs, do: 'clock', node: leader, jumpMs: -exact(2 * unitMs) },
-      { atMs, do: 'clock', node: others[1] ?? '', jumpMs: exact(2 * unitMs) },
+    createClockFault(({ leader, others, atMs, unitMs }) => [
+      { atMs, do: 'clock', node: leader, jumpMs: -roundToMicrosecond(2 * unitMs) },
+      { atMs, do: 'clock', node: others[1] ?? '', jumpMs: roundToMicrosecond(2 * unitMs) },
     ]),
   ),
-  row('duplicate-ids', 'duplicate IDs', 'two nodes have the same ID', () => [], {
+  createRow('duplicate-ids', 'duplicate IDs', 'two nodes have the same ID', () => [], {
     refused: { nodes: [{ id: 'n1' }, { id: 'n2' }, { id: 'n1' }] },
   }),
 ];

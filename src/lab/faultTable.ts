@@ -1,28 +1,28 @@
 /** Parses the fault table in docs/faults.md, which the page shows when it compares algorithms. */
-import { faultRows } from './faultRows';
+import { FAULT_TABLE_ROWS } from './faultRows';
 
 /** Result codes, keyed by `getCellKey`. */
-export type Cells = ReadonlyMap<string, string>;
+export type FaultTableCells = ReadonlyMap<string, string>;
 
-export function keyOf(column: string, row: string): string {
+export function getCellKey(column: string, row: string): string {
   return `${column} | ${row}`;
 }
 
-export const TABLE_HEAD = '<!-- measured: do not edit by hand -->';
+export const GENERATED_TABLE_MARKER = '<!-- measured: do not edit by hand -->';
 
 /** Reads the result codes from a generated document. Empty if it has no table. */
-export function cellsOf(text: string): Cells {
+export function parseFaultTable(text: string): FaultTableCells {
   const rows = text
-    .slice(text.indexOf(TABLE_HEAD))
+    .slice(text.indexOf(GENERATED_TABLE_MARKER))
     .split('\n')
     .filter((line) => line.startsWith('| '))
     .map((line) => line.slice(2, -2).split(' | '));
   const [head = [], , ...body] = rows;
   const cells = new Map<string, string>();
   for (const [name, ...letters] of body) {
-    const row = faultRows.find((one) => one.name === name);
+    const row = FAULT_TABLE_ROWS.find((one) => one.name === name);
     letters.forEach((shown, index) => {
-      cells.set(keyOf(head[index + 1] ?? '', row?.id ?? ''), shown.replace(' ≠', ''));
+      cells.set(getCellKey(head[index + 1] ?? '', row?.id ?? ''), shown.replace(' ≠', ''));
     });
   }
   return cells;

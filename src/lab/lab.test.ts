@@ -1,13 +1,13 @@
 /** A lab's results must not depend on the number of workers or the order in which jobs finish. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { Stream } from '../lib/random';
+import { RandomStream } from '../lib/random';
 import type { Scenario } from '../scenario/types';
 import type { LabJob } from './batch';
 import { runBatch } from './batch';
-import { csvLines } from './csv';
-import { labJobs, runLab } from './lab';
-import type { LabOrder, RunJobs } from './lab';
+import { formatLabCsv } from './csv';
+import { createLabJobs, runLab } from './lab';
+import type { LabRequest, JobRunner } from './lab';
 
 const SCENARIO: Scenario = {
   v: 2,
@@ -17,7 +17,7 @@ const SCENARIO: Scenario = {
   untilMs: 3000,
 };
 
-const order = (runs: number): LabOrder => ({
+const createRequest = (runs: number): LabRequest => ({
   scenario: SCENARIO,
   runs,
   firstSeed: 100,
@@ -25,10 +25,10 @@ const order = (runs: number): LabOrder => ({
 });
 
 /** Runs the jobs in a random order, and clones their data as a worker thread would. */
-const shuffled =
-  (seed: string): RunJobs =>
+const createShuffledRunner =
+  (seed: string): JobRunner =>
   <T>(_: string, jobs: readonly object[]) => {
-    const stream = new Stream(seed);
+    const stream = new RandomStream(seed);
     const left = jobs.map((_job, index) => index);
     const answers: T[] = [];
     while (left.length > 0) {
@@ -42,7 +42,7 @@ const shuffled =
 describe("runLab", () => {
   it("splits the seeds into jobs without gaps or overlaps", () => {
     for (const runs of [1, 7, 40, 41, 999, 20_001]) {
-      const jobs = labJobs(order(runs));
+      const jobs = createLabJobs(createRequest(runs));
       let next = 100;
       for (const job of jobs) {
         expect(job.firstSeed).toBe(next);
@@ -54,19 +54,19 @@ describe("runLab", () => {
   });
 
   it("gives the same report for any job order and split", async () => {
-    const { report } = await runLab(order(60), shuffled('one'));
+    const { report } = await runLab(createRequest(60), createShuffledRunner('one'));
     expect(report.perRun.map(({ seed }) => seed)).toEqual(
       Array.from({ length: 60 }, (_, n) => String(100 + n)),
     );
     expect(report.unfinished).toBe(0);
-    expect(await runLab(order(60), shuffled('another'))).toEqual({ report, stopped: [] });
-    const atOnce = runBatch({ ...order(60), firstSeed: 100 }, raft);
+    expect(await runLab(createRequest(60), createShuffledRunner('another'))).toEqual({ report, stopped: [] });
+    const atOnce = runBatch({ ...createRequest(60), firstSeed: 100 }, raft);
     expect(atOnce.rows).toEqual(report.perRun);
   });
 
   it("exports CSV with a column for each message type", async () => {
-    const { report } = await runLab(order(5), shuffled('one'));
-    const [head = '', ...lines] = csvLines(report.perRun);
+    const { report } = await runLab(createRequest(5), createShuffledRunner('one'));
+    const [head = '', ...lines] = formatLabCsv(report.perRun);
     const names = head.split(',');
     expect(names).toContain('RequestVoteReply');
     expect(lines).toHaveLength(5);
@@ -82,7 +82,7 @@ describe("runLab", () => {
   });
 
   it("quotes CSV cells that contain commas or quotes", () => {
-    const [, line = ''] = csvLines([
+    const [, line = ''] = formatLabCsv([
       {
         seed: '1',
         traceHash: 'x',

@@ -4,21 +4,21 @@
  */
 import type { Scenario } from '../scenario/types';
 import type { Property } from '../properties/types';
-import type { BatchResult, LabJob, LabRow, Stopped } from './batch';
-import { claimReports } from './claims';
+import type { BatchResult, LabJob, LabRow, StoppedRun } from './batch';
+import { buildPropertyReports } from './claims';
 import type { LabReport } from './measures';
-import { report } from './measures';
-import type { Selection } from './selection';
+import { buildLabReport } from './measures';
+import type { ElectionSelection } from './selection';
 
 /** Runs the jobs on any threads and in any order, and resolves to their results in job order. */
-export type RunJobs = <T>(kind: string, jobs: readonly object[]) => Promise<readonly T[]>;
+export type JobRunner = <T>(kind: string, jobs: readonly object[]) => Promise<readonly T[]>;
 
-export interface LabOrder {
+export interface LabRequest {
   /** Must already be validated against its algorithm. */
   readonly scenario: Scenario;
   readonly runs: number;
   readonly firstSeed: number;
-  readonly election: Selection;
+  readonly election: ElectionSelection;
   /** The properties to check in every run. If absent, none are checked. */
   readonly properties?: readonly Property[];
 }
@@ -27,47 +27,47 @@ export interface LabOrder {
  * Jobs are large enough to amortize messaging, and small enough that the workers finish at about
  * the same time.
  */
-const JOB_RUNS_MAX = 250;
+const MAX_RUNS_PER_JOB = 250;
 const JOBS_MIN = 40;
 
 /** `runs` consecutive seeds, starting at `firstSeed`. */
-export interface Seeds {
+export interface SeedRange {
   readonly firstSeed: number;
   readonly runs: number;
 }
 
 /** Returns one range per job. The split does not affect the results. */
-export function seedRanges({ runs, firstSeed }: Seeds): readonly Seeds[] {
-  const size = Math.min(JOB_RUNS_MAX, Math.max(1, Math.ceil(runs / JOBS_MIN)));
-  const ranges: Seeds[] = [];
+export function splitSeedRange({ runs, firstSeed }: SeedRange): readonly SeedRange[] {
+  const size = Math.min(MAX_RUNS_PER_JOB, Math.max(1, Math.ceil(runs / JOBS_MIN)));
+  const ranges: SeedRange[] = [];
   for (let from = 0; from < runs; from += size) {
     ranges.push({ firstSeed: firstSeed + from, runs: Math.min(size, runs - from) });
   }
   return ranges;
 }
 
-export function labJobs({ scenario, election, properties, ...seeds }: LabOrder): readonly LabJob[] {
+export function createLabJobs({ scenario, election, properties, ...seeds }: LabRequest): readonly LabJob[] {
   const claims = properties !== undefined && { claims: true };
-  return seedRanges(seeds).map((range) => ({ scenario, ...range, election, ...claims }));
+  return splitSeedRange(seeds).map((range) => ({ scenario, ...range, election, ...claims }));
 }
 
 /** `stopped` lists the runs that reached a resource limit. Their rows are in the report too. */
-export interface LabOutcome {
+export interface LabResult {
   readonly report: LabReport;
-  readonly stopped: readonly Stopped[];
+  readonly stopped: readonly StoppedRun[];
 }
 
 /** Rejects if the job runner rejects. */
-export async function runLab(order: LabOrder, runJobs: RunJobs): Promise<LabOutcome> {
-  const results = await runJobs<BatchResult>('lab', labJobs(order));
+export async function runLab(request: LabRequest, runJobs: JobRunner): Promise<LabResult> {
+  const results = await runJobs<BatchResult>('lab', createLabJobs(request));
   const rows: LabRow[] = results.flatMap((one) => one.rows);
   const stopped = results.flatMap((one) => one.stopped);
-  const { properties } = order;
+  const { properties } = request;
   const claims =
     properties &&
-    claimReports(
+    buildPropertyReports(
       properties,
       results.flatMap((one) => one.broken),
     );
-  return { report: { ...report(rows, order.runs), ...(claims && { claims }) }, stopped };
+  return { report: { ...buildLabReport(rows, request.runs), ...(claims && { claims }) }, stopped };
 }

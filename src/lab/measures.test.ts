@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LabRow } from './batch';
 import { ELECTION_METRICS } from './censoring';
-import { measure, percentile, report } from './measures';
+import { computeDistribution, computePercentile, buildLabReport } from './measures';
 
 const hundred = Array.from({ length: 100 }, (_, n) => n + 1);
 
@@ -27,22 +27,22 @@ const row = (seed: string, downtimeMs: number | null, splitBrainMs = 0): LabRow 
 
 describe("computeDistribution", () => {
   it("uses nearest-rank percentiles", () => {
-    expect([5, 25, 50, 75, 95, 99].map((percent) => percentile(hundred, percent))).toEqual([
+    expect([5, 25, 50, 75, 95, 99].map((percent) => computePercentile(hundred, percent))).toEqual([
       5, 25, 50, 75, 95, 99,
     ]);
-    expect(percentile([7], 5)).toBe(7);
-    expect(percentile([1, 2, 3], 50)).toBe(2);
-    expect(percentile([1, 2, 3, 4], 50)).toBe(2);
+    expect(computePercentile([7], 5)).toBe(7);
+    expect(computePercentile([1, 2, 3], 50)).toBe(2);
+    expect(computePercentile([1, 2, 3, 4], 50)).toBe(2);
   });
 
   it("gives bit-identical results for any input order", () => {
     const odd = [0.1, 1e9, 0.2, 3.3, 1e-7, 12345.678, 0.7];
-    expect(measure(odd)).toEqual(measure([...odd].reverse()));
-    expect(measure(odd)).toMatchObject({ min: 1e-7, p50: 0.7, max: 1e9 });
+    expect(computeDistribution(odd)).toEqual(computeDistribution([...odd].reverse()));
+    expect(computeDistribution(odd)).toMatchObject({ min: 1e-7, p50: 0.7, max: 1e9 });
   });
 
   it("returns null rather than zero for an empty input", () => {
-    const { neverRecovered, ...statistics } = measure([]);
+    const { neverRecovered, ...statistics } = computeDistribution([]);
     expect(neverRecovered).toBe(0);
     expect(Object.values(statistics)).toEqual(Array.from({ length: 9 }, () => null));
   });
@@ -51,7 +51,7 @@ describe("computeDistribution", () => {
 describe("buildLabReport", () => {
   it('ranks a run that never recovered above all others', () => {
     const rows = [row('1', 100), row('2', null), row('3', 300)];
-    const { runs, unfinished, measures, perRun } = report(rows, 3);
+    const { runs, unfinished, measures, perRun } = buildLabReport(rows, 3);
     expect([runs, unfinished]).toEqual([3, 1]);
     // Dropping the second run would give a median of 100.
     expect(measures.downtimeMs).toMatchObject({
@@ -69,6 +69,6 @@ describe("buildLabReport", () => {
 
   it("counts split-brain time once per run, however many elections the run had", () => {
     const rows = [row('1', 1, 80), row('1', 2, 80), row('1', null, 80), row('2', 4, 0)];
-    expect(report(rows, 2).measures.splitBrainMs).toMatchObject({ min: 0, max: 80, mean: 40 });
+    expect(buildLabReport(rows, 2).measures.splitBrainMs).toMatchObject({ min: 0, max: 80, mean: 40 });
   });
 });

@@ -9,9 +9,9 @@ import type { Scenario } from '../scenario/types';
 import type { LabJob } from './batch';
 import { runBatch } from './batch';
 import { runLab } from './lab';
-import type { RunJobs } from './lab';
-import type { Shard } from './merge';
-import { merge } from './merge';
+import type { JobRunner } from './lab';
+import type { ReportShard } from './merge';
+import { mergeShards } from './merge';
 
 const SCENARIO: Scenario = {
   v: 2,
@@ -23,43 +23,43 @@ const SCENARIO: Scenario = {
 };
 const properties = await loadProperties('bully');
 
-const here: RunJobs = <T>(_: string, jobs: readonly object[]) =>
+const runInline: JobRunner = <T>(_: string, jobs: readonly object[]) =>
   Promise.resolve(jobs.map((job) => runBatch(job as LabJob, bully, properties) as T));
 
-async function shard(name: string, firstSeed: number, runs: number): Promise<Shard> {
-  const order = { scenario: SCENARIO, election: 'all', properties, firstSeed, runs } as const;
-  const { report } = await runLab(order, here);
+async function shard(name: string, firstSeed: number, runs: number): Promise<ReportShard> {
+  const request = { scenario: SCENARIO, election: 'all', properties, firstSeed, runs } as const;
+  const { report } = await runLab(request, runInline);
   // Round-trip through JSON, as when the report is read from a file.
   const file = { ...report, election: 'all', scenario: SCENARIO };
-  return { name, file: JSON.parse(JSON.stringify(file)) as Shard['file'] };
+  return { name, file: JSON.parse(JSON.stringify(file)) as ReportShard['file'] };
 }
 
-const whole = await shard('whole', 5, 12);
+const unsharded = await shard('whole', 5, 12);
 const [a, b, c] = [await shard('a', 5, 4), await shard('b', 9, 5), await shard('c', 14, 3)];
 
 it("merges shards in any order, including their property reports", () => {
-  expect(whole.file.claims?.some(({ broken }) => broken > 0)).toBe(true);
-  expect(merge([c, a, b])).toEqual(whole.file);
-  expect(merge([whole])).toEqual(whole.file);
+  expect(unsharded.file.claims?.some(({ broken }) => broken > 0)).toBe(true);
+  expect(mergeShards([c, a, b])).toEqual(unsharded.file);
+  expect(mergeShards([unsharded])).toEqual(unsharded.file);
 });
 
 it("explains why gaps, overlaps and mismatched shards are rejected", () => {
-  expect(merge([a, c])).toBe(
+  expect(mergeShards([a, c])).toBe(
     'A shard is missing between a and c. No report contains seeds 9 to 13.',
   );
-  expect(merge([a, b, whole])).toBe('a and whole overlap. Both contain seed 5.');
+  expect(mergeShards([a, b, unsharded])).toBe('a and whole overlap. Both contain seed 5.');
   const other = { name: 'o', file: { ...b.file, scenario: { ...SCENARIO, nodes: 4 } } };
-  expect(merge([a, other])).toBe('a and o come from different scenarios.');
+  expect(mergeShards([a, other])).toBe('a and o come from different scenarios.');
   const last = { name: 'l', file: { ...b.file, election: 'last' as const } };
-  expect(merge([a, last])).toBe(
+  expect(mergeShards([a, last])).toBe(
     'a and l measure different elections. Use the same --election for all shards.',
   );
-  const { claims: _, ...unjudged } = b.file;
-  expect(merge([a, { name: 'u', file: unjudged }])).toMatch(/^a and u did not check the same/);
+  const { claims: _, ...unchecked } = b.file;
+  expect(mergeShards([a, { name: 'u', file: unchecked }])).toMatch(/^a and u did not check the same/);
 });
 
 it('merges shards that have no outcomes, and counts those rows as unknown', () => {
   const perRun = a.file.perRun.map(({ outcome: _, neverRecovered: _cut, ...row }) => row);
-  const old = { name: 'old', file: { ...a.file, perRun } as unknown as Shard['file'] };
-  expect(merge([old, b])).toMatchObject({ runs: 9, outcomes: { unknown: perRun.length } });
+  const old = { name: 'old', file: { ...a.file, perRun } as unknown as ReportShard['file'] };
+  expect(mergeShards([old, b])).toMatchObject({ runs: 9, outcomes: { unknown: perRun.length } });
 });

@@ -5,15 +5,15 @@
 import type { Scenario, Versions } from '../scenario/types';
 import type { LabRow } from './batch';
 import { ELECTION_METRICS } from './censoring';
-import type { ClaimReport } from './claims';
+import type { PropertyReport } from './claims';
 import type { LabReport } from './measures';
-import { report } from './measures';
-import type { Selection } from './selection';
+import { buildLabReport } from './measures';
+import type { ElectionSelection } from './selection';
 
 /** A lab report as saved to a file, with the settings that produced it. */
-export interface LabFile extends LabReport {
+export interface LabReportFile extends LabReport {
   /** The election that is measured in each run. */
-  readonly election: Selection;
+  readonly election: ElectionSelection;
   /** Each row is a run of this scenario with the row's seed. */
   readonly scenario: Scenario;
   /** The versions that computed it. Absent in older reports. */
@@ -21,18 +21,18 @@ export interface LabFile extends LabReport {
 }
 
 /** A shard's report, with the name to use in error messages. */
-export interface Shard {
+export interface ReportShard {
   readonly name: string;
-  readonly file: LabFile;
+  readonly file: LabReportFile;
 }
 
-const firstSeed = ({ file }: Shard): number => Number(file.perRun[0]?.seed);
-const lastSeed = ({ file }: Shard): number => Number(file.perRun.at(-1)?.seed);
+const firstSeed = ({ file }: ReportShard): number => Number(file.perRun[0]?.seed);
+const lastSeed = ({ file }: ReportShard): number => Number(file.perRun.at(-1)?.seed);
 
 /** Explains why two adjacent shards cannot be merged, or returns null if they can. */
-function misfit(before: Shard, after: Shard): string | null {
-  const same = (of: (file: LabFile) => unknown): boolean =>
-    JSON.stringify(of(before.file)) === JSON.stringify(of(after.file));
+function findShardMismatch(before: ReportShard, after: ReportShard): string | null {
+  const same = (select: (file: LabReportFile) => unknown): boolean =>
+    JSON.stringify(select(before.file)) === JSON.stringify(select(after.file));
   const both = `${before.name} and ${after.name}`;
   if (!same(({ scenario }) => scenario)) return `${both} come from different scenarios.`;
   if (!same(({ made }) => made)) {
@@ -51,11 +51,11 @@ function misfit(before: Shard, after: Shard): string | null {
 }
 
 /** Sums each property's counts across all shards. */
-function allClaims(files: readonly LabFile[]): readonly ClaimReport[] | undefined {
+function mergePropertyReports(files: readonly LabReportFile[]): readonly PropertyReport[] | undefined {
   return files[0]?.claims?.map((first, index) => {
     const same = files.flatMap(({ claims = [] }) => claims[index] ?? []);
-    const sum = (of: (claim: ClaimReport) => number): number =>
-      same.reduce((total, claim) => total + of(claim), 0);
+    const sum = (select: (claim: PropertyReport) => number): number =>
+      same.reduce((total, claim) => total + select(claim), 0);
     return {
       ...first,
       broken: sum(({ broken }) => broken),
@@ -75,22 +75,22 @@ function upgradeRow(row: Omit<LabRow, 'outcome'> & Partial<LabRow>): LabRow {
 }
 
 /** Merges the shards, given in any order. Returns an error message if they do not fit together. */
-export function merge(shards: readonly Shard[]): LabFile | string {
+export function mergeShards(shards: readonly ReportShard[]): LabReportFile | string {
   const inOrder = [...shards].sort((a, b) => firstSeed(a) - firstSeed(b));
   const [first] = inOrder;
   if (first === undefined) return 'There are no reports to merge.';
   for (const [index, shard] of inOrder.entries()) {
     const before = inOrder[index - 1];
-    const wrong = before === undefined ? null : misfit(before, shard);
-    if (wrong !== null) return wrong;
+    const mismatch = before === undefined ? null : findShardMismatch(before, shard);
+    if (mismatch !== null) return mismatch;
   }
   const files = inOrder.map(({ file }) => file);
   const runs = files.reduce((sum, file) => sum + file.runs, 0);
-  const claims = allClaims(files);
+  const claims = mergePropertyReports(files);
   const { election, scenario, made } = first.file;
   const rows = files.flatMap(({ perRun }) => perRun.map(upgradeRow));
   return {
-    ...report(rows, runs),
+    ...buildLabReport(rows, runs),
     election,
     scenario,
     ...(made && { made }),

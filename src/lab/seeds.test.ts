@@ -4,29 +4,29 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { registry } from '../algorithms/registry';
+import { algorithmRegistry } from '../algorithms/registry';
 import type { Algorithm, Json } from '../engine/protocol';
-import { assemble } from '../scenario/assemble';
+import { buildRunSpec } from '../scenario/assemble';
 import type { Scenario } from '../scenario/types';
-import { loadWithWorkload } from '../scenario/withWorkload';
+import { loadAlgorithmWithWorkload } from '../scenario/withWorkload';
 import { runToEnd } from '../session/runToEnd';
-import { summarise } from '../session/summary';
+import { buildRunSummary } from '../session/summary';
 import { workloadKinds } from '../workloads/registry';
 import { runBatch } from './batch';
 
 const SEEDS = ['1', '2', '3', '4', '5'];
 
 /** True if the assembled run differs between seeds in more than the seed itself. */
-function isDrawn(scenario: Scenario, algorithm: Algorithm): boolean {
+function dependsOnSeed(scenario: Scenario, algorithm: Algorithm): boolean {
   const built = (seed: string): object => ({
-    ...assemble({ ...scenario, seed }, algorithm),
+    ...buildRunSpec({ ...scenario, seed }, algorithm),
     seed: '',
   });
   return SEEDS.some((seed) => !isDeepStrictEqual(built(seed), built('1')));
 }
 
 /** Returns the scenario once for each variant and each choice of each parameter. */
-function choicesOf(scenario: Scenario, { params, variantNames }: Algorithm): readonly Scenario[] {
+function listParameterChoices(scenario: Scenario, { params, variantNames }: Algorithm): readonly Scenario[] {
   const variants = variantNames.length === 0 ? [{}] : variantNames.map((variant) => ({ variant }));
   const chosen: readonly { readonly [name: string]: Json }[] = [
     {},
@@ -37,8 +37,8 @@ function choicesOf(scenario: Scenario, { params, variantNames }: Algorithm): rea
   );
 }
 
-async function drawnScenarios(id: string, kind?: string) {
-  const algorithm = (await loadWithWorkload(id, kind)) as Algorithm;
+async function findSeedDependentScenarios(id: string, kind?: string) {
+  const algorithm = (await loadAlgorithmWithWorkload(id, kind)) as Algorithm;
   const scenario: Scenario = {
     v: 2,
     algorithm: id,
@@ -47,7 +47,7 @@ async function drawnScenarios(id: string, kind?: string) {
     commands: [{ atMs: 500, do: 'crash', node: 'leader' }],
     untilMs: 1500,
   };
-  const drawn = choicesOf(scenario, algorithm).filter((one) => isDrawn(one, algorithm));
+  const drawn = listParameterChoices(scenario, algorithm).filter((one) => dependsOnSeed(one, algorithm));
   return { algorithm, drawn };
 }
 
@@ -58,8 +58,8 @@ describe("a lab row", () => {
     "matches a single run when the seed affects the setup (workload: %s)",
     async (kind) => {
       const found: string[] = [];
-      for (const { id } of registry) {
-        const { algorithm, drawn } = await drawnScenarios(id, kind);
+      for (const { id } of algorithmRegistry) {
+        const { algorithm, drawn } = await findSeedDependentScenarios(id, kind);
         if (drawn.length > 0) found.push(id);
         for (const scenario of drawn) {
           const { rows } = runBatch(
@@ -67,7 +67,7 @@ describe("a lab row", () => {
             algorithm,
           );
           const hashes = SEEDS.map(
-            (seed) => summarise(runToEnd({ ...scenario, seed }, algorithm, () => [])).traceHash,
+            (seed) => buildRunSummary(runToEnd({ ...scenario, seed }, algorithm, () => [])).traceHash,
           );
           expect(rows.map(({ traceHash }) => traceHash)).toEqual(hashes);
         }

@@ -1,14 +1,14 @@
 /** Tests which election a lab measures, especially the first one after a fault. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { BEATS } from '../narration/beat';
-import { libraryOf } from '../scenario/library';
+import { KEY_EVENT_KINDS } from '../narration/beat';
+import { getAlgorithmLibraryEntries } from '../scenario/library';
 import type { Command, Scenario } from '../scenario/types';
 import { runBatch } from './batch';
 import type { LabRow } from './batch';
-import { report } from './measures';
-import { FAULTS, usualSelection } from './selection';
-import type { Selection } from './selection';
+import { buildLabReport } from './measures';
+import { FAULT_COMMANDS, getDefaultElectionSelection } from './selection';
+import type { ElectionSelection } from './selection';
 
 const withCommands = (...commands: readonly Command[]): Scenario => ({
   v: 2,
@@ -18,11 +18,11 @@ const withCommands = (...commands: readonly Command[]): Scenario => ({
   untilMs: 4000,
 });
 
-function rows(scenario: Scenario, election: Selection, runs = 20): readonly LabRow[] {
+function rows(scenario: Scenario, election: ElectionSelection, runs = 20): readonly LabRow[] {
   return runBatch({ scenario, firstSeed: 1, runs, election }, raft).rows;
 }
 
-const starts = (scenario: Scenario, election: Selection): readonly (number | null)[] => [
+const starts = (scenario: Scenario, election: ElectionSelection): readonly (number | null)[] => [
   ...new Set(rows(scenario, election).map(({ startMs }) => startMs)),
 ];
 
@@ -49,37 +49,37 @@ describe('the election after the first fault', () => {
   });
 
   it("is absent if the fault had no effect or the leader survived", () => {
-    const nobody = withCommands({ atMs: 1, do: 'crash', node: 'leader' });
-    expect(starts(nobody, 'fault')).toEqual([null]);
-    const spare = withCommands({ atMs: 2000, do: 'crash', node: 'follower' });
-    expect(starts(spare, 'fault')).toEqual([null]);
+    const noEffect = withCommands({ atMs: 1, do: 'crash', node: 'leader' });
+    expect(starts(noEffect, 'fault')).toEqual([null]);
+    const followerCrash = withCommands({ atMs: 2000, do: 'crash', node: 'follower' });
+    expect(starts(followerCrash, 'fault')).toEqual([null]);
   });
 
   it("covers the whole downtime when split votes take several terms", () => {
-    const opened = libraryOf(raft)
+    const opened = getAlgorithmLibraryEntries(raft)
       .find(({ id }) => id === 'raft/published-downtime')
       ?.load();
     if (opened?.ok !== true) throw new Error('The library has no such scenario');
     const { scenario } = opened.value;
     const wider = { ...scenario, params: { ...scenario.params, electionTimeoutMs: [150, 200] } };
-    expect(usualSelection(wider)).toBe('fault');
-    const crashes = rows(wider, usualSelection(wider), 200);
+    expect(getDefaultElectionSelection(wider)).toBe('fault');
+    const crashes = rows(wider, getDefaultElectionSelection(wider), 200);
     expect(crashes).toEqual(rows(wider, 'first', 200));
-    expect(report(crashes, 200).measures.downtimeMs.min).toBeGreaterThan(75);
+    expect(buildLabReport(crashes, 200).measures.downtimeMs.min).toBeGreaterThan(75);
   });
 });
 
 describe("the default election selection", () => {
   it("is `fault` if the scenario has a fault, and otherwise `last`", () => {
-    expect(usualSelection(withCommands({ atMs: 1, do: 'pause', node: 'n1' }))).toBe('fault');
-    expect(usualSelection(withCommands({ atMs: 1, do: 'timeout', node: 'n1' }))).toBe('last');
-    expect(usualSelection({ v: 2, algorithm: 'raft', nodes: 5 })).toBe('last');
+    expect(getDefaultElectionSelection(withCommands({ atMs: 1, do: 'pause', node: 'n1' }))).toBe('fault');
+    expect(getDefaultElectionSelection(withCommands({ atMs: 1, do: 'timeout', node: 'n1' }))).toBe('last');
+    expect(getDefaultElectionSelection({ v: 2, algorithm: 'raft', nodes: 5 })).toBe('last');
   });
 
   it("counts the same commands as faults as the UI does", () => {
-    const marked = Object.entries(BEATS)
+    const marked = Object.entries(KEY_EVENT_KINDS)
       .filter(([, { sign }]) => ['crash', 'tear', 'fault'].includes(sign))
       .map(([kind]) => kind);
-    expect([...FAULTS].sort()).toEqual(marked.sort());
+    expect([...FAULT_COMMANDS].sort()).toEqual(marked.sort());
   });
 });

@@ -1,29 +1,29 @@
 /** Selects which elections of a run are measured, and defines which commands count as faults. */
 import type { Fact } from '../engine/protocol';
 import type { ElectionRecord } from '../properties/reigns';
-import type { Deed, Scenario } from '../scenario/types';
+import type { CommandAction, Scenario } from '../scenario/types';
 
 /**
  * The first, the last, every election, the first after the first fault, or the Nth (counting from
  * 1).
  */
-export type Selection = 'first' | 'last' | 'all' | 'fault' | number;
+export type ElectionSelection = 'first' | 'last' | 'all' | 'fault' | number;
 
 /** The commands that count as faults. The leader bar and the timeline mark the same ones. */
-export const FAULTS: ReadonlySet<Deed['do']> = new Set<Deed['do']>([
+export const FAULT_COMMANDS: ReadonlySet<CommandAction['do']> = new Set<CommandAction['do']>([
   ...(['crash', 'pause', 'wipe', 'partition', 'cut', 'block', 'clock', 'set'] as const),
   ...(['drop', 'duplicate', 'delay', 'deliver'] as const),
 ]);
 
-export function usualSelection({ commands = [] }: Scenario): Selection {
-  return commands.some((command) => FAULTS.has(command.do)) ? 'fault' : 'last';
+export function getDefaultElectionSelection({ commands = [] }: Scenario): ElectionSelection {
+  return commands.some((command) => FAULT_COMMANDS.has(command.do)) ? 'fault' : 'last';
 }
 
 /** Returns the event index of the first fault that took effect, or null if none did. */
-function firstFault(facts: readonly Fact[]): number | null {
+function findFirstFaultEvent(facts: readonly Fact[]): number | null {
   for (const fact of facts) {
     if (fact.fact !== 'command' || fact.effect !== 'done') continue;
-    if (FAULTS.has(fact.deed.do)) return fact.event;
+    if (FAULT_COMMANDS.has(fact.deed.do)) return fact.event;
   }
   return null;
 }
@@ -32,11 +32,11 @@ function firstFault(facts: readonly Fact[]): number | null {
  * Returns the first election that starts at or after the first fault, ignoring the run's initial
  * election. If there is none, returns the election that was open when the fault occurred.
  */
-function afterFault(
+function findElectionAfterFault(
   elections: readonly ElectionRecord[],
   facts: readonly Fact[],
 ): ElectionRecord | undefined {
-  const fault = firstFault(facts);
+  const fault = findFirstFaultEvent(facts);
   if (fault === null) return undefined;
   return (
     elections.find(({ startEvent }) => startEvent >= fault && startEvent > 0) ??
@@ -45,14 +45,14 @@ function afterFault(
 }
 
 /** Returns an empty list if the run has no such election. */
-export function selected(
+export function selectElections(
   elections: readonly ElectionRecord[],
   facts: readonly Fact[],
-  selection: Selection,
+  selection: ElectionSelection,
 ): readonly ElectionRecord[] {
   if (selection === 'all') return elections;
   if (selection === 'fault')
-    return [afterFault(elections, facts)].filter((one) => one !== undefined);
+    return [findElectionAfterFault(elections, facts)].filter((one) => one !== undefined);
   const index = selection === 'first' ? 0 : selection === 'last' ? -1 : selection - 1;
   const one = elections.at(index);
   return one === undefined ? [] : [one];

@@ -2,15 +2,15 @@
  * A minimal trace for counting messages: which event sent which message type. One log is reused
  * across the runs of a batch to avoid allocations.
  */
-import type { Counts } from '../session/summary';
+import type { MessageCounts } from '../session/summary';
 
-const FIRST_CAPACITY = 4096;
+const INITIAL_CAPACITY = 4096;
 
 /** The sends of one run, in order. Duplicates made by the network are not included. */
 export class SendLog {
   private count = 0;
-  private events = new Int32Array(FIRST_CAPACITY);
-  private typeIds = new Uint8Array(FIRST_CAPACITY);
+  private events = new Int32Array(INITIAL_CAPACITY);
+  private typeIds = new Uint8Array(INITIAL_CAPACITY);
   /** Starts with an unused name, because V8 would treat an empty array as an array of numbers. */
   private readonly names = [''];
   /** The type IDs, sorted by name. */
@@ -29,14 +29,14 @@ export class SendLog {
     const { names } = this;
     let id = names.length - 1;
     while (id >= 0 && names[id] !== type) id--;
-    if (id < 0) id = this.meet(type);
+    if (id < 0) id = this.registerType(type);
     this.events[at] = event;
     this.typeIds[at] = id;
   }
 
-  private meet(type: string): number {
+  private registerType(type: string): number {
     const id = this.names.push(type) - 1;
-    const name = (of: number): string => this.names[of] as string;
+    const name = (typeId: number): string => this.names[typeId] as string;
     this.alphabetical = [...this.names.keys()].sort((a, b) => (name(a) < name(b) ? -1 : 1));
     return id;
   }
@@ -66,7 +66,7 @@ export class SendLog {
    * Counts sends by wire name for the events `from` to `to`, inclusive. A null `to` means the end
    * of the run.
    */
-  between(from: number, to: number | null): Counts {
+  between(from: number, to: number | null): MessageCounts {
     const last = to === null ? this.count : this.before(to + 1);
     this.tally.fill(0);
     for (let at = this.before(from); at < last; at++) {

@@ -5,14 +5,14 @@ import type { Json } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
 
 /** Returns the scenario with `name` set to `value`. The result still has to be validated. */
-export function changed(scenario: Scenario, name: string, value: Json): object {
+export function withSweepValue(scenario: Scenario, name: string, value: Json): object {
   if (name === 'nodes') return { ...scenario, nodes: value };
   if (name === 'loss') return { ...scenario, network: { ...scenario.network, loss: value } };
   const { workload } = scenario;
   // Names such as `workload.clients` refer to a parameter of the workload.
-  const [, ofWorkload] = /^workload\.(.+)$/.exec(name) ?? [];
-  if (ofWorkload !== undefined && workload !== undefined) {
-    return { ...scenario, workload: { ...workload, [ofWorkload]: value } };
+  const [, workloadParam] = /^workload\.(.+)$/.exec(name) ?? [];
+  if (workloadParam !== undefined && workload !== undefined) {
+    return { ...scenario, workload: { ...workload, [workloadParam]: value } };
   }
   return { ...scenario, params: { ...scenario.params, [name]: value } };
 }
@@ -21,7 +21,7 @@ export function changed(scenario: Scenario, name: string, value: Json): object {
  * Parses a list such as `3,5,7`, `on,off` or `[150,155],[150,300]`. An item that is not JSON is
  * taken as a string.
  */
-export function valuesOf(list: string): readonly Json[] {
+export function parseSweepValues(list: string): readonly Json[] {
   const parts = list.match(/\s*\[[^\]]*\]|[^,]+/g) ?? [];
   return parts.map((part) => {
     try {

@@ -5,24 +5,24 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
-import { filledParams } from '../scenario/assemble';
-import { variantFor } from '../engine/variants';
+import { getParamsWithDefaults } from '../scenario/assemble';
+import { selectVariant } from '../engine/variants';
 
 /**
  * Returns the heartbeat or ping interval, and the longest time that a leader crash can go
  * undetected.
  */
-export function periodsMs(
+export function getTimingPeriodsMs(
   scenario: Scenario,
-  whole: Algorithm,
+  baseAlgorithm: Algorithm,
 ): { readonly routineMs: number; readonly detectionMs: number } {
-  const algorithm = variantFor(whole, scenario.params);
-  const params = algorithm.resolveParams(filledParams(scenario, algorithm));
-  const { routineUs, detectionUs } = algorithm.face.periods(params);
+  const algorithm = selectVariant(baseAlgorithm, scenario.params);
+  const params = algorithm.resolveParams(getParamsWithDefaults(scenario, algorithm));
+  const { routineUs, detectionUs } = algorithm.presentation.periods(params);
   return { routineMs: routineUs / 1000, detectionMs: detectionUs / 1000 };
 }
 
 /** Adds a random `shiftMs` from 0 to `periodMs`, unless the scenario already has a shift. */
-export function varied(scenario: Scenario, periodMs: number): Scenario {
+export function withRandomFaultOffset(scenario: Scenario, periodMs: number): Scenario {
   return scenario.shiftMs === undefined ? { ...scenario, shiftMs: [0, periodMs] } : scenario;
 }

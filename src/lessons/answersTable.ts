@@ -9,18 +9,18 @@ const COLUMNS = ['by', 'note', 'task', 'solved', 'event', 'atMs', 'acts', 'why',
 /**
  * Prefixes each answer's link fragment with `base`, the app's URL, so that the link is clickable.
  */
-export const withBaseUrl = (answers: readonly GradedAnswer[], base: string): GradedAnswer[] =>
+export const prefixAnswerLinks = (answers: readonly GradedAnswer[], base: string): GradedAnswer[] =>
   answers.map((answer) => ({ ...answer, link: answer.link && base + answer.link }));
 
 export function formatAnswersCsv(answers: readonly GradedAnswer[]): string {
-  const carried = [...new Set(answers.flatMap(({ columns = {} }) => Object.keys(columns)))];
+  const inputColumns = [...new Set(answers.flatMap(({ columns = {} }) => Object.keys(columns)))];
   const header = [
     ...COLUMNS,
-    ...carried.map((name) => (COLUMNS.some((own) => own === name) ? `${name} (input)` : name)),
+    ...inputColumns.map((name) => (COLUMNS.some((own) => own === name) ? `${name} (input)` : name)),
   ];
   const rows = answers.map((answer) => {
     const cells = new Map(Object.entries(answer.columns ?? {}));
-    return [...COLUMNS.map((name) => answer[name]), ...carried.map((name) => cells.get(name))];
+    return [...COLUMNS.map((name) => answer[name]), ...inputColumns.map((name) => cells.get(name))];
   });
   return [header, ...rows].map((row) => `${formatCsvRow(row)}\r\n`).join('');
 }

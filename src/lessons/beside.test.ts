@@ -9,7 +9,7 @@ const RAFT = { v: 2, algorithm: 'raft', nodes: 5, shiftMs: 200, untilMs: 3000 };
 const CRASH = { atMs: 500, do: 'crash', node: 'leader' };
 const BULLY = { v: 2, algorithm: 'bully', nodes: 5 };
 
-async function besideOf(commands: readonly object[], ...beside: readonly object[]) {
+async function loadComparisons(commands: readonly object[], ...beside: readonly object[]) {
   const scene = { title: 'One', scenario: { ...RAFT, commands }, beside };
   const read = await readLesson({ v: 1, title: 'x', scenes: [scene] }, 'link');
   return read.ok
@@ -19,7 +19,7 @@ async function besideOf(commands: readonly object[], ...beside: readonly object[
 
 describe("a scene's comparison cluster", () => {
   it("inherits the main run's faults and shift, and drops its own end time", async () => {
-    const { runs } = await besideOf([CRASH], { ...BULLY, untilMs: 100 });
+    const { runs } = await loadComparisons([CRASH], { ...BULLY, untilMs: 100 });
     expect(runs).toMatchObject([{ algorithm: 'bully', commands: [CRASH], shiftMs: 200 }]);
     expect(runs?.[0]).not.toHaveProperty('untilMs');
   });
@@ -37,12 +37,12 @@ describe("a scene's comparison cluster", () => {
 
   it("keeps its own faults", async () => {
     const own = { atMs: 700, do: 'pause', node: 'n1' };
-    const { runs } = await besideOf([CRASH], { ...BULLY, commands: [own] });
+    const { runs } = await loadComparisons([CRASH], { ...BULLY, commands: [own] });
     expect(runs).toMatchObject([{ commands: [own] }]);
   });
 
   it("omits commands that its algorithm does not support", async () => {
-    const { runs } = await besideOf(
+    const { runs } = await loadComparisons(
       [CRASH, { atMs: 900, do: 'block', types: ['RequestVote'] }],
       BULLY,
     );
@@ -51,10 +51,10 @@ describe("a scene's comparison cluster", () => {
 
   it("is identified in the path of a validation problem", async () => {
     const wrong = { ...BULLY, params: { heartbeatMs: 5 } };
-    expect(await besideOf([], BULLY, wrong)).toEqual({
+    expect(await loadComparisons([], BULLY, wrong)).toEqual({
       runs: [],
       problems: ['scenes[0].beside[1].params.heartbeatMs'],
     });
-    expect((await besideOf([], BULLY, BULLY, BULLY)).problems).toEqual(['scenes[0].beside']);
+    expect((await loadComparisons([], BULLY, BULLY, BULLY)).problems).toEqual(['scenes[0].beside']);
   });
 });

@@ -4,16 +4,16 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
-import { fitted } from '../scenario/fitted';
-import { loadDocument } from '../scenario/load';
-import { problemAt, refuse } from '../scenario/problems';
-import type { Mode } from '../scenario/schema';
+import { adaptScenarioToAlgorithm } from '../scenario/fitted';
+import { loadScenarioDocument } from '../scenario/load';
+import { createProblem, failWithProblems } from '../scenario/problems';
+import type { ValidationMode } from '../scenario/schema';
 import type { Problem, Result, Scenario } from '../scenario/types';
 import { findVersionWarning } from '../scenario/versionWarning';
 import { makeStartReachable, retargetFaults } from '../session/comparedStart';
 
 /** A cluster that is shown next to the scene's main cluster for comparison. */
-export interface BesideRun {
+export interface ComparisonRun {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
 }
@@ -22,21 +22,21 @@ export interface BesideRun {
  * Loads a scene's comparison clusters and applies the faults of the main run, `first`. The clusters
  * end when the main run does.
  */
-export async function loadBeside(
-  given: readonly Scenario[],
-  first: BesideRun,
+export async function loadComparisonRuns(
+  documents: readonly Scenario[],
+  first: ComparisonRun,
   path: string,
-  mode: Mode,
-): Promise<Result<readonly BesideRun[]>> {
+  mode: ValidationMode,
+): Promise<Result<readonly ComparisonRun[]>> {
   const { commands = [], shiftMs = 0 } = first.scenario;
-  const runs: BesideRun[] = [];
+  const runs: ComparisonRun[] = [];
   const notes: Problem[] = [];
-  for (const [at, one] of given.entries()) {
-    const read = await loadDocument(one, mode);
+  for (const [at, one] of documents.entries()) {
+    const read = await loadScenarioDocument(one, mode);
     if (!read.ok) {
-      return refuse(
+      return failWithProblems(
         read.problems.map(({ path: inner, problem, hint }) =>
-          problemAt(`${path}[${at}]${inner === '' ? '' : `.${inner}`}`, problem, hint),
+          createProblem(`${path}[${at}]${inner === '' ? '' : `.${inner}`}`, problem, hint),
         ),
       );
     }
@@ -45,13 +45,13 @@ export async function loadBeside(
     const { algorithm } = read.value;
     const { untilMs: _, ...scenario } = read.value.scenario;
     await loadProperties(algorithm.id, algorithm.workload?.id);
-    const isBare = scenario.commands === undefined;
+    const inheritsCommands = scenario.commands === undefined;
     // A cluster with its own commands is a recorded run, which must replay exactly as it was saved.
-    const start = isBare ? makeStartReachable({ scenario, algorithm }, first) : scenario;
-    const fit = fitted({ ...start, ...(isBare && { commands, shiftMs }) }, algorithm);
+    const start = inheritsCommands ? makeStartReachable({ scenario, algorithm }, first) : scenario;
+    const fit = adaptScenarioToAlgorithm({ ...start, ...(inheritsCommands && { commands, shiftMs }) }, algorithm);
     if (!fit.ok) return fit;
     const run = { scenario: fit.value.scenario, algorithm };
-    runs.push(isBare ? { scenario: retargetFaults(run, first), algorithm } : run);
+    runs.push(inheritsCommands ? { scenario: retargetFaults(run, first), algorithm } : run);
   }
   return { ok: true, value: runs, ...(notes.length > 0 && { notes }) };
 }

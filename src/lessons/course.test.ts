@@ -3,30 +3,30 @@
  * task is solvable but not without an action. Also checks that a broken condition is detected.
  */
 import { describe, expect, it } from 'vitest';
-import { decodeLink, encodeLink, openLink } from '../scenario/link';
-import { versionsNow } from '../scenario/versions';
-import { FORMER_TITLES, findLessonByTitle } from './formerTitles';
+import { decodeLink, encodeLink, validateDecodedLink } from '../scenario/link';
+import { getCurrentVersions } from '../scenario/versions';
+import { FORMER_LESSON_TITLES, findLessonByTitle } from './formerTitles';
 import { readLesson } from './read';
 import type { LoadedLesson, LoadedScene } from './read';
-import { reportScene } from './report';
-import { shelf } from './library';
-import { isRunOf } from './sameRun';
-import { solutionsOf, solvedIds } from './testing/solved';
-import type { Option, Scene } from './types';
+import { createSceneReport } from './report';
+import { loadLessonCatalog } from './library';
+import { isRunOfScene } from './sameRun';
+import { loadBuiltInSolutions, LESSON_IDS_WITH_SOLUTIONS } from './testing/solved';
+import type { AnswerOption, Scene } from './types';
 
-const lessons = await shelf();
+const lessons = await loadLessonCatalog();
 
 describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, { load }) => {
   it("passes the checks for every scene", async () => {
     const lesson = await load();
-    const solutions = await solutionsOf(id, lesson);
+    const solutions = await loadBuiltInSolutions(id, lesson);
     for (const loaded of lesson.scenes) {
       const { title, task } = loaded.scene;
-      const { problems, task: tried } = reportScene(loaded, solutions.get(title));
+      const { problems, task: taskReport } = createSceneReport(loaded, solutions.get(title));
       expect({ title, problems }).toEqual({ title, problems: [] });
       if (task) {
-        expect({ title, solved: tried?.solution?.solved }).toEqual({ title, solved: true });
-        expect(isKnownByLink(loaded), title).toBe(true);
+        expect({ title, solved: taskReport?.solution?.solved }).toEqual({ title, solved: true });
+        expect(isRecognizedFromLink(loaded), title).toBe(true);
       }
     }
   });
@@ -40,11 +40,11 @@ describe.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s', (id, 
 /**
  * True if the task's run is still recognized as that task after a round trip through a share link.
  */
-function isKnownByLink({ scenario, algorithm }: LoadedScene): boolean {
-  const link = encodeLink({ scenario, made: versionsNow(algorithm) });
+function isRecognizedFromLink({ scenario, algorithm }: LoadedScene): boolean {
+  const link = encodeLink({ scenario, made: getCurrentVersions(algorithm) });
   const decoded = decodeLink(link.ok ? link.value : '');
-  const opened = decoded.ok ? openLink(decoded.value, algorithm) : decoded;
-  return opened.ok && isRunOf(scenario, opened.value.scenario);
+  const opened = decoded.ok ? validateDecodedLink(decoded.value, algorithm) : decoded;
+  return opened.ok && isRunOfScene(scenario, opened.value.scenario);
 }
 
 it("lists the course first and has no solutions for unknown lessons", () => {
@@ -53,11 +53,11 @@ it("lists the course first and has no solutions for unknown lessons", () => {
   expect(isCourse.lastIndexOf(true)).toBeLessThan(
     isCourse.includes(false) ? isCourse.indexOf(false) : Infinity,
   );
-  expect(solvedIds.filter((id) => !ids.includes(id))).toEqual([]);
+  expect(LESSON_IDS_WITH_SOLUTIONS.filter((id) => !ids.includes(id))).toEqual([]);
 });
 
 it('finds a renamed lesson by its former title, unless another lesson has that title', () => {
-  for (const [title, id] of FORMER_TITLES) {
+  for (const [title, id] of FORMER_LESSON_TITLES) {
     expect(findLessonByTitle(lessons, title)?.id).toBe(id);
     expect(findLessonByTitle([{ id: 'file', title }, ...lessons], title)?.id).toBe('file');
   }
@@ -94,12 +94,12 @@ it('introduces each exam term in bold, in exactly one scene of the first lesson'
 describe("detection of broken conditions", () => {
   /** Never met in these runs, because nodes do not crash on their own. */
   const NEVER = { when: 'crashes', node: 'n1', nth: 50 } as const;
-  const YES: Option = {
+  const YES: AnswerOption = {
     text: 'yes',
     right: { when: 'seated', node: ['n3', 'n4', 'n5'] },
     because: 'so',
   };
-  const NO: Option = { text: 'no', right: { when: 'seated', node: 'n1' }, because: 'so' };
+  const NO: AnswerOption = { text: 'no', right: { when: 'seated', node: 'n1' }, because: 'so' };
   const SCENE: Scene = {
     title: 'One',
     scenario: 'raft/old-leader',
@@ -115,16 +115,16 @@ describe("detection of broken conditions", () => {
   };
   const CRASH = [{ atMs: 500, do: 'crash', node: 'leader' }] as const;
 
-  async function lessonOf(scene: Scene): Promise<LoadedLesson> {
+  async function loadLesson(scene: Scene): Promise<LoadedLesson> {
     const read = await readLesson({ v: 1, title: 'Test', scenes: [scene] }, 'link');
     if (!read.ok) throw new Error(JSON.stringify(read.problems));
     return read.value;
   }
-  async function problemsOf(scene: Scene): Promise<string> {
-    const { scenes } = await lessonOf(scene);
-    return reportScene(scenes[0] as LoadedScene, scene.task && CRASH).problems.join(' ');
+  async function getProblems(scene: Scene): Promise<string> {
+    const { scenes } = await loadLesson(scene);
+    return createSceneReport(scenes[0] as LoadedScene, scene.task && CRASH).problems.join(' ');
   }
-  const answers = (yes: Partial<Option>, no: Partial<Option>): Scene => ({
+  const answers = (yes: Partial<AnswerOption>, no: Partial<AnswerOption>): Scene => ({
     ...SCENE,
     ask: {
       text: 'Who?',
@@ -136,18 +136,18 @@ describe("detection of broken conditions", () => {
   });
 
   it("reports no problems when all conditions are met", async () => {
-    expect(await problemsOf(SCENE)).toBe('');
-    expect(await problemsOf(TASK)).toBe('');
+    expect(await getProblems(SCENE)).toBe('');
+    expect(await getProblems(TASK)).toBe('');
   });
 
   it("reports a \"from\" or \"until\" that is never reached", async () => {
-    expect(await problemsOf({ ...SCENE, from: NEVER })).toContain('"from" is never reached.');
-    expect(await problemsOf({ ...SCENE, until: NEVER })).toContain('"until" is never reached.');
+    expect(await getProblems({ ...SCENE, from: NEVER })).toContain('"from" is never reached.');
+    expect(await getProblems({ ...SCENE, until: NEVER })).toContain('"until" is never reached.');
   });
 
   it("reports a question with no correct answer or with several", async () => {
-    expect(await problemsOf(answers({ right: NEVER }, {}))).toBe('None of the answers is correct.');
-    expect(await problemsOf(answers({}, { right: { not: NEVER } }))).toBe(
+    expect(await getProblems(answers({ right: NEVER }, {}))).toBe('None of the answers is correct.');
+    expect(await getProblems(answers({}, { right: { not: NEVER } }))).toBe(
       'More than one answer is correct: "yes", "no".',
     );
   });
@@ -155,15 +155,15 @@ describe("detection of broken conditions", () => {
   it("reports an unmet goal, a goal met without any action, and too many actions", async () => {
     const task = TASK.task as NonNullable<Scene['task']>;
     const withGoal = (goal: typeof task.goal): Scene => ({ ...TASK, task: { ...task, goal } });
-    expect(await problemsOf(withGoal(NEVER))).toBe(
+    expect(await getProblems(withGoal(NEVER))).toBe(
       'The model solution does not complete the task.',
     );
-    expect(await problemsOf(withGoal({ not: NEVER }))).toBe(
+    expect(await getProblems(withGoal({ not: NEVER }))).toBe(
       'The task is solved without any action.',
     );
-    const { scenes } = await lessonOf(TASK);
+    const { scenes } = await loadLesson(TASK);
     const twice = [{ atMs: 400, do: 'crash', node: 'n1' } as const, ...CRASH];
-    expect(reportScene(scenes[0] as LoadedScene, twice).problems).toEqual([
+    expect(createSceneReport(scenes[0] as LoadedScene, twice).problems).toEqual([
       'The model solution does not complete the task.',
     ]);
   });

@@ -6,13 +6,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadProperties } from '../properties/registry';
-import { loadWithWorkload } from '../scenario/withWorkload';
+import { loadAlgorithmWithWorkload } from '../scenario/withWorkload';
 import { createSession } from '../session/createSession';
-import { RUN_FIGURES, figureNames } from '../session/figures';
+import { RUN_METRICS, listMetricNames } from '../session/figures';
 import { workloadKinds } from '../workloads/registry';
-import { WORD_NAMES } from './fill';
+import { BUILT_IN_PLACEHOLDER_NAMES } from './fill';
 import { readLesson } from './read';
-import { reportScene } from './report';
+import { createSceneReport } from './report';
 import { readSolutions } from './solutions';
 import type { Lesson, Scene } from './types';
 
@@ -49,7 +49,7 @@ const SCENE_KEYS: Readonly<Record<keyof Scene, true>> = {
 };
 
 /** Returns the cells of the first table after `heading` whose first column is titled `first`. */
-function table(heading: string, first: string): string[][] {
+function readTable(heading: string, first: string): string[][] {
   const part = PAGE.slice(PAGE.indexOf(`## ${heading}`));
   const rows = part.slice(part.indexOf(`| ${first} |`)).split('\n\n')[0] ?? '';
   return rows
@@ -58,9 +58,9 @@ function table(heading: string, first: string): string[][] {
     .map((row) => row.split(' | ').map((cell) => cell.replace(/^\| | \|$/g, '')));
 }
 
-const named = (cell = ''): string[] =>
+const extractNames = (cell = ''): string[] =>
   [...cell.matchAll(/`\{*(\w+)\}*`/g)].map(([, name = '']) => name);
-const jsonIn = (cell = ''): unknown => JSON.parse(/^`(.*)`$/.exec(cell)?.[1] ?? '');
+const parseJsonCell = (cell = ''): unknown => JSON.parse(/^`(.*)`$/.exec(cell)?.[1] ?? '');
 
 async function expectValid(scene: object): Promise<void> {
   const base = { title: 'One', scenario: 'raft/old-leader' };
@@ -74,58 +74,58 @@ it("the example lesson passes its checks, and its solution solves the task", asy
   const solutions = readSolutions(SOLUTIONS, read.value);
   if (!solutions.ok) throw new Error(JSON.stringify(solutions.problems));
   const reports = read.value.scenes.map((one) =>
-    reportScene(one, solutions.value.get(one.scene.title)),
+    createSceneReport(one, solutions.value.get(one.scene.title)),
   );
   expect(reports.map(({ problems }) => problems)).toEqual([[], []]);
   expect(reports[1]?.task?.solution?.solved).toBe(true);
 });
 
 it("lists all top-level keys of a lesson", () => {
-  const [said = ''] = /^A lesson has the keys .*$/m.exec(PAGE) ?? [];
-  expect(named(said)).toEqual(Object.keys(LESSON_KEYS));
+  const [sentence = ''] = /^A lesson has the keys .*$/m.exec(PAGE) ?? [];
+  expect(extractNames(sentence)).toEqual(Object.keys(LESSON_KEYS));
 });
 
 describe('the table of keys', () => {
-  const rows = table('Keys', 'Key');
+  const rows = readTable('Keys', 'Key');
   it("lists every scene key", () => {
-    expect(rows.map(([key]) => named(key)[0])).toEqual(Object.keys(SCENE_KEYS));
+    expect(rows.map(([key]) => extractNames(key)[0])).toEqual(Object.keys(SCENE_KEYS));
   });
   it.each(rows)('%s: %s is valid', async (key, example) => {
-    await expectValid({ [named(key)[0] ?? '']: jsonIn(example) });
+    await expectValid({ [extractNames(key)[0] ?? '']: parseJsonCell(example) });
   });
 });
 
 describe('the tables of conditions', () => {
-  it.each(table('Conditions', 'Condition'))('%s: %s is valid', async (_name, example) => {
-    await expectValid({ task: { text: 'x', goal: jsonIn(example) } });
+  it.each(readTable('Conditions', 'Condition'))('%s: %s is valid', async (_name, example) => {
+    await expectValid({ task: { text: 'x', goal: parseJsonCell(example) } });
   });
-  it.each(table('Conditions', 'State'))("%s is a valid state condition", async (state) => {
-    await expectValid({ from: { when: named(state)[0], forMs: 5 } });
+  it.each(readTable('Conditions', 'State'))("%s is a valid state condition", async (state) => {
+    await expectValid({ from: { when: extractNames(state)[0], forMs: 5 } });
   });
 });
 
 it("the metric tables list every metric and placeholder, with the descriptions used in the code", async () => {
-  const rows = table('Metrics', 'Metric');
-  const of = (owner: string): string[] =>
-    rows.filter(([, whose]) => whose === owner).flatMap(([names]) => named(names));
-  for (const [name, { words }] of Object.entries(RUN_FIGURES)) {
+  const rows = readTable('Metrics', 'Metric');
+  const getMetricNames = (owner: string): string[] =>
+    rows.filter(([, rowOwner]) => rowOwner === owner).flatMap(([names]) => extractNames(names));
+  for (const [name, { words }] of Object.entries(RUN_METRICS)) {
     expect(rows).toContainEqual([`\`${name}\``, 'every run', words]);
   }
-  expect(of('every run')).toEqual(Object.keys(RUN_FIGURES));
+  expect(getMetricNames('every run')).toEqual(Object.keys(RUN_METRICS));
   for (const kind of workloadKinds) {
-    const algorithm = (await loadWithWorkload('raft', kind))!;
+    const algorithm = (await loadAlgorithmWithWorkload('raft', kind))!;
     await loadProperties('raft', kind);
     const scenario = { v: 2, algorithm: 'raft', nodes: 3, workload: { kind } } as const;
-    const names = figureNames(createSession(scenario, algorithm)).slice(of('every run').length);
-    expect(of(`\`${kind}\``).sort(byText)).toEqual([...names].sort(byText));
+    const names = listMetricNames(createSession(scenario, algorithm)).slice(getMetricNames('every run').length);
+    expect(getMetricNames(`\`${kind}\``).sort(compareText)).toEqual([...names].sort(compareText));
   }
   expect(
-    table('Metrics', 'Placeholder')
-      .flatMap(([names]) => named(names))
-      .sort(byText),
-  ).toEqual([...WORD_NAMES].sort(byText));
+    readTable('Metrics', 'Placeholder')
+      .flatMap(([names]) => extractNames(names))
+      .sort(compareText),
+  ).toEqual([...BUILT_IN_PLACEHOLDER_NAMES].sort(compareText));
 });
 
-function byText(a: string, b: string): number {
+function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

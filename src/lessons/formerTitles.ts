@@ -5,7 +5,7 @@ import type { LoadedScene } from './read';
  * Maps the former title of each renamed built-in lesson to its ID. Lessons without a task are
  * omitted because they cannot have answers.
  */
-export const FORMER_TITLES: ReadonlyMap<string, string> = new Map([
+export const FORMER_LESSON_TITLES: ReadonlyMap<string, string> = new Map([
   ['The herd: one dies, and everybody wakes up', 'course/3-the-herd'],
   ['Reads from an old leader', 'course/4-reads-from-an-old-leader'],
   ['What a leader costs', 'course/5-what-a-leader-costs'],
@@ -43,7 +43,7 @@ export function findLessonByTitle<T extends { readonly id: string; readonly titl
   if (title === null) return undefined;
   return (
     lessons.find((lesson) => lesson.title === title) ??
-    lessons.find(({ id }) => id === FORMER_TITLES.get(title))
+    lessons.find(({ id }) => id === FORMER_LESSON_TITLES.get(title))
   );
 }
 

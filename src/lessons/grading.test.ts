@@ -3,22 +3,22 @@
  * known solutions are accepted.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { pack, unpack } from '../scenario/link';
+import { packScenarioFragment, unpackScenarioFragment } from '../scenario/link';
 import type { Command, LinkContent } from '../scenario/types';
-import { grade, lessonNamedIn } from './grading';
-import type { GradedAnswer, Grading } from './grading';
+import { startGrading, findAnsweredLessonTitle } from './grading';
+import type { GradedAnswer, GradingJob } from './grading';
 import { readLesson } from './read';
 import type { LoadedLesson, LoadedScene } from './read';
-import { CLASS_LESSON, answerTo, classPile } from './testing/answers';
+import { GRADING_TEST_LESSON, createAnswerLink, createClassSubmissions } from './testing/answers';
 import type { Lesson } from './types';
 
-function graded(lesson: LoadedLesson, text: string): Grading {
-  const grading = grade(lesson, text);
-  while (!grading.goOn());
+function gradeAll(lesson: LoadedLesson, text: string): GradingJob {
+  const grading = startGrading(lesson, text);
+  while (!grading.advance());
   return grading;
 }
 
-const TEAR: Command = { atMs: 500, do: 'partition', groups: [['n5'], ['rest']] };
+const PARTITION: Command = { atMs: 500, do: 'partition', groups: [['n5'], ['rest']] };
 const CRASH: Command = { atMs: 500, do: 'crash', node: 'leader' };
 
 async function read(document: Lesson): Promise<LoadedLesson> {
@@ -28,33 +28,33 @@ async function read(document: Lesson): Promise<LoadedLesson> {
 }
 
 let lesson: LoadedLesson;
-let crash: LoadedScene;
-let two: LoadedScene;
+let crashScene: LoadedScene;
+let splitBrainScene: LoadedScene;
 
 beforeAll(async () => {
-  lesson = await read(CLASS_LESSON);
-  [crash, two] = lesson.scenes as [LoadedScene, LoadedScene];
+  lesson = await read(GRADING_TEST_LESSON);
+  [crashScene, splitBrainScene] = lesson.scenes as [LoadedScene, LoadedScene];
 });
 
-function one(link: string): GradedAnswer {
-  const { answers } = graded(lesson, link);
+function gradeSingleLink(link: string): GradedAnswer {
+  const { answers } = gradeAll(lesson, link);
   expect(answers).toHaveLength(1);
   return answers[0] as GradedAnswer;
 }
 
 /** Rewrites the contents of a link, as a cheating student could. */
-function changed(link: string, change: (content: LinkContent) => unknown): string {
-  const text = unpack(link);
+function tamperWithLink(link: string, change: (content: LinkContent) => unknown): string {
+  const text = unpackScenarioFragment(link);
   if (!text.ok) throw new Error('no link');
-  return pack(JSON.stringify(change(JSON.parse(text.value) as LinkContent)));
+  return packScenarioFragment(JSON.stringify(change(JSON.parse(text.value) as LinkContent)));
 }
 
 it("grades the submissions of an entire class", async () => {
-  const { text, expected } = await classPile();
-  const { answers, skippedLines, found, isCut } = graded(lesson, text);
-  const told = answers.map(({ by, task, solved, acts }) => ({ by, task, solved, acts }));
-  expect(told).toEqual(expected);
-  expect(lessonNamedIn(text)).toBe(CLASS_LESSON.title);
+  const { text, expected } = await createClassSubmissions();
+  const { answers, skippedLines, found, isCut } = gradeAll(lesson, text);
+  const results = answers.map(({ by, task, solved, acts }) => ({ by, task, solved, acts }));
+  expect(results).toEqual(expected);
+  expect(findAnsweredLessonTitle(text)).toBe(GRADING_TEST_LESSON.title);
   expect({ found, isCut }).toEqual({ found: expected.length, isCut: false });
   // Seven students submit no link, and eight sign off on the line below theirs.
   expect(skippedLines).toHaveLength(15);
@@ -64,18 +64,18 @@ it("grades the submissions of an entire class", async () => {
 
 describe("answer metadata in a link", () => {
   it("is not trusted", () => {
-    const lazy = answerTo(lesson, two, [], 'Eve');
-    expect(one(lazy)).toMatchObject({ by: 'Eve', task: 'Two at once', solved: false, acts: 0 });
-    const claims = changed(answerTo(lesson, crash, [CRASH]), (content) => ({
+    const lazy = createAnswerLink(lesson, splitBrainScene, [], 'Eve');
+    expect(gradeSingleLink(lazy)).toMatchObject({ by: 'Eve', task: 'Two at once', solved: false, acts: 0 });
+    const claims = tamperWithLink(createAnswerLink(lesson, crashScene, [CRASH]), (content) => ({
       ...content,
       answer: { task: 'Two at once', lesson: lesson.lesson.title },
     }));
-    expect(one(claims)).toMatchObject({ task: 'Two at once', solved: false });
+    expect(gradeSingleLink(claims)).toMatchObject({ task: 'Two at once', solved: false });
   });
 
   it("is optional: among tasks with the same run, the solved one is chosen", () => {
-    const bare = (link: string): string => changed(link, ({ answer: _, ...rest }) => rest);
-    expect(one(bare(answerTo(lesson, two, [TEAR])))).toMatchObject({
+    const bare = (link: string): string => tamperWithLink(link, ({ answer: _, ...rest }) => rest);
+    expect(gradeSingleLink(bare(createAnswerLink(lesson, splitBrainScene, [PARTITION])))).toMatchObject({
       by: '',
       task: 'Two at once',
       solved: true,
@@ -84,30 +84,30 @@ describe("answer metadata in a link", () => {
   });
 
   it("does not help if user actions are disguised as scripted commands or the seed is changed", () => {
-    const smuggled = changed(answerTo(lesson, two, [TEAR]), (content) => ({
+    const smuggled = tamperWithLink(createAnswerLink(lesson, splitBrainScene, [PARTITION]), (content) => ({
       ...content,
-      scenario: { ...content.scenario, commands: [TEAR] },
+      scenario: { ...content.scenario, commands: [PARTITION] },
     }));
-    expect(one(smuggled)).toMatchObject({
+    expect(gradeSingleLink(smuggled)).toMatchObject({
       task: null,
       solved: false,
       acts: null,
       why: expect.stringMatching(/the scenario itself was modified/) as string,
     });
-    const easier = changed(answerTo(lesson, two, [TEAR]), (content) => ({
+    const easier = tamperWithLink(createAnswerLink(lesson, splitBrainScene, [PARTITION]), (content) => ({
       ...content,
       scenario: { ...content.scenario, seed: '9' },
     }));
-    expect(one(easier)).toMatchObject({ task: null, solved: false });
+    expect(gradeSingleLink(easier)).toMatchObject({ task: null, solved: false });
   });
 });
 
 it("reports when the goal was met and whether the action limit was exceeded", () => {
-  const { event, atMs } = one(answerTo(lesson, crash, [CRASH]));
+  const { event, atMs } = gradeSingleLink(createAnswerLink(lesson, crashScene, [CRASH]));
   expect(atMs).toBe(500);
   expect(event).toBeGreaterThan(1);
-  const busy = answerTo(lesson, two, [{ atMs: 400, do: 'pause', node: 'n1', forMs: 1 }, TEAR]);
-  expect(one(busy)).toMatchObject({
+  const busy = createAnswerLink(lesson, splitBrainScene, [{ atMs: 400, do: 'pause', node: 'n1', forMs: 1 }, PARTITION]);
+  expect(gradeSingleLink(busy)).toMatchObject({
     solved: false,
     acts: 2,
     why: 'The goal was reached with 2 actions, but the limit is 1.',
@@ -116,18 +116,18 @@ it("reports when the goal was met and whether the action limit was exceeded", ()
 
 it("counts actions taken before the scene starts", () => {
   const [early] = [{ atMs: 1, do: 'pause', node: 'n1', forMs: 1, origin: 'hand' }] as const;
-  const link = changed(answerTo(lesson, two, [TEAR]), (content) => ({
+  const link = tamperWithLink(createAnswerLink(lesson, splitBrainScene, [PARTITION]), (content) => ({
     ...content,
-    scenario: { ...content.scenario, commands: [early, { ...TEAR, origin: 'hand' }] },
+    scenario: { ...content.scenario, commands: [early, { ...PARTITION, origin: 'hand' }] },
   }));
-  expect(one(link)).toMatchObject({ solved: false, acts: 2 });
+  expect(gradeSingleLink(link)).toMatchObject({ solved: false, acts: 2 });
 });
 
 it("notes that an unsolved run from another version may have had a different outcome", () => {
   const older = (link: string): string =>
-    changed(link, (content) => ({ ...content, made: { ...content.made, engine: 999 } }));
-  expect(one(older(answerTo(lesson, two, [TEAR])))).toMatchObject({ solved: true });
-  const wrong = one(older(answerTo(lesson, two, [CRASH])));
+    tamperWithLink(link, (content) => ({ ...content, made: { ...content.made, engine: 999 } }));
+  expect(gradeSingleLink(older(createAnswerLink(lesson, splitBrainScene, [PARTITION])))).toMatchObject({ solved: true });
+  const wrong = gradeSingleLink(older(createAnswerLink(lesson, splitBrainScene, [CRASH])));
   expect(wrong).toMatchObject({
     solved: false,
     why: expect.stringMatching(/a different version of Conclave/),
@@ -135,11 +135,11 @@ it("notes that an unsolved run from another version may have had a different out
 });
 
 it("enforces the limits on events per run and on the number of answers", () => {
-  const solved = answerTo(lesson, crash, [CRASH]);
-  const links = [solved, answerTo(lesson, two, []), solved];
-  const events = (one(solved).event ?? 0) + 1;
-  const grading = grade(lesson, links.join('\n'), { answers: 2, events });
-  while (!grading.goOn());
+  const solved = createAnswerLink(lesson, crashScene, [CRASH]);
+  const links = [solved, createAnswerLink(lesson, splitBrainScene, []), solved];
+  const events = (gradeSingleLink(solved).event ?? 0) + 1;
+  const grading = startGrading(lesson, links.join('\n'), { answers: 2, events });
+  while (!grading.advance());
   expect(grading).toMatchObject({ found: 2, isCut: true });
   expect(grading.answers.map(({ why }) => why)).toEqual([
     undefined,
@@ -148,13 +148,13 @@ it("enforces the limits on events per run and on the number of answers", () => {
 });
 
 it("counts a link repeated on one line once, but counts it again on another line", () => {
-  const link = `http://127.0.0.1/${answerTo(lesson, crash, [CRASH])}`;
+  const link = `http://127.0.0.1/${createAnswerLink(lesson, crashScene, [CRASH])}`;
   const mail = `Ada: <a href="${link}">${link}</a>\nCy: ${link}<${link}>\nBob: ${link}`;
-  expect(graded(lesson, mail).answers.map(({ note }) => note)).toEqual(['Ada', 'Cy', 'Bob']);
+  expect(gradeAll(lesson, mail).answers.map(({ note }) => note)).toEqual(['Ada', 'Cy', 'Bob']);
 });
 
 it("returns no answers for text without links", () => {
-  expect(graded(lesson, 'Hello\n\nsee you')).toMatchObject({
+  expect(gradeAll(lesson, 'Hello\n\nsee you')).toMatchObject({
     answers: [],
     skippedLines: ['Hello', 'see you'],
   });

@@ -3,24 +3,24 @@
  * not trusted: replaying the run determines which task it belongs to, which actions were taken and
  * whether they solve the task.
  */
-import { migrateEventCounts } from '../scenario/bullyVersion1';
-import { decodeLink, openLink } from '../scenario/link';
+import { migrateBullyEventCounts } from '../scenario/bullyVersion1';
+import { decodeLink, validateDecodedLink } from '../scenario/link';
 import type { DecodedLink } from '../scenario/link';
 import type { Result } from '../scenario/types';
-import { otherVersions } from '../scenario/versions';
-import { workloadOf } from '../scenario/withWorkload';
+import { hasDifferentVersions } from '../scenario/versions';
+import { parseWorkloadKind } from '../scenario/withWorkload';
 import { findTaskByTitle } from './formerTitles';
 import type { TaskState } from './judge';
-import { ANSWERS_MAX, ANSWER_EVENTS_MAX } from './limits';
+import { MAX_GRADED_ANSWERS, MAX_EVENTS_PER_ANSWER } from './limits';
 import type { LoadedLesson } from './read';
-import { isRunOf } from './sameRun';
+import { isRunOfScene } from './sameRun';
 import { readSubmissions } from './submissions/read';
 import type { Submission } from './submissions/types';
-import { TaskRun } from './taskRun';
-import type { Slices } from './taskRun';
+import { TaskReplayer } from './taskRun';
+import type { IncrementalWork } from './taskRun';
 
 /** The result of replaying one answer against its task. */
-export interface Verdict {
+export interface GradingResult {
   /**
    * Title of the task's scene. Null if the answer matches no task in this lesson or could not be
    * opened.
@@ -36,7 +36,7 @@ export interface Verdict {
   readonly why?: string;
 }
 
-export interface GradedAnswer extends Verdict {
+export interface GradedAnswer extends GradingResult {
   /** The student name stored in the link. Empty if the link has none. */
   readonly by: string;
   /**
@@ -53,13 +53,13 @@ export interface GradedAnswer extends Verdict {
  * Limits on grading work. Submissions are untrusted, so both the number of answers and the length
  * of each run are capped.
  */
-interface Most {
+interface GradingLimits {
   readonly answers: number;
   readonly events: number;
 }
-const MOST: Most = { answers: ANSWERS_MAX, events: ANSWER_EVENTS_MAX };
+const DEFAULT_LIMITS: GradingLimits = { answers: MAX_GRADED_ANSWERS, events: MAX_EVENTS_PER_ANSWER };
 
-const unjudged = (why: string): Verdict => ({
+const createUngradedResult = (why: string): GradingResult => ({
   task: null,
   solved: false,
   event: null,
@@ -68,13 +68,13 @@ const unjudged = (why: string): Verdict => ({
   why,
 });
 
-function verdictOf({ scene, task }: TaskRun, state: TaskState, isForeign: boolean): Verdict {
+function createGradingResult({ scene, task }: TaskReplayer, state: TaskState, isOtherVersion: boolean): GradingResult {
   const { solved, met, at, acts } = state;
   const { atMost = Infinity } = task;
   const why =
     met && !solved
       ? `The goal was reached with ${acts} ${acts === 1 ? 'action' : 'actions'}, but the limit is ${atMost}.`
-      : !solved && isForeign
+      : !solved && isOtherVersion
         ? 'This answer was created with a different version of Conclave, where the run may have had a different outcome.'
         : undefined;
   return {
@@ -88,7 +88,7 @@ function verdictOf({ scene, task }: TaskRun, state: TaskState, isForeign: boolea
 }
 
 /** Grades the answers in a text incrementally. Call `advance` until it returns true. */
-export class Grading {
+export class GradingJob {
   /** The answers graded so far, in input order. */
   readonly answers: GradedAnswer[] = [];
   /** Total number of answers to grade. Null until the input has been scanned. */
@@ -97,33 +97,33 @@ export class Grading {
   skippedLines: readonly string[] = [];
   /** True if the input exceeds the answer limit, so the remaining answers are not graded. */
   isCut = false;
-  private readonly work: Slices<void>;
+  private readonly work: IncrementalWork<void>;
 
   constructor(
     lesson: LoadedLesson,
     text: string,
-    private readonly most: Most,
+    private readonly most: GradingLimits,
   ) {
-    this.work = this.all(lesson, text);
+    this.work = this.gradeAll(lesson, text);
   }
 
   /** Does one short slice of work. Returns true when grading is complete. */
-  goOn(): boolean {
+  advance(): boolean {
     return this.work.next().done === true;
   }
 
-  private *all({ scenes }: LoadedLesson, text: string): Slices<void> {
+  private *gradeAll({ scenes }: LoadedLesson, text: string): IncrementalWork<void> {
     const submissions = yield* this.read(text);
     const tasks = scenes.flatMap((scene) => {
       const { task } = scene.scene;
-      return task === undefined ? [] : new TaskRun(scene, task);
+      return task === undefined ? [] : new TaskReplayer(scene, task);
     });
     const known = new Map<string, Omit<GradedAnswer, 'note'>>();
     for (const { fragment, note, columns, missingIn } of submissions) {
       const answer =
         fragment === ''
-          ? { by: '', link: '', ...unjudged(describeMissingLink(missingIn)) }
-          : (known.get(fragment) ?? (yield* judged(tasks, fragment, this.most.events)));
+          ? { by: '', link: '', ...createUngradedResult(describeMissingLink(missingIn)) }
+          : (known.get(fragment) ?? (yield* gradeLink(tasks, fragment, this.most.events)));
       known.set(fragment, answer);
       const { by, link, ...verdict } = answer;
       this.answers.push({ by, note, ...verdict, link, ...(columns && { columns }) });
@@ -131,7 +131,7 @@ export class Grading {
     }
   }
 
-  private *read(text: string): Slices<readonly Submission[]> {
+  private *read(text: string): IncrementalWork<readonly Submission[]> {
     const scan = readSubmissions(text);
     let step = scan.next();
     for (; step.done !== true; step = scan.next()) yield;
@@ -148,84 +148,84 @@ function describeMissingLink(column: string | undefined): string {
   return `No link to a run was found${place}.`;
 }
 
-function* judged(
-  tasks: readonly TaskRun[],
+function* gradeLink(
+  tasks: readonly TaskReplayer[],
   fragment: string,
   eventsMax: number,
-): Slices<Omit<GradedAnswer, 'note'>> {
+): IncrementalWork<Omit<GradedAnswer, 'note'>> {
   const decoded = decodeLink(fragment);
-  if (!decoded.ok) return { by: '', link: fragment, ...unjudged(wordsOf(decoded)) };
+  if (!decoded.ok) return { by: '', link: fragment, ...createUngradedResult(formatFirstProblem(decoded)) };
   const { answer } = decoded.value;
-  const verdict = yield* judgedRun(tasks, decoded.value, eventsMax);
+  const verdict = yield* gradeRun(tasks, decoded.value, eventsMax);
   return { by: answer?.by ?? '', link: fragment, ...verdict };
 }
 
-function wordsOf(result: Result<unknown>): string {
+function formatFirstProblem(result: Result<unknown>): string {
   const [first] = result.ok ? [] : result.problems;
   return first === undefined ? '' : `${first.problem} ${first.hint}`;
 }
 
-const NOT_OURS = 'This run does not belong to any task in this lesson.';
-const FOREIGN =
+const UNKNOWN_TASK_MESSAGE = 'This run does not belong to any task in this lesson.';
+const OTHER_VERSION_MESSAGE =
   'This answer was created with a different version of Conclave, so its run cannot be compared with the task.';
-const REWRITTEN = 'This run does not match the task, because the scenario itself was modified.';
+const MODIFIED_SCENARIO_MESSAGE = 'This run does not match the task, because the scenario itself was modified.';
 
-function* judgedRun(
-  tasks: readonly TaskRun[],
+function* gradeRun(
+  tasks: readonly TaskReplayer[],
   link: DecodedLink,
   eventsMax: number,
-): Slices<Verdict> {
+): IncrementalWork<GradingResult> {
   const { answer, made } = link;
-  const kind = workloadOf(link.document);
-  const alike = tasks.filter(
+  const kind = parseWorkloadKind(link.document);
+  const sameAlgorithmTasks = tasks.filter(
     ({ scene: { algorithm } }) =>
       algorithm.id === link.algorithm && kind.ok && algorithm.workload?.id === kind.value,
   );
-  const [like] = alike;
-  if (like === undefined) return unjudged(NOT_OURS);
-  const { algorithm } = like.scene;
-  const isForeign = otherVersions(made, algorithm);
-  const content = openLink(link, algorithm);
-  if (!content.ok) return unjudged(wordsOf(content));
-  const { scenario } = migrateEventCounts({ scenario: content.value.scenario }, made, algorithm);
-  const own = alike.filter(({ scene }) => isRunOf(scene.scenario, scenario));
+  const [firstTask] = sameAlgorithmTasks;
+  if (firstTask === undefined) return createUngradedResult(UNKNOWN_TASK_MESSAGE);
+  const { algorithm } = firstTask.scene;
+  const isOtherVersion = hasDifferentVersions(made, algorithm);
+  const content = validateDecodedLink(link, algorithm);
+  if (!content.ok) return createUngradedResult(formatFirstProblem(content));
+  const { scenario } = migrateBullyEventCounts({ scenario: content.value.scenario }, made, algorithm);
+  const matchingTasks = sameAlgorithmTasks.filter(({ scene }) => isRunOfScene(scene.scenario, scenario));
   // Several tasks may start from the same run. Prefer the task that the link names, or else any
   // task that the run solves.
   const scenes = tasks.map(({ scene }) => scene);
   const title = findTaskByTitle(scenes, answer?.task)?.scene.title;
-  const isNamed = ({ scene }: TaskRun): boolean => scene.scene.title === title;
-  const named = own.filter(isNamed);
-  let verdict: Verdict | null = null;
-  for (const task of named.length > 0 ? named : own) {
-    const state = yield* task.with(scenario, eventsMax);
+  const isNamed = ({ scene }: TaskReplayer): boolean => scene.scene.title === title;
+  const named = matchingTasks.filter(isNamed);
+  let verdict: GradingResult | null = null;
+  for (const task of named.length > 0 ? named : matchingTasks) {
+    const state = yield* task.replay(scenario, eventsMax);
     const next =
       state === null
-        ? { ...unjudged('The run is too long to grade.'), task: task.scene.scene.title }
-        : verdictOf(task, state, isForeign);
+        ? { ...createUngradedResult('The run is too long to grade.'), task: task.scene.scene.title }
+        : createGradingResult(task, state, isOtherVersion);
     if (next.solved) return next;
     verdict ??= next;
   }
   if (verdict !== null) return verdict;
-  if (isForeign) return unjudged(FOREIGN);
-  return unjudged(alike.some(isNamed) ? REWRITTEN : NOT_OURS);
+  if (isOtherVersion) return createUngradedResult(OTHER_VERSION_MESSAGE);
+  return createUngradedResult(sameAlgorithmTasks.some(isNamed) ? MODIFIED_SCENARIO_MESSAGE : UNKNOWN_TASK_MESSAGE);
 }
 
 /** Maximum number of links to inspect when looking for the lesson title. */
-const ASKED_MAX = 20;
+const MAX_LINKS_INSPECTED = 20;
 
 /**
  * Returns the lesson title recorded in the first answer link in `text`, or null if there is none.
  */
-export function lessonNamedIn(text: string): string | null {
-  let asked = 0;
+export function findAnsweredLessonTitle(text: string): string | null {
+  let inspected = 0;
   for (const fragment of readSubmissions(text)) {
     const link = decodeLink(fragment);
     if (link.ok && link.value.answer !== undefined) return link.value.answer.lesson;
-    if (++asked === ASKED_MAX) break;
+    if (++inspected === MAX_LINKS_INSPECTED) break;
   }
   return null;
 }
 
-export function grade(lesson: LoadedLesson, text: string, most: Most = MOST): Grading {
-  return new Grading(lesson, text, most);
+export function startGrading(lesson: LoadedLesson, text: string, most: GradingLimits = DEFAULT_LIMITS): GradingJob {
+  return new GradingJob(lesson, text, most);
 }

@@ -26,17 +26,17 @@
  * Grading is imported from its own module, so that playing a lesson does not load the HTML and CSV
  * parsers.
  */
-export type { Lesson, Scene, Question, Option, Task, Moment, SceneView } from './types';
+export type { Lesson, Scene, Question, AnswerOption, Task, SceneBoundary, SceneView } from './types';
 export type { LoadedLesson, LoadedScene } from './read';
-export { asScript, loadRun, readLesson, readLessonText } from './read';
-export { loadBeside } from './beside';
-export { lessonLink, readLessonLink } from './link';
-export { lessonShape } from './shape';
-export type { Rehearsal, Missing } from './rehearsal';
-export { rehearse } from './rehearsal';
-export type { Judgement } from '../session/goals';
+export { convertUserCommandsToScript, loadSceneScenario, readLesson, readLessonText } from './read';
+export { loadComparisonRuns } from './beside';
+export { encodeLessonLink, readLessonLink } from './link';
+export { parseLessonSchema } from './shape';
+export type { SceneDryRun, UnreachedSceneBoundary } from './rehearsal';
+export { startSceneDryRun } from './rehearsal';
+export type { GoalResult } from '../session/goals';
 export type { TaskState } from './judge';
-export { judgeOptions, overAt, standAt, taskNow } from './judge';
-export { fillText, slotNames, withSlots } from './fill';
-export type { ShelfLesson } from './library';
-export { shelf } from './library';
+export { evaluateAnswerOptions, findSceneEnd, seekToPosition, evaluateTask } from './judge';
+export { fillPlaceholders, getAvailablePlaceholders, escapeUnknownPlaceholders } from './fill';
+export type { CatalogLesson } from './library';
+export { loadLessonCatalog } from './library';

@@ -4,56 +4,56 @@
  * simulated.
  */
 import type { Micros } from '../engine/protocol';
-import { usOf } from '../scenario/assemble';
-import { judgeGoal, watchGoal } from '../session/goals';
-import type { GoalWatch, Judged, Judgement } from '../session/goals';
+import { msToUs } from '../scenario/assemble';
+import { evaluateGoal, watchGoal } from '../session/goals';
+import type { GoalWatcher, GoalSource, GoalResult } from '../session/goals';
 import type { Playhead, RunView, Session } from '../session/types';
 import type { Goal } from '../scenario/types';
-import { SCENE_MS, SEARCH_MS } from './limits';
+import { DEFAULT_SCENE_DURATION_MS, CONDITION_SEARCH_LIMIT_MS } from './limits';
 import type { Question, Scene, Task } from './types';
 
 /**
  * Moves the playhead to an exact position, even between events with the same timestamp. Simulates
  * up to there if needed.
  */
-export function standAt(session: Session, place: Playhead): void {
-  session.seekEvent(place.event);
-  if (session.playhead.us < place.us) session.advanceTo(place.us, 0);
+export function seekToPosition(session: Session, position: Playhead): void {
+  session.seekEvent(position.event);
+  if (session.playhead.us < position.us) session.advanceTo(position.us, 0);
 }
 
 /**
  * Returns the latest time at which a scene ends: its own end time, the scenario's, or a fixed
  * duration after its start. An `until` condition may end it earlier.
  */
-export function lastUsOf({ until }: Scene, run: RunView, from: Playhead): Micros {
-  if (until !== undefined && 'atMs' in until) return usOf(until.atMs);
+export function getSceneDeadlineUs({ until }: Scene, run: RunView, from: Playhead): Micros {
+  if (until !== undefined && 'atMs' in until) return msToUs(until.atMs);
   const { untilMs } = run.scenario;
-  if (untilMs !== undefined) return usOf(untilMs);
-  return from.us + usOf(until === undefined ? SCENE_MS : SEARCH_MS);
+  if (untilMs !== undefined) return msToUs(untilMs);
+  return from.us + msToUs(until === undefined ? DEFAULT_SCENE_DURATION_MS : CONDITION_SEARCH_LIMIT_MS);
 }
 
-interface Watched {
+interface CachedWatch {
   readonly revision: number;
   readonly from: Playhead;
-  readonly watch: GoalWatch;
+  readonly watch: GoalWatcher;
 }
 
 /** Goal watches cached by run and goal. A watch is discarded when its run forks. */
-const watched = new WeakMap<object, WeakMap<object, Watched>>();
+const watchCache = new WeakMap<object, WeakMap<object, CachedWatch>>();
 
 /**
  * Returns a cached watch for `goal` starting at `from`, so that polling on every frame examines
  * only new events.
  */
-function watchOf(run: RunView, goal: Goal, from: Playhead): GoalWatch {
-  let goals = watched.get(run);
-  if (goals === undefined) watched.set(run, (goals = new WeakMap()));
-  const known = goals.get(goal);
+function getGoalWatch(run: RunView, goal: Goal, from: Playhead): GoalWatcher {
+  let goals = watchCache.get(run);
+  if (goals === undefined) watchCache.set(run, (goals = new WeakMap()));
+  const cached = goals.get(goal);
   const isSame =
-    known?.revision === run.revision &&
-    known.from.event === from.event &&
-    known.from.us === from.us;
-  if (isSame) return known.watch;
+    cached?.revision === run.revision &&
+    cached.from.event === from.event &&
+    cached.from.us === from.us;
+  if (isSame) return cached.watch;
   const watch = watchGoal(goal, from);
   goals.set(goal, { revision: run.revision, from, watch });
   return watch;
@@ -63,14 +63,14 @@ function watchOf(run: RunView, goal: Goal, from: Playhead): GoalWatch {
  * Returns the position, at or before the playhead, where the scene ended. Null if it has not ended
  * yet.
  */
-export function overAt(run: RunView, scene: Scene, from: Playhead): Playhead | null {
+export function findSceneEnd(run: RunView, scene: Scene, from: Playhead): Playhead | null {
   const { until } = scene;
   const { playhead } = run;
   if (until !== undefined && !('atMs' in until)) {
-    const place = watchOf(run, until, from).metBy(run, playhead);
-    if (place !== null) return place;
+    const position = getGoalWatch(run, until, from).metBy(run, playhead);
+    if (position !== null) return position;
   }
-  const us = lastUsOf(scene, run, from);
+  const us = getSceneDeadlineUs(scene, run, from);
   return playhead.us < us ? null : { event: Math.min(run.trace.countAt(us), playhead.event), us };
 }
 
@@ -78,13 +78,13 @@ export function overAt(run: RunView, scene: Scene, from: Playhead): Playhead | n
  * For each option of a question, returns whether it is correct between `from` and `to`, and the
  * position where it became correct.
  */
-export function judgeOptions(
-  run: Judged,
+export function evaluateAnswerOptions(
+  run: GoalSource,
   { options }: Question,
   from: Playhead,
   to: Playhead,
-): readonly Judgement[] {
-  return options.map(({ right }) => judgeGoal(run, right, from, to));
+): readonly GoalResult[] {
+  return options.map(({ right }) => evaluateGoal(run, right, from, to));
 }
 
 /** The learner's progress on a task. */
@@ -109,14 +109,14 @@ export interface TaskState {
  * Evaluates a task at the playhead, or at the already simulated position `to`. Pass `isOver` once
  * the scene has ended, to evaluate goals that span the entire scene.
  */
-export function taskNow(
+export function evaluateTask(
   run: RunView,
   task: Task,
   from: Playhead,
   isOver = false,
   to: Playhead = run.playhead,
 ): TaskState {
-  const watch = watchOf(run, task.goal, from);
+  const watch = getGoalWatch(run, task.goal, from);
   const at = watch.metBy(run, to);
   const met = at !== null || (isOver && watch.holds(run, to));
   const end = (at ?? to).event;

@@ -2,15 +2,15 @@
  * The built-in lessons: the course, plus an optional lesson in each algorithm's folder. Lessons are
  * discovered by file location, so none is registered by name.
  */
-import { registry } from '../algorithms/registry';
+import { algorithmRegistry } from '../algorithms/registry';
 import { readLesson } from './read';
 import type { LoadedLesson } from './read';
 import type { Lesson, Scene } from './types';
 
-type Load = () => Promise<Lesson>;
+type LessonLoader = () => Promise<Lesson>;
 
 /** A built-in lesson as listed in the catalog. */
-export interface ShelfLesson {
+export interface CatalogLesson {
   /**
    * Derived from the file path and stable as long as that is, for example `course/1-why` or `raft`.
    */
@@ -27,17 +27,17 @@ export interface ShelfLesson {
   readonly load: () => Promise<LoadedLesson>;
 }
 
-interface Place {
+interface LessonSource {
   readonly id: string;
   readonly algorithm: string | null;
-  readonly read: Load;
+  readonly read: LessonLoader;
 }
 
 /**
  * The ID comes from the file name for course lessons, and from the folder name for algorithm
  * lessons, which all have the same file name.
  */
-function placeOf(path: string, read: Load): Place {
+function createLessonSource(path: string, read: LessonLoader): LessonSource {
   const [file = '', folder = ''] = path.split('/').reverse();
   if (folder === 'course')
     return { id: `course/${file.replace(/\.json$/, '')}`, algorithm: null, read };
@@ -45,25 +45,25 @@ function placeOf(path: string, read: Load): Place {
 }
 
 /** Lists course lessons by file name, then algorithm lessons in registry order, then any others. */
-function places(): readonly Place[] {
+function listLessonSources(): readonly LessonSource[] {
   const files = {
     ...import.meta.glob<Lesson>('./course/*.json', { import: 'default' }),
     ...import.meta.glob<Lesson>('../algorithms/*/lesson.json', { import: 'default' }),
   };
-  const rank = ({ algorithm }: Place): number => {
+  const rank = ({ algorithm }: LessonSource): number => {
     if (algorithm === null) return -1;
-    const at = registry.findIndex(({ id }) => id === algorithm);
-    return at < 0 ? registry.length : at;
+    const at = algorithmRegistry.findIndex(({ id }) => id === algorithm);
+    return at < 0 ? algorithmRegistry.length : at;
   };
   return Object.entries(files)
-    .map(([path, read]) => placeOf(path, read))
+    .map(([path, read]) => createLessonSource(path, read))
     .sort((a, b) => rank(a) - rank(b) || (a.id < b.id ? -1 : 1));
 }
 
 /** Returns the built-in lessons in display order. */
-export async function shelf(): Promise<readonly ShelfLesson[]> {
+export async function loadLessonCatalog(): Promise<readonly CatalogLesson[]> {
   return Promise.all(
-    places().map(async ({ id, algorithm, read }) => {
+    listLessonSources().map(async ({ id, algorithm, read }) => {
       const document = await read();
       const load = async (): Promise<LoadedLesson> => {
         // Use the strict `link` mode: built-in lessons must not contain unknown keys.

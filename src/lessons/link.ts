@@ -1,25 +1,25 @@
 /** Encodes a lesson as a URL fragment: `#l=` followed by the compressed lesson document. */
 import type { LinkKind } from '../scenario/fragment';
-import { fromFragment, toFragment } from '../scenario/fragment';
+import { decodeJsonFragment, encodeJsonFragment } from '../scenario/fragment';
 import type { Result } from '../scenario/types';
 import type { LoadedLesson } from './read';
 import { readLesson } from './read';
 import type { Lesson } from './types';
 
-const LESSON: LinkKind = { prefix: '#l=', of: 'lesson' };
+const LESSON_LINK: LinkKind = { prefix: '#l=', of: 'lesson' };
 
 /** Returns the URL fragment for a lesson. Fails if the lesson is too large for a link. */
-export const lessonLink = (lesson: Lesson): Result<string> => toFragment(LESSON, lesson);
+export const encodeLessonLink = (lesson: Lesson): Result<string> => encodeJsonFragment(LESSON_LINK, lesson);
 
 /** Loads a lesson from a URL fragment or a full URL. */
-export async function readLessonLink(address: string): Promise<Result<LoadedLesson>> {
-  const document = fromFragment(LESSON, address);
+export async function readLessonLink(url: string): Promise<Result<LoadedLesson>> {
+  const document = decodeJsonFragment(LESSON_LINK, url);
   return document.ok ? readLesson(document.value, 'link') : document;
 }
 
 /** True if `text` is meant as a lesson link rather than a file name or a document. */
 export function looksLikeLessonLink(text: string): boolean {
-  const [given = ''] = text.trimStart().split(/\s/, 1);
-  const { prefix } = LESSON;
-  return given.startsWith(prefix) || (/^[a-z]+:\/\//i.test(given) && given.includes(prefix));
+  const [firstWord = ''] = text.trimStart().split(/\s/, 1);
+  const { prefix } = LESSON_LINK;
+  return firstWord.startsWith(prefix) || (/^[a-z]+:\/\//i.test(firstWord) && firstWord.includes(prefix));
 }

@@ -3,32 +3,32 @@
  * that start and end conditions can be awaited, and that every referenced node, message, rule,
  * metric and scene exists.
  */
-import type { Findings } from '../scenario/meaning';
-import { misfitOf } from '../scenario/conditionShape';
-import type { PathStep } from '../scenario/problems';
-import { oneOf, quote } from '../scenario/problems';
-import type { Condition, FigureGoal, Goal, Lasting } from '../scenario/types';
-import { askNearest } from '../scenario/nearest';
-import { nodesOf } from '../session/conditions';
-import { figureNames } from '../session/figures';
-import { isAwaited, isLasting } from '../session/goals';
+import type { ProblemCollector } from '../scenario/meaning';
+import { findConditionKeyProblem } from '../scenario/conditionShape';
+import type { PathSegment } from '../scenario/problems';
+import { formatAlternatives, quoteValue } from '../scenario/problems';
+import type { EventCondition, MetricGoal, Goal, StateCondition } from '../scenario/types';
+import { formatDidYouMeanHint } from '../scenario/nearest';
+import { getConditionNodes } from '../session/conditions';
+import { listMetricNames } from '../session/figures';
+import { isAwaitableGoal, isLastingGoal } from '../session/goals';
 import type { Session } from '../session/types';
-import { slotNames, slotsOf } from './fill';
-import type { Lesson, Moment, Question, Scene, Task } from './types';
+import { getAvailablePlaceholders, findPlaceholders } from './fill';
+import type { Lesson, SceneBoundary, Question, Scene, Task } from './types';
 
-type Path = readonly PathStep[];
+type Path = readonly PathSegment[];
 
-class Checker {
-  private readonly figures: readonly string[];
-  private readonly slots: readonly string[];
+class SceneChecker {
+  private readonly metrics: readonly string[];
+  private readonly placeholders: readonly string[];
 
   constructor(
     private readonly run: Session,
     private readonly titles: readonly string[],
-    private readonly found: Findings,
+    private readonly found: ProblemCollector,
   ) {
-    this.figures = figureNames(run);
-    this.slots = slotNames(run);
+    this.metrics = listMetricNames(run);
+    this.placeholders = getAvailablePlaceholders(run);
   }
 
   scene(scene: Scene, path: Path): void {
@@ -47,7 +47,7 @@ class Checker {
     if (show?.select !== undefined) this.node(show.select, [...path, 'show', 'select']);
   }
 
-  private moment(moment: Moment | undefined, path: Path): void {
+  private moment(moment: SceneBoundary | undefined, path: Path): void {
     if (moment === undefined) return;
     if ('atMs' in moment) {
       const { untilMs = Infinity } = this.run.scenario;
@@ -57,7 +57,7 @@ class Checker {
       return;
     }
     this.goal(moment, path);
-    if (isAwaited(this.run, moment)) return;
+    if (isAwaitableGoal(this.run, moment)) return;
     const problem =
       'This condition can only be evaluated at the end of the scene, so it cannot start or end the scene.';
     this.found.add(path, problem, 'Use an event, such as {"when": "seated"}.');
@@ -72,7 +72,7 @@ class Checker {
       this.goal(option.right, [...here, 'right']);
       const { see } = option;
       if (see === undefined || this.titles.includes(see)) continue;
-      const problem = `This lesson has no scene titled ${quote(see)}.`;
+      const problem = `This lesson has no scene titled ${quoteValue(see)}.`;
       this.found.add([...here, 'see'], problem, 'Use the title of a scene in this lesson.');
     }
   }
@@ -85,18 +85,18 @@ class Checker {
   }
 
   private text(text: string | undefined, path: Path): void {
-    for (const name of slotsOf(text ?? '')) {
-      if (this.slots.includes(name)) continue;
-      const problem = `This run has no metric named ${quote(name)}.`;
-      this.found.add(path, problem, `Available: ${this.slots.join(', ')}.`);
+    for (const name of findPlaceholders(text ?? '')) {
+      if (this.placeholders.includes(name)) continue;
+      const problem = `This run has no metric named ${quoteValue(name)}.`;
+      this.found.add(path, problem, `Available: ${this.placeholders.join(', ')}.`);
     }
   }
 
   private node(id: string, path: Path): void {
     const { ids } = this.run.world;
     if (ids.includes(id)) return;
-    const hint = askNearest(id, ids, `Use ${oneOf(ids)}.`);
-    this.found.add(path, `There is no node ${quote(id)}.`, hint);
+    const hint = formatDidYouMeanHint(id, ids, `Use ${formatAlternatives(ids)}.`);
+    this.found.add(path, `There is no node ${quoteValue(id)}.`, hint);
   }
 
   private goal(goal: Goal, path: Path): void {
@@ -119,38 +119,38 @@ class Checker {
   private steps(goals: readonly Goal[], path: Path): void {
     this.goals(goals, path);
     for (const [at, goal] of goals.slice(0, -1).entries()) {
-      if (isAwaited(this.run, goal)) continue;
+      if (isAwaitableGoal(this.run, goal)) continue;
       const problem =
         'This condition can only be evaluated at the end of the scene, so no step can follow it.';
       this.found.add([...path, at], problem, 'Make it the last step.');
     }
   }
 
-  private instant(goal: Condition | Lasting, path: Path): void {
+  private instant(goal: EventCondition | StateCondition, path: Path): void {
     const { node, when } = goal;
-    for (const [at, id] of (nodesOf(goal) ?? []).entries()) {
+    for (const [at, id] of (getConditionNodes(goal) ?? []).entries()) {
       this.node(id, typeof node === 'string' ? [...path, 'node'] : [...path, 'node', at]);
     }
-    if (isLasting(goal)) {
+    if (isLastingGoal(goal)) {
       if (node === undefined || when === 'led' || when === 'rivals') return;
       this.found.add(
         [...path, 'node'],
-        `The condition ${quote(when)} does not take a node.`,
+        `The condition ${quoteValue(when)} does not take a node.`,
         'Remove this key.',
       );
       return;
     }
-    const misfit = misfitOf(goal);
-    if (misfit !== null) this.found.add([...path, misfit.key], misfit.problem, misfit.hint);
+    const mismatch = findConditionKeyProblem(goal);
+    if (mismatch !== null) this.found.add([...path, mismatch.key], mismatch.problem, mismatch.hint);
     const { algorithm } = this.run;
     const { type, rule } = goal;
-    const types = Object.keys(algorithm.face.messages);
+    const types = Object.keys(algorithm.presentation.messages);
     if (type !== undefined && !types.includes(type)) {
-      const problem = `${algorithm.id} has no message named ${quote(type)}.`;
-      this.found.add([...path, 'type'], problem, `Use ${oneOf(types)}.`);
+      const problem = `${algorithm.id} has no message named ${quoteValue(type)}.`;
+      this.found.add([...path, 'type'], problem, `Use ${formatAlternatives(types)}.`);
     }
     if (rule !== undefined && !algorithm.rules.some(({ id }) => id === rule)) {
-      const problem = `${algorithm.id} has no rule named ${quote(rule)}.`;
+      const problem = `${algorithm.id} has no rule named ${quoteValue(rule)}.`;
       this.found.add(
         [...path, 'rule'],
         problem,
@@ -159,10 +159,10 @@ class Checker {
     }
   }
 
-  private figure({ figure, atLeast, atMost }: FigureGoal, path: Path): void {
-    if (!this.figures.includes(figure)) {
-      const problem = `This run has no metric named ${quote(figure)}.`;
-      this.found.add([...path, 'figure'], problem, `Available: ${this.figures.join(', ')}.`);
+  private figure({ figure, atLeast, atMost }: MetricGoal, path: Path): void {
+    if (!this.metrics.includes(figure)) {
+      const problem = `This run has no metric named ${quoteValue(figure)}.`;
+      this.found.add([...path, 'figure'], problem, `Available: ${this.metrics.join(', ')}.`);
     }
     if (atLeast === undefined && atMost === undefined) {
       const problem = 'The condition does not specify a bound for the metric.';
@@ -175,9 +175,9 @@ class Checker {
 }
 
 /** Reports placeholders in the lesson's closing text, which has no run to supply their values. */
-export function checkEnd({ end = '' }: Lesson, found: Findings): void {
-  for (const name of slotsOf(end)) {
-    const problem = `The closing text is not associated with a run, so the placeholder ${quote(name)} cannot be filled in.`;
+export function checkClosingText({ end = '' }: Lesson, found: ProblemCollector): void {
+  for (const name of findPlaceholders(end)) {
+    const problem = `The closing text is not associated with a run, so the placeholder ${quoteValue(name)} cannot be filled in.`;
     found.add(['end'], problem, 'Remove the placeholder, or move it to the last scene.');
   }
 }
@@ -186,12 +186,12 @@ export function checkEnd({ end = '' }: Lesson, found: Findings): void {
  * Validates the scene at index `at` against a new session of its scenario, and adds any problems to
  * `found`.
  */
-export function checkScene(lesson: Lesson, at: number, run: Session, found: Findings): void {
+export function checkScene(lesson: Lesson, at: number, run: Session, found: ProblemCollector): void {
   const scene = lesson.scenes[at] as Scene;
   const titles = lesson.scenes.map(({ title }) => title);
   if (titles.indexOf(scene.title) < at) {
-    const problem = `Another scene already has the title ${quote(scene.title)}.`;
+    const problem = `Another scene already has the title ${quoteValue(scene.title)}.`;
     found.add(['scenes', at, 'title'], problem, 'Give each scene a unique title.');
   }
-  new Checker(run, titles, found).scene(scene, ['scenes', at]);
+  new SceneChecker(run, titles, found).scene(scene, ['scenes', at]);
 }

@@ -17,14 +17,14 @@ const option = (fields: object) =>
   scene({ ask: { ...ASK, options: [{ ...RIGHT, ...fields }, RIGHT] } });
 const nested = (depth: number): object => (depth === 0 ? CRASH : { not: nested(depth - 1) });
 
-async function problemsOf(document: unknown, mode?: 'link'): Promise<readonly Problem[]> {
+async function getProblems(document: unknown, mode?: 'link'): Promise<readonly Problem[]> {
   const read = await readLesson(document, mode);
   return read.ok ? [] : read.problems;
 }
 
 type Case = readonly [name: string, document: unknown, path: string, words: RegExp];
 
-const FORM: readonly Case[] = [
+const SCHEMA_CASES: readonly Case[] = [
   ['no object', [], '', /A lesson must be a JSON object, not a list/],
   ['no version', { title: 'x', scenes: [SCENE] }, 'v', /A required key is missing/],
   [
@@ -83,7 +83,7 @@ const FORM: readonly Case[] = [
   ['too deep', goal(nested(5)), 'scenes[0].task.goal.not.not.not.not', /nested too deeply/],
 ];
 
-const MEANING: readonly Case[] = [
+const SEMANTIC_CASES: readonly Case[] = [
   [
     'no such scenario',
     scene({ scenario: 'raft/nothing' }),
@@ -215,13 +215,13 @@ const MEANING: readonly Case[] = [
 ];
 
 describe.each([
-  ['its form', FORM],
-  ['what it means', MEANING],
+  ['its form', SCHEMA_CASES],
+  ['what it means', SEMANTIC_CASES],
 ])("rejects a lesson because of %s", (_, cases) => {
-  it.each(cases)('%s', async (_name, document, path, words) => {
-    const problems = await problemsOf(document);
+  it.each(cases)('%s', async (_name, document, path, message) => {
+    const problems = await getProblems(document);
     expect(problems.map((one) => one.path)).toEqual([path]);
-    expect(`${problems[0]?.problem} ${problems[0]?.hint}`).toMatch(words);
+    expect(`${problems[0]?.problem} ${problems[0]?.hint}`).toMatch(message);
   });
 });
 
@@ -245,9 +245,9 @@ it("drops unknown keys from a file with a note, but rejects them in a link", asy
   };
   const read = await readLessonText(JSON.stringify(document));
   expect(read).toMatchObject({ ok: true, value: { lesson: scene({ task: { goal: CRASH } }) } });
-  const places = ['scenes[0].task.goal.x', 'scenes[0].colour', 'y'];
-  expect(read.ok && read.notes?.map(({ path }) => path)).toEqual(places);
-  expect((await problemsOf(document, 'link')).map(({ path }) => path)).toEqual(places);
+  const paths = ['scenes[0].task.goal.x', 'scenes[0].colour', 'y'];
+  expect(read.ok && read.notes?.map(({ path }) => path)).toEqual(paths);
+  expect((await getProblems(document, 'link')).map(({ path }) => path)).toEqual(paths);
 });
 
 describe("malicious documents", () => {
@@ -262,21 +262,21 @@ describe("malicious documents", () => {
     });
     expect((await readLessonText(`"${'x'.repeat(2 ** 21)}"`)).ok).toBe(false);
     expect((await readLessonText('['.repeat(1000))).ok).toBe(false);
-    expect(await problemsOf(lesson(...Array.from({ length: 201 }, () => SCENE)))).toHaveLength(1);
+    expect(await getProblems(lesson(...Array.from({ length: 201 }, () => SCENE)))).toHaveLength(1);
   });
 
   it("get short, printable error messages for any value at any path", async () => {
-    const whole = scene({ from: { atMs: 5 }, until: CRASH, say: 'x', ask: ASK, show: { pace: 5 } });
-    const places = pathsOf(whole);
+    const original = scene({ from: { atMs: 5 }, until: CRASH, say: 'x', ask: ASK, show: { pace: 5 } });
+    const paths = listPaths(original);
     await fc.assert(
       fc.asyncProperty(
-        fc.constantFrom(...places),
+        fc.constantFrom(...paths),
         fc.jsonValue({ maxDepth: 3 }),
         async (path, value) => {
-          const read = await readLesson(replaced(whole, path, value));
+          const read = await readLesson(replaceAtPath(original, path, value));
           for (const { path: where, problem, hint } of read.ok ? [] : read.problems) {
             expect((where + problem + hint).length).toBeLessThanOrEqual(300);
-            expect([problem, hint].every((words) => /\S/.test(words))).toBe(true);
+            expect([problem, hint].every((message) => /\S/.test(message))).toBe(true);
             expect(where + problem + hint).not.toMatch(/[\p{Cc}\p{Cf}\p{Cs}]/u);
           }
         },
@@ -289,20 +289,20 @@ describe("malicious documents", () => {
 type Path = readonly string[];
 
 /** Lists the paths of all values nested in `value`. */
-function pathsOf(value: unknown, path: Path = []): Path[] {
+function listPaths(value: unknown, path: Path = []): Path[] {
   if (typeof value !== 'object' || value === null) return [path];
-  return [path, ...Object.entries(value).flatMap(([key, item]) => pathsOf(item, [...path, key]))];
+  return [path, ...Object.entries(value).flatMap(([key, item]) => listPaths(item, [...path, key]))];
 }
 
-function replaced(whole: unknown, [key, ...rest]: Path, value: unknown): unknown {
+function replaceAtPath(original: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value;
-  if (Array.isArray(whole)) {
-    return whole.map(
-      (item, at) => (String(at) === key ? replaced(item, rest, value) : item) as unknown,
+  if (Array.isArray(original)) {
+    return original.map(
+      (item, at) => (String(at) === key ? replaceAtPath(item, rest, value) : item) as unknown,
     );
   }
-  const object = whole as { readonly [name: string]: unknown };
-  return { ...object, [key]: replaced(object[key], rest, value) };
+  const object = original as { readonly [name: string]: unknown };
+  return { ...object, [key]: replaceAtPath(object[key], rest, value) };
 }
 
 it("corrects the case of keys in a file and suggests the closest key for a typo", async () => {

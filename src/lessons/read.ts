@@ -4,21 +4,21 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import { loadProperties } from '../properties/registry';
-import { parseFile } from '../scenario/document';
-import { findEntry } from '../scenario/library';
-import { loadDocument } from '../scenario/load';
-import { Findings } from '../scenario/meaning';
-import { problemAt, quote, refuse, refuseAt } from '../scenario/problems';
-import type { Mode } from '../scenario/schema';
+import { parseJsonFile } from '../scenario/document';
+import { findLibraryEntry } from '../scenario/library';
+import { loadScenarioDocument } from '../scenario/load';
+import { ProblemCollector } from '../scenario/meaning';
+import { createProblem, quoteValue, failWithProblems, failWithProblem } from '../scenario/problems';
+import type { ValidationMode } from '../scenario/schema';
 import type { Command, Problem, Result, Scenario } from '../scenario/types';
-import { shiftUsOf } from '../scenario/shift';
-import { usOf } from '../scenario/times';
+import { getScenarioShiftUs } from '../scenario/shift';
+import { msToUs } from '../scenario/times';
 import { findVersionWarning } from '../scenario/versionWarning';
 import { createSession } from '../session/createSession';
-import type { BesideRun } from './beside';
-import { loadBeside } from './beside';
-import { checkEnd, checkScene } from './meaning';
-import { lessonShape } from './shape';
+import type { ComparisonRun } from './beside';
+import { loadComparisonRuns } from './beside';
+import { checkClosingText, checkScene } from './meaning';
+import { parseLessonSchema } from './shape';
 import type { Lesson, Scene } from './types';
 
 /** A lesson scene together with its loaded scenario and algorithm. */
@@ -27,7 +27,7 @@ export interface LoadedScene {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
   /** The scene's comparison clusters. */
-  readonly beside?: readonly BesideRun[];
+  readonly beside?: readonly ComparisonRun[];
 }
 
 export interface LoadedLesson {
@@ -43,61 +43,61 @@ type Run = Pick<LoadedScene, 'scenario' | 'algorithm'>;
  * learner's actions count as user actions. `shiftMs` delays scripted commands, so the shift is
  * subtracted from their times first.
  */
-export function asScript(scenario: Scenario): Scenario {
+export function convertUserCommandsToScript(scenario: Scenario): Scenario {
   const { commands, ...rest } = scenario;
   if (commands === undefined) return rest;
-  const shiftUs = shiftUsOf(scenario);
-  const scripted = ({ origin, ...command }: Command): Command => {
+  const shiftUs = getScenarioShiftUs(scenario);
+  const toScripted = ({ origin, ...command }: Command): Command => {
     const { atMs } = command;
     const isMoved = origin === 'hand' && shiftUs > 0 && typeof atMs === 'number';
-    return isMoved ? { ...command, atMs: Math.max(0, usOf(atMs) - shiftUs) / 1000 } : command;
+    return isMoved ? { ...command, atMs: Math.max(0, msToUs(atMs) - shiftUs) / 1000 } : command;
   };
-  return { ...rest, commands: commands.map(scripted) };
+  return { ...rest, commands: commands.map(toScripted) };
 }
 
 /** Loads a scene's scenario and algorithm from a scenario library ID or an inline scenario. */
-export async function loadRun(scenario: Scene['scenario'], mode: Mode): Promise<Result<Run>> {
+export async function loadSceneScenario(scenario: Scene['scenario'], mode: ValidationMode): Promise<Result<Run>> {
   if (typeof scenario !== 'string') {
-    const read = await loadDocument(scenario, mode);
+    const read = await loadScenarioDocument(scenario, mode);
     const warning = read.ok ? findVersionWarning(read.value) : null;
     return read.ok && warning ? { ...read, notes: [warning, ...(read.notes ?? [])] } : read;
   }
-  const entry = await findEntry(scenario);
+  const entry = await findLibraryEntry(scenario);
   if (entry !== null) return entry.load();
-  const problem = `The library has no scenario named ${quote(scenario)}.`;
-  return refuseAt('', problem, 'Use a scenario library ID, such as raft/old-leader.');
+  const problem = `The library has no scenario named ${quoteValue(scenario)}.`;
+  return failWithProblem('', problem, 'Use a scenario library ID, such as raft/old-leader.');
 }
 
-function within(path: string, problems: readonly Problem[]): readonly Problem[] {
+function prefixProblemPaths(path: string, problems: readonly Problem[]): readonly Problem[] {
   return problems.map(({ path: inner, problem, hint }) =>
-    problemAt(inner === '' ? path : `${path}.${inner}`, problem, hint),
+    createProblem(inner === '' ? path : `${path}.${inner}`, problem, hint),
   );
 }
 
 /** Validates a lesson document and loads each scene's scenario, algorithm and properties. */
 export async function readLesson(
   document: unknown,
-  mode: Mode = 'file',
+  mode: ValidationMode = 'file',
 ): Promise<Result<LoadedLesson>> {
-  const shape = lessonShape(document, mode);
+  const shape = parseLessonSchema(document, mode);
   if (!shape.ok) return shape;
-  const found = new Findings();
+  const found = new ProblemCollector();
   const problems: Problem[] = [];
   const notes: Problem[] = [...(shape.notes ?? [])];
   const scenes: LoadedScene[] = [];
   for (const [at, scene] of shape.value.scenes.entries()) {
-    const run = await loadRun(scene.scenario, mode);
+    const run = await loadSceneScenario(scene.scenario, mode);
     const path = `scenes[${at}].scenario`;
     if (!run.ok) {
-      problems.push(...within(path, run.problems));
+      problems.push(...prefixProblemPaths(path, run.problems));
       continue;
     }
-    notes.push(...within(path, run.notes ?? []));
+    notes.push(...prefixProblemPaths(path, run.notes ?? []));
     const { algorithm } = run.value;
-    const scenario = asScript(run.value.scenario);
+    const scenario = convertUserCommandsToScript(run.value.scenario);
     await loadProperties(algorithm.id, algorithm.workload?.id);
     checkScene(shape.value, at, createSession(scenario, algorithm), found);
-    const others = await loadBeside(
+    const others = await loadComparisonRuns(
       scene.beside ?? [],
       { scenario, algorithm },
       `scenes[${at}].beside`,
@@ -106,19 +106,19 @@ export async function readLesson(
     if (!others.ok) problems.push(...others.problems);
     else {
       notes.push(...(others.notes ?? []));
-      const beside = others.value.map((one) => ({ ...one, scenario: asScript(one.scenario) }));
+      const beside = others.value.map((one) => ({ ...one, scenario: convertUserCommandsToScript(one.scenario) }));
       scenes.push({ scene, scenario, algorithm, ...(beside.length > 0 && { beside }) });
     }
   }
-  checkEnd(shape.value, found);
+  checkClosingText(shape.value, found);
   problems.push(...found.problems);
-  if (problems.length > 0) return refuse(problems);
+  if (problems.length > 0) return failWithProblems(problems);
   const value = { lesson: shape.value, scenes };
   return { ok: true, value, ...(notes.length > 0 && { notes }) };
 }
 
 /** Parses and loads the contents of a lesson file. */
 export async function readLessonText(text: string): Promise<Result<LoadedLesson>> {
-  const document = parseFile(text);
+  const document = parseJsonFile(text);
   return document.ok ? readLesson(document.value) : document;
 }

@@ -5,7 +5,7 @@ import type { Command, Scenario } from '../scenario/types';
  * Serializes everything that determines a run except its commands. Validation fixes the key order,
  * so equal setups produce equal strings.
  */
-function setUpOf(scenario: Scenario): string {
+function serializeSetup(scenario: Scenario): string {
   const { commands: _, name: _name, about: _about, notes: _notes, ...rest } = scenario;
   const { watch: _watch, view: _view, point: _point, ...setUp } = rest;
   return JSON.stringify(setUp);
@@ -15,13 +15,13 @@ function setUpOf(scenario: Scenario): string {
  * True if `scenario` equals the scene's scenario, `script`, apart from user commands appended to
  * the scripted ones.
  */
-export function isRunOf(script: Scenario, scenario: Scenario): boolean {
-  const { commands: own = [] } = script;
+export function isRunOfScene(script: Scenario, scenario: Scenario): boolean {
+  const { commands: scripted = [] } = script;
   const { commands = [] } = scenario;
-  const isOwn = (list: readonly Command[]): boolean => JSON.stringify(list) === JSON.stringify(own);
+  const matchesScript = (list: readonly Command[]): boolean => JSON.stringify(list) === JSON.stringify(scripted);
   return (
-    setUpOf(script) === setUpOf(scenario) &&
-    isOwn(commands.slice(0, own.length)) &&
-    commands.slice(own.length).every(({ origin }) => origin === 'hand')
+    serializeSetup(script) === serializeSetup(scenario) &&
+    matchesScript(commands.slice(0, scripted.length)) &&
+    commands.slice(scripted.length).every(({ origin }) => origin === 'hand')
   );
 }

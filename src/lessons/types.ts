@@ -37,11 +37,11 @@ export interface Scene {
   /** Comparison clusters. A cluster without its own commands inherits the faults of `scenario`. */
   readonly beside?: readonly Scenario[];
   /** Position at which the scene opens, paused. Defaults to 0 ms. */
-  readonly from?: Moment;
+  readonly from?: SceneBoundary;
   /**
    * Position at which playback stops; later events are never shown. Defaults to the end of the run.
    */
-  readonly until?: Moment;
+  readonly until?: SceneBoundary;
   readonly say?: string;
   readonly ask?: Question;
   readonly task?: Task;
@@ -54,14 +54,14 @@ export interface Scene {
  * A fixed time, or the event that satisfies a condition. `from` is searched from 0 ms, and `until`
  * from `from`.
  */
-export type Moment = { readonly atMs: number } | Goal;
+export type SceneBoundary = { readonly atMs: number } | Goal;
 
 export interface Question {
   readonly text: string;
-  readonly options: readonly Option[];
+  readonly options: readonly AnswerOption[];
 }
 
-export interface Option {
+export interface AnswerOption {
   readonly text: string;
   /**
    * The option is correct if this goal holds between `from` and `until`. Exactly one option must be

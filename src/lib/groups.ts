@@ -3,14 +3,14 @@
  * members.
  */
 
-export interface Sides<T> {
+export interface PartitionSides<T> {
   /** Each group without its shared members. Empty groups are omitted. */
   readonly sides: readonly (readonly T[])[];
   /** Members that belong to more than one group. */
   readonly between: readonly T[];
 }
 
-export function sidesOf<T>(groups: readonly (readonly T[])[]): Sides<T> {
+export function getPartitionSides<T>(groups: readonly (readonly T[])[]): PartitionSides<T> {
   const seen = new Set<T>();
   const shared = new Set<T>();
   for (const member of groups.flat()) (seen.has(member) ? shared : seen).add(member);

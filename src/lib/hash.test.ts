@@ -2,12 +2,12 @@
  * Tests that the rolling hash distinguishes inputs, restores saved states and has stable digests.
  */
 import { expect, it } from 'vitest';
-import { hashText, Sink } from './hash';
+import { hashText, RollingHash } from './hash';
 
 function digest(...words: readonly number[]): string {
-  const sink = new Sink();
-  for (const word of words) sink.number(word);
-  return sink.digest();
+  const hasher = new RollingHash();
+  for (const word of words) hasher.number(word);
+  return hasher.digest();
 }
 
 it("produces the same digests in every build and browser", () => {
@@ -43,12 +43,12 @@ it("has no collisions in either half of the digest among 100,000 consecutive inp
 });
 
 it("resumes from a saved state", () => {
-  const sink = new Sink();
-  sink.word(1);
-  const saved = sink.save();
-  sink.word(2);
-  const end = sink.digest();
-  sink.load(saved);
-  sink.word(2);
-  expect(sink.digest()).toBe(end);
+  const hasher = new RollingHash();
+  hasher.word(1);
+  const saved = hasher.save();
+  hasher.word(2);
+  const end = hasher.digest();
+  hasher.load(saved);
+  hasher.word(2);
+  expect(hasher.digest()).toBe(end);
 });

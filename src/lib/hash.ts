@@ -22,7 +22,7 @@ const HEX = '0123456789abcdef';
  * Has four 32-bit lanes, and mixes each word into all of them with different multiplications and
  * rotations.
  */
-export class Sink {
+export class RollingHash {
   private a = 0x243f6a88;
   private b = 0x85a308d3 | 0;
   private c = 0x13198a2e;

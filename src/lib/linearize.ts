@@ -8,7 +8,7 @@
  * A read or write, with times in any consistent unit. If `to` is null, no response arrived and the
  * operation may have taken effect at any time.
  */
-export interface Operation {
+export interface RegisterOperation {
   readonly kind: 'read' | 'write';
   readonly value: number;
   readonly from: number;
@@ -16,16 +16,16 @@ export interface Operation {
 }
 
 /** The earliest end and latest start among all accepted operations on one value. */
-interface Cluster {
+interface ValueZone {
   readonly from: number;
   readonly end: number;
   readonly begin: number;
 }
 
-const FIRST: Cluster = { from: -Infinity, end: -Infinity, begin: -Infinity };
+const INITIAL_ZONE: ValueZone = { from: -Infinity, end: -Infinity, begin: -Infinity };
 
 /** True if all operations of one zone can be ordered before all operations of the other. */
-function fit(a: Cluster, b: Cluster): boolean {
+function areZonesCompatible(a: ValueZone, b: ValueZone): boolean {
   const isAForward = a.end < a.begin;
   const isBForward = b.end < b.begin;
   if (isAForward && isBForward) return a.begin < b.end || b.begin < a.end;
@@ -39,32 +39,32 @@ function fit(a: Cluster, b: Cluster): boolean {
  * violating read is ignored when later reads are checked. `initial` is the register's value before
  * any write.
  */
-export function misfits(operations: readonly Operation[], initial: number): readonly number[] {
-  const clusters = new Map<number, Cluster>([[initial, FIRST]]);
+export function findNonLinearizableReads(operations: readonly RegisterOperation[], initial: number): readonly number[] {
+  const zones = new Map<number, ValueZone>([[initial, INITIAL_ZONE]]);
   for (const { kind, value, from, to } of operations) {
-    if (kind === 'write') clusters.set(value, { from, end: to ?? Infinity, begin: from });
+    if (kind === 'write') zones.set(value, { from, end: to ?? Infinity, begin: from });
   }
   const reads = operations
     .map((operation, at) => ({ ...operation, at, end: operation.to ?? Infinity }))
     .filter(({ kind, to }) => kind === 'read' && to !== null)
     .sort((a, b) => a.end - b.end || a.at - b.at);
-  const wrong: number[] = [];
+  const violations: number[] = [];
   for (const { at, value, from, end } of reads) {
-    const was = clusters.get(value);
+    const previous = zones.get(value);
     // The value was never written, or its write had not started when the read returned.
-    if (was === undefined || end < was.from) {
-      wrong.push(at);
+    if (previous === undefined || end < previous.from) {
+      violations.push(at);
       continue;
     }
-    const now = { ...was, end: Math.min(was.end, end), begin: Math.max(was.begin, from) };
-    let isFitting = true;
-    for (const [other, cluster] of clusters) {
-      if (other === value || fit(now, cluster)) continue;
-      isFitting = false;
+    const extended = { ...previous, end: Math.min(previous.end, end), begin: Math.max(previous.begin, from) };
+    let isLinearizable = true;
+    for (const [other, zone] of zones) {
+      if (other === value || areZonesCompatible(extended, zone)) continue;
+      isLinearizable = false;
       break;
     }
-    if (isFitting) clusters.set(value, now);
-    else wrong.push(at);
+    if (isLinearizable) zones.set(value, extended);
+    else violations.push(at);
   }
-  return wrong;
+  return violations;
 }

@@ -1,8 +1,8 @@
 /** Tests the persistent list against plain arrays, and that older versions never change. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { append, at, empty, slice, toArray, truncate } from './list';
-import type { List } from './list';
+import { append, getItem, emptyList, slice, toArray, truncate } from './list';
+import type { PersistentList } from './list';
 
 it("behaves like an array that is copied on every change", () => {
   const step = fc.oneof(
@@ -11,9 +11,9 @@ it("behaves like an array that is copied on every change", () => {
   );
   fc.assert(
     fc.property(fc.array(step, { maxLength: 12 }), (steps) => {
-      let list: List<number> = empty();
+      let list: PersistentList<number> = emptyList();
       let plain: number[] = [];
-      const older: [List<number>, number[]][] = [];
+      const older: [PersistentList<number>, number[]][] = [];
       for (const one of steps) {
         older.push([list, plain]);
         if ('append' in one) {
@@ -25,12 +25,12 @@ it("behaves like an array that is copied on every change", () => {
         }
         expect(toArray(list)).toEqual(plain);
         expect(list.length).toBe(plain.length);
-        expect(at(list, 70)).toBe(plain[70]);
-        expect(at(list, -1)).toBeUndefined();
+        expect(getItem(list, 70)).toBe(plain[70]);
+        expect(getItem(list, -1)).toBeUndefined();
         expect(slice(list, 60, 130)).toEqual(plain.slice(60, 130));
         expect(JSON.parse(JSON.stringify(list))).toEqual(list);
       }
-      for (const [then, was] of older) expect(toArray(then)).toEqual(was);
+      for (const [oldList, oldItems] of older) expect(toArray(oldList)).toEqual(oldItems);
     }),
     { seed: 2, numRuns: 200, markInterruptAsFailure: true },
   );

@@ -2,11 +2,11 @@
  * Field kinds for nullable message fields. At run time they equal the plain kinds; only the message
  * types derived from schemas differ.
  */
-declare const MARK: unique symbol;
+declare const NULLABLE_BRAND: unique symbol;
 
 /** A type brand that marks a field kind as nullable. */
 export interface CanBeNull {
-  readonly [MARK]: true;
+  readonly [NULLABLE_BRAND]: true;
 }
 
 export const intOrNull = 'int' as 'int' & CanBeNull;

@@ -1,10 +1,10 @@
 /** Tests the priority queue against a sorted array, including the order of ties. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Queue } from './queue';
+import { PriorityQueue } from './queue';
 
 it("returns items with equal times in insertion order", () => {
-  const queue = new Queue<{ time: number; seq: number }>();
+  const queue = new PriorityQueue<{ time: number; seq: number }>();
   for (let seq = 0; seq < 12; seq++) queue.push({ time: 5, seq });
   const seen = Array.from({ length: 12 }, () => queue.pop()?.seq);
   expect(seen).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
@@ -16,7 +16,7 @@ it("matches a sorted array for any sequence of pushes and pops", () => {
     fc.property(
       fc.array(fc.option(fc.nat(20), { freq: 3, nil: null }), { maxLength: 300, size: 'max' }),
       (steps) => {
-        const queue = new Queue<{ time: number; seq: number }>();
+        const queue = new PriorityQueue<{ time: number; seq: number }>();
         let sorted: { time: number; seq: number }[] = [];
         steps.forEach((time, seq) => {
           if (time === null) {

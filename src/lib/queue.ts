@@ -4,17 +4,17 @@
  */
 
 /** The sort key of a queued item. Neither field may change while the item is queued. */
-export interface Queued {
+export interface QueueKey {
   readonly time: number;
   readonly seq: number;
 }
 
-function before(a: Queued, b: Queued): boolean {
+function isEarlier(a: QueueKey, b: QueueKey): boolean {
   return a.time < b.time || (a.time === b.time && a.seq < b.seq);
 }
 
 /** A 4-ary heap: push and pop are O(log n). */
-class Heap<T extends Queued> {
+class Heap<T extends QueueKey> {
   readonly items: T[] = [];
 
   push(item: T): void {
@@ -23,7 +23,7 @@ class Heap<T extends Queued> {
     while (at > 0) {
       const parent = (at - 1) >> 2;
       const above = items[parent] as T;
-      if (before(above, item)) break;
+      if (isEarlier(above, item)) break;
       items[at] = above;
       at = parent;
     }
@@ -36,12 +36,12 @@ class Heap<T extends Queued> {
     const first = items[0];
     const last = items.pop();
     if (first === undefined || last === undefined || first === last) return first;
-    this.sink(last);
+    this.siftDown(last);
     return first;
   }
 
   /** Places `item` at the root and sifts it down. */
-  private sink(item: T): void {
+  private siftDown(item: T): void {
     const items = this.items;
     const size = items.length;
     let at = 0;
@@ -51,10 +51,10 @@ class Heap<T extends Queued> {
       let least = firstChild;
       const end = Math.min(firstChild + 4, size);
       for (let child = firstChild + 1; child < end; child++) {
-        if (before(items[child] as T, items[least] as T)) least = child;
+        if (isEarlier(items[child] as T, items[least] as T)) least = child;
       }
       const candidate = items[least] as T;
-      if (before(item, candidate)) break;
+      if (isEarlier(item, candidate)) break;
       items[at] = candidate;
       at = least;
     }
@@ -65,57 +65,57 @@ class Heap<T extends Queued> {
 /**
  * Up to this many items, a sorted array is faster than a heap. A small cluster never queues more.
  */
-const FEW = 32;
+const SORTED_CAPACITY = 32;
 
 /** A priority queue of items, smallest (time, seq) first. */
-export class Queue<T extends Queued> {
+export class PriorityQueue<T extends QueueKey> {
   /**
    * The first `count` entries are sorted with the earliest last. The length is fixed, because
    * resizing would dominate the cost.
    */
-  private readonly few = new Array<T | null>(FEW).fill(null) as T[];
+  private readonly sorted = new Array<T | null>(SORTED_CAPACITY).fill(null) as T[];
   private count = 0;
   /** Items pushed while the sorted array was full. */
-  private readonly more = new Heap<T>();
+  private readonly overflow = new Heap<T>();
 
   get size(): number {
-    return this.count + this.more.items.length;
+    return this.count + this.overflow.items.length;
   }
 
   /** The first item, or undefined when empty; it stays in the queue. */
   peek(): T | undefined {
-    if (this.isFirstOfMore()) return this.more.items[0];
-    return this.count === 0 ? undefined : this.few[this.count - 1];
+    if (this.isFirstInOverflow()) return this.overflow.items[0];
+    return this.count === 0 ? undefined : this.sorted[this.count - 1];
   }
 
   push(item: T): void {
-    const { few } = this;
-    if (this.count === FEW) return this.more.push(item);
+    const { sorted } = this;
+    if (this.count === SORTED_CAPACITY) return this.overflow.push(item);
     let at = this.count++;
-    for (; at > 0 && before(few[at - 1] as T, item); at--) few[at] = few[at - 1] as T;
-    few[at] = item;
+    for (; at > 0 && isEarlier(sorted[at - 1] as T, item); at--) sorted[at] = sorted[at - 1] as T;
+    sorted[at] = item;
   }
 
   /** Removes and returns the first item, or undefined when empty. */
   pop(): T | undefined {
-    if (this.isFirstOfMore()) return this.more.pop();
-    return this.count === 0 ? undefined : this.few[--this.count];
+    if (this.isFirstInOverflow()) return this.overflow.pop();
+    return this.count === 0 ? undefined : this.sorted[--this.count];
   }
 
-  private isFirstOfMore(): boolean {
-    const { few, count } = this;
-    const { items } = this.more;
-    return items.length > 0 && (count === 0 || before(items[0] as T, few[count - 1] as T));
+  private isFirstInOverflow(): boolean {
+    const { sorted, count } = this;
+    const { items } = this.overflow;
+    return items.length > 0 && (count === 0 || isEarlier(items[0] as T, sorted[count - 1] as T));
   }
 
   /** Returns the items in no particular order, for `load`. */
   save(): readonly T[] {
-    return [...this.few.slice(0, this.count), ...this.more.items];
+    return [...this.sorted.slice(0, this.count), ...this.overflow.items];
   }
 
   load(items: readonly T[]): void {
     this.count = 0;
-    this.more.items.length = 0;
+    this.overflow.items.length = 0;
     for (const item of items) this.push(item);
   }
 

@@ -1,10 +1,10 @@
 /** Tests that random streams are deterministic, resumable and roughly uniform. */
 import { expect, it } from 'vitest';
-import { Stream } from './random';
+import { RandomStream } from './random';
 
 it("produces the same numbers for the same seed and different numbers for another", () => {
   const first = (seed: string): number[] => {
-    const stream = new Stream(seed);
+    const stream = new RandomStream(seed);
     return Array.from({ length: 5 }, () => stream.between(0, 999_999));
   };
   expect(first('7/node:n1')).toEqual(first('7/node:n1'));
@@ -21,17 +21,17 @@ it("produces the same numbers for the same seed and different numbers for anothe
 });
 
 it('resumes exactly from a saved state', () => {
-  const stream = new Stream('a');
+  const stream = new RandomStream('a');
   stream.draw();
   const state = stream.save();
   const next = [stream.draw(), stream.draw()];
-  const other = new Stream('b');
+  const other = new RandomStream('b');
   other.load(state);
   expect([other.draw(), other.draw()]).toEqual(next);
 });
 
 it('covers both ends of a range and nothing outside', () => {
-  const stream = new Stream('ends');
+  const stream = new RandomStream('ends');
   const counts = new Map<number, number>();
   for (let i = 0; i < 6000; i++) {
     const value = stream.between(3, 8);

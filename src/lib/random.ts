@@ -7,10 +7,10 @@ import alea from 'seedrandom/lib/alea.js';
 import type { Alea, AleaState } from 'seedrandom/lib/alea.js';
 
 /** The whole state of a stream, as a plain value. */
-export type StreamState = AleaState;
+export type RandomStreamState = AleaState;
 
 /** A deterministic stream of random numbers. Seeded lazily, because many streams are never used. */
-export class Stream {
+export class RandomStream {
   private generator: Alea | null = null;
 
   constructor(private readonly seed: string) {}
@@ -25,12 +25,12 @@ export class Stream {
     return lo + Math.floor(this.draw() * (hi - lo + 1));
   }
 
-  save(): StreamState {
+  save(): RandomStreamState {
     return (this.generator ?? this.begin()).state();
   }
 
   /** Restores a saved state, so that the draws after the save repeat. */
-  load(state: StreamState): void {
+  load(state: RandomStreamState): void {
     this.generator = alea('', { state });
   }
 

@@ -4,35 +4,35 @@
  */
 import type { NodeId, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { attemptPhrase } from './attempts';
-import { chronicleOf } from './chronicle';
-import type { Believer } from './chronicle';
-import { allVote } from './members';
-import { serversOf } from './service';
-import { list } from './words';
+import { createAttemptPhrase } from './attempts';
+import { getRunHistory } from './chronicle';
+import type { LeaderClaim } from './chronicle';
+import { areAllNodesVoters } from './members';
+import { getCoordinationServers } from './service';
+import { formatNameList } from './words';
 
 /**
  * Returns a phrase naming the live nodes that cannot communicate with the leader (or with the
  * servers that granted its leadership), or null if there are none.
  */
-export function ledApart(
+export function describePartitionedLeader(
   run: RunView,
-  { node, attempt }: Believer,
+  { node, attempt }: LeaderClaim,
   live: readonly NodeId[],
   events: number,
 ): Phrase | null {
-  const chronicle = chronicleOf(run);
-  const servers = serversOf(run);
+  const history = getRunHistory(run);
+  const servers = getCoordinationServers(run);
   const sources = servers.length > 0 ? servers : [node];
-  const isApart = (id: NodeId): boolean =>
-    !sources.some((to) => chronicle.linked(id, to, events) && chronicle.linked(to, id, events));
-  const away = live.filter((id) => id !== node && isApart(id));
-  const count = away.length;
+  const isCutOff = (id: NodeId): boolean =>
+    !sources.some((to) => history.linked(id, to, events) && history.linked(to, id, events));
+  const unreachable = live.filter((id) => id !== node && isCutOff(id));
+  const count = unreachable.length;
   if (count === 0) return null;
   const total = run.world.candidates.length;
-  const isFew = count <= total / 2 && away.every((id) => chronicle.reach(id, events) <= total / 2);
-  const isCounted = run.algorithm.mandate === 'majority' && allVote(run);
-  const key = isFew && isCounted ? 'stateApartFew' : 'stateApart';
-  const values = { node, others: list(away), whom: list(servers) || 'it', count, total };
-  return attemptPhrase(run, key, attempt, values);
+  const isMinority = count <= total / 2 && unreachable.every((id) => history.countReachable(id, events) <= total / 2);
+  const needsMajority = run.algorithm.leadershipRule === 'majority' && areAllNodesVoters(run);
+  const key = isMinority && needsMajority ? 'stateApartFew' : 'stateApart';
+  const values = { node, others: formatNameList(unreachable), whom: formatNameList(servers) || 'it', count, total };
+  return createAttemptPhrase(run, key, attempt, values);
 }

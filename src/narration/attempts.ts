@@ -4,26 +4,26 @@
  */
 import type { Algorithm, Attempt, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { phrase, word } from './words';
-import type { Values } from './words';
+import { createNarrationPhrase, markAsTranslationKey } from './words';
+import type { PhraseValues } from './words';
 
-const known = new WeakMap<Algorithm, string>();
+const labelKeyCache = new WeakMap<Algorithm, string>();
 
 /**
  * Returns the translation key for the algorithm's name for an attempt: the presentation's
  * `attemptWord`, or else the label on a node's badge. Null while no node has a badge.
  */
-export function badgeWord(run: RunView): string | null {
-  const { attemptWord } = run.algorithm.face;
+export function getAttemptLabelKey(run: RunView): string | null {
+  const { attemptWord } = run.algorithm.presentation;
   if (attemptWord !== undefined) return attemptWord;
-  const cached = known.get(run.algorithm);
+  const cached = labelKeyCache.get(run.algorithm);
   if (cached !== undefined) return cached;
   for (const id of run.world.candidates) {
     const { kind, state } = run.world.node(id);
-    const { face } = run.algorithm;
-    const badge = (face.kinds?.[kind]?.badge ?? face.badge)(state);
+    const { presentation } = run.algorithm;
+    const badge = (presentation.kinds?.[kind]?.badge ?? presentation.badge)(state);
     if (badge === null) continue;
-    known.set(run.algorithm, badge.word);
+    labelKeyCache.set(run.algorithm, badge.word);
     return badge.word;
   }
   return null;
@@ -33,21 +33,21 @@ export function badgeWord(run: RunView): string | null {
  * Like `getAttemptLabelKey`, but null if attempt numbers mean nothing to the reader. In that case
  * the presentation's `leadsBy` explains why a node is the leader.
  */
-export function spokenWord(run: RunView): string | null {
-  return run.algorithm.face.leadsBy === undefined ? badgeWord(run) : null;
+export function getCaptionAttemptLabelKey(run: RunView): string | null {
+  return run.algorithm.presentation.leadsBy === undefined ? getAttemptLabelKey(run) : null;
 }
 
 /**
  * Creates the phrase `key`, or `key` + "In" with the attempt's label and number ("term 2") if
  * captions show attempt numbers. The text catalog must contain both forms of the key.
  */
-export function attemptPhrase(
+export function createAttemptPhrase(
   run: RunView,
   key: string,
   attempt: Attempt | null,
-  values: Values = {},
+  values: PhraseValues = {},
 ): Phrase {
-  const badge = attempt === null ? null : spokenWord(run);
-  if (badge === null || attempt === null) return phrase(key, values);
-  return phrase(`${key}In`, { ...values, word: word(badge), attempt });
+  const badge = attempt === null ? null : getCaptionAttemptLabelKey(run);
+  if (badge === null || attempt === null) return createNarrationPhrase(key, values);
+  return createNarrationPhrase(`${key}In`, { ...values, word: markAsTranslationKey(badge), attempt });
 }

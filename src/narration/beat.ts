@@ -4,61 +4,61 @@
  */
 import type { NodeId, Phrase, Micros } from '../engine/protocol';
 
-type Colour = 'alarm' | 'green' | 'ground' | 'ink' | 'lead' | 'muted';
+type SymbolColor = 'alarm' | 'green' | 'ground' | 'ink' | 'lead' | 'muted';
 
-export interface SignLook {
+export interface EventSymbolStyle {
   /**
    * SVG path, 10 px high and centered on (0, 0). Each symbol has a distinct shape, so none depends
    * on color alone.
    */
   readonly path: string;
-  readonly paint: { readonly fill?: Colour; readonly stroke?: Colour; readonly width?: number };
+  readonly paint: { readonly fill?: SymbolColor; readonly stroke?: SymbolColor; readonly width?: number };
   /** Label used when listing the events at one position of the leader bar. */
   readonly name: string;
   /**
    * The symbol is never collapsed into a count, unless it marks an individual attempt within an
    * election.
    */
-  readonly grave?: true;
+  readonly isCritical?: true;
 }
 
 /** Ordered from most to least severe. */
-const SIGN_LOOKS = {
+const SYMBOL_DEFINITIONS = {
   violation: {
     path: 'M0 -6 L6 5 L-6 5 Z',
     paint: { fill: 'alarm', stroke: 'ink' },
     name: 'two leaders or a property violation',
-    grave: true,
+    isCritical: true,
   },
   crash: {
     path: 'M-4 -4 L4 4 M4 -4 L-4 4',
     paint: { stroke: 'alarm', width: 2.6 },
     name: 'crash',
-    grave: true,
+    isCritical: true,
   },
   tear: {
     path: 'M2 -6 L-2 -2 L2 2 L-2 6',
     paint: { stroke: 'alarm', width: 2.6 },
     name: 'network partition',
-    grave: true,
+    isCritical: true,
   },
   fault: {
     path: 'M-2 -5 L-2 5 M2 -5 L2 5',
     paint: { stroke: 'alarm', width: 2.6 },
     name: 'other fault',
-    grave: true,
+    isCritical: true,
   },
   election: {
     path: 'M0 -5 L5 0 L0 5 L-5 0 Z',
     paint: { fill: 'ground', stroke: 'ink' },
     name: 'election',
-    grave: true,
+    isCritical: true,
   },
   leader: {
     path: 'M-5 4 L-5 -3 L-2 0 L0 -5 L2 0 L5 -3 L5 4 Z',
     paint: { fill: 'lead', stroke: 'ink' },
     name: 'leader established',
-    grave: true,
+    isCritical: true,
   },
   /** An upside-down crown. */
   lost: {
@@ -76,43 +76,43 @@ const SIGN_LOOKS = {
     paint: { fill: 'muted' },
     name: 'other event',
   },
-} as const satisfies { readonly [sign: string]: SignLook };
+} as const satisfies { readonly [sign: string]: EventSymbolStyle };
 
-export type Sign = keyof typeof SIGN_LOOKS;
+export type EventSymbol = keyof typeof SYMBOL_DEFINITIONS;
 
-export const SIGNS: Readonly<Record<Sign, SignLook>> = SIGN_LOOKS;
+export const EVENT_SYMBOL_STYLES: Readonly<Record<EventSymbol, EventSymbolStyle>> = SYMBOL_DEFINITIONS;
 
-export const SIGN_NAMES = Object.keys(SIGNS) as readonly Sign[];
+export const EVENT_SYMBOLS_BY_SEVERITY = Object.keys(EVENT_SYMBOL_STYLES) as readonly EventSymbol[];
 
-interface KindOfBeat {
+interface KeyEventKindInfo {
   /** Priority from 0 to 100. The caption shows the recent key event with the highest priority. */
   readonly gravity: number;
-  readonly sign: Sign;
+  readonly sign: EventSymbol;
   /** The cluster was changed from outside, which makes earlier key events outdated. */
-  readonly deed?: true;
+  readonly isClusterChange?: true;
   /**
    * Key events of this kind are numerous. When symbols overlap, the symbol of the enclosing
    * election represents them.
    */
-  readonly many?: true;
+  readonly isFrequent?: true;
 }
 
-const KINDS = {
+const KIND_DEFINITIONS = {
   // Kinds caused by commands: faults and their repairs.
-  crash: { gravity: 70, sign: 'crash', deed: true },
-  restart: { gravity: 60, sign: 'mend', deed: true },
-  pause: { gravity: 60, sign: 'fault', deed: true },
-  resume: { gravity: 60, sign: 'mend', deed: true },
-  partition: { gravity: 70, sign: 'tear', deed: true },
-  heal: { gravity: 60, sign: 'mend', deed: true },
-  cut: { gravity: 70, sign: 'tear', deed: true },
-  join: { gravity: 60, sign: 'mend', deed: true },
-  block: { gravity: 65, sign: 'fault', deed: true },
-  unblock: { gravity: 55, sign: 'mend', deed: true },
+  crash: { gravity: 70, sign: 'crash', isClusterChange: true },
+  restart: { gravity: 60, sign: 'mend', isClusterChange: true },
+  pause: { gravity: 60, sign: 'fault', isClusterChange: true },
+  resume: { gravity: 60, sign: 'mend', isClusterChange: true },
+  partition: { gravity: 70, sign: 'tear', isClusterChange: true },
+  heal: { gravity: 60, sign: 'mend', isClusterChange: true },
+  cut: { gravity: 70, sign: 'tear', isClusterChange: true },
+  join: { gravity: 60, sign: 'mend', isClusterChange: true },
+  block: { gravity: 65, sign: 'fault', isClusterChange: true },
+  unblock: { gravity: 55, sign: 'mend', isClusterChange: true },
   /** The disk of a crashed node was wiped. Wiping a live node counts as a crash instead. */
-  wipe: { gravity: 65, sign: 'fault', deed: true },
-  clock: { gravity: 65, sign: 'fault', deed: true },
-  set: { gravity: 65, sign: 'fault', deed: true },
+  wipe: { gravity: 65, sign: 'fault', isClusterChange: true },
+  clock: { gravity: 65, sign: 'fault', isClusterChange: true },
+  set: { gravity: 65, sign: 'fault', isClusterChange: true },
   drop: { gravity: 60, sign: 'fault' },
   duplicate: { gravity: 60, sign: 'fault' },
   delay: { gravity: 60, sign: 'fault' },
@@ -128,9 +128,9 @@ const KINDS = {
   // Kinds caused by the algorithm itself.
   electionOpened: { gravity: 30, sign: 'election' },
   /** A node started an attempt: a term, a ballot or a round of a ring election. */
-  attempt: { gravity: 40, sign: 'election', many: true },
+  attempt: { gravity: 40, sign: 'election', isFrequent: true },
   /** A node started to believe that it is the leader. */
-  ballotDecided: { gravity: 50, sign: 'election', many: true },
+  ballotDecided: { gravity: 50, sign: 'election', isFrequent: true },
   /** A leader was established. */
   accepted: { gravity: 80, sign: 'leader' },
   unseated: { gravity: 65, sign: 'lost' },
@@ -142,13 +142,13 @@ const KINDS = {
   /** A property was violated. */
   broken: { gravity: 100, sign: 'violation' },
   ended: { gravity: 95, sign: 'other' },
-} as const satisfies { readonly [kind: string]: KindOfBeat };
+} as const satisfies { readonly [kind: string]: KeyEventKindInfo };
 
-export type BeatKind = keyof typeof KINDS;
+export type KeyEventKind = keyof typeof KIND_DEFINITIONS;
 
-export const BEATS: Readonly<Record<BeatKind, KindOfBeat>> = KINDS;
+export const KEY_EVENT_KINDS: Readonly<Record<KeyEventKind, KeyEventKindInfo>> = KIND_DEFINITIONS;
 
-export interface Beat {
+export interface KeyEvent {
   /** Index of the first simulation event in the group. */
   readonly event: number;
   /**
@@ -157,7 +157,7 @@ export interface Beat {
    */
   readonly until: number;
   readonly us: Micros;
-  readonly kind: BeatKind;
+  readonly kind: KeyEventKind;
   readonly gravity: number;
   /** The affected node, or null if several nodes or none are affected. */
   readonly node: NodeId | null;
@@ -166,22 +166,22 @@ export interface Beat {
 }
 
 /** Returns true if the key event's symbol stays visible even when symbols overlap. */
-export function staysMarked({ kind }: Beat): boolean {
-  const { sign, many } = BEATS[kind];
-  return sign !== 'other' && many !== true;
+export function isSymbolAlwaysShown({ kind }: KeyEvent): boolean {
+  const { sign, isFrequent } = KEY_EVENT_KINDS[kind];
+  return sign !== 'other' && isFrequent !== true;
 }
 
 /** A key event without its position in the run. */
-export type Told = Pick<Beat, 'kind' | 'gravity' | 'nodes' | 'phrase'>;
+export type KeyEventDescription = Pick<KeyEvent, 'kind' | 'gravity' | 'nodes' | 'phrase'>;
 
 /**
  * The description gets the priority (`gravity`) of its kind, or `minPriority` if that is higher.
  */
-export function told(
-  kind: BeatKind,
+export function createKeyEventDescription(
+  kind: KeyEventKind,
   nodes: readonly NodeId[],
   phrase: Phrase,
-  gravityMin = 0,
-): Told {
-  return { kind, gravity: Math.max(BEATS[kind].gravity, gravityMin), nodes, phrase };
+  minPriority = 0,
+): KeyEventDescription {
+  return { kind, gravity: Math.max(KEY_EVENT_KINDS[kind].gravity, minPriority), nodes, phrase };
 }

@@ -5,18 +5,18 @@
 import type { Fact, Micros, Phrase } from '../engine/protocol';
 
 import type { Election, RunView } from '../session/types';
-import { BEATS, told } from './beat';
-import type { Beat, Told } from './beat';
-import { above, chronicleOf } from './chronicle';
-import { tellCommand } from './commandPhrase';
-import { happeningOf } from './happening';
-import { tellTurn } from './turnPhrase';
-import { phrase } from './words';
+import { KEY_EVENT_KINDS, createKeyEventDescription } from './beat';
+import type { KeyEvent, KeyEventDescription } from './beat';
+import { countAtMost, getRunHistory } from './chronicle';
+import { describeCommand } from './commandPhrase';
+import { summarizeFacts } from './happening';
+import { describeElectionEvent } from './turnPhrase';
+import { createNarrationPhrase } from './words';
 
-type Finding = ReturnType<RunView['findings']>[number];
+type PropertyResult = ReturnType<RunView['findings']>[number];
 
 /** Facts with the same timestamp that form one key event. */
-interface Group {
+interface FactGroup {
   readonly us: Micros;
   readonly event: number;
   /** Index of the last event in the group. */
@@ -25,49 +25,49 @@ interface Group {
   election: Election | null;
 }
 
-interface Marking {
+interface HighlightHooks {
   /** Adds the scenario's highlight to the key events. */
-  mark: (run: RunView, beats: readonly Beat[]) => readonly Beat[];
+  mark: (run: RunView, keyEvents: readonly KeyEvent[]) => readonly KeyEvent[];
   /**
    * Returns the scenario's text for its highlight, if the highlight has just happened after
    * `events` events.
    */
-  said?: (run: RunView, events: number) => Phrase | undefined;
+  getPhrase?: (run: RunView, events: number) => Phrase | undefined;
   /**
    * Returns the event count at which playback reaches the highlight, or null if the highlight does
    * not end within events [from, to).
    */
-  reached?: (run: RunView, from: number, to: number) => number | null;
+  findReached?: (run: RunView, from: number, to: number) => number | null;
 }
 
 /** Key of the phrase that holds the scenario author's text for the highlight. */
-export const POINT = 'narration:point';
+export const HIGHLIGHT_PHRASE_KEY = 'narration:point';
 
 /**
  * Hooks that add scenario highlights to the key events. They do nothing until `installHighlights`
  * is called.
  */
-export const marking: Marking = { mark: (_run, beats) => beats };
+export const highlightHooks: HighlightHooks = { mark: (_run, keyEvents) => keyEvents };
 
 /** The key events of a run up to its frontier, in order. Obtain an instance with `getKeyEvents`. */
-export class Beats {
+export class KeyEventList {
   /**
    * Key events built from facts. The last one may still change while more events share its
    * timestamp.
    */
-  private readonly grouped: Beat[] = [];
-  private open: Group | null = null;
+  private readonly grouped: KeyEvent[] = [];
+  private open: FactGroup | null = null;
   /** True if the last entry of `grouped` describes the open group. */
-  private openIsTold = false;
+  private hasOpenKeyEvent = false;
   private facts = 0;
   private elections = 0;
   /** Key events for property violations and the end of the run. */
-  private extra: readonly Beat[] = [];
+  private extra: readonly KeyEvent[] = [];
   private extraKey = '';
   private events = 0;
-  private merged: readonly Beat[] = [];
+  private merged: readonly KeyEvent[] = [];
   /** The merged key events, including the scenario's highlight. */
-  private marked: readonly Beat[] = [];
+  private marked: readonly KeyEvent[] = [];
   private markedUs: readonly Micros[] = [];
 
   constructor(
@@ -81,7 +81,7 @@ export class Beats {
   }
 
   /** All key events, ordered by event index. */
-  get all(): readonly Beat[] {
+  get all(): readonly KeyEvent[] {
     return this.marked;
   }
 
@@ -89,19 +89,19 @@ export class Beats {
    * Returns the first key event that is not complete after `events` events, or null if none is
    * known.
    */
-  next(events: number): Beat | null {
-    return this.marked.find((beat) => beat.until > events) ?? null;
+  next(events: number): KeyEvent | null {
+    return this.marked.find((keyEvent) => keyEvent.until > events) ?? null;
   }
 
   /** Returns the last key event that was complete before `events` events had been processed. */
-  previous(events: number): Beat | null {
-    return this.marked.findLast((beat) => beat.until < events) ?? null;
+  previous(events: number): KeyEvent | null {
+    return this.marked.findLast((keyEvent) => keyEvent.until < events) ?? null;
   }
 
   /** Returns the first key event after `events` events in which a leader is established. */
-  nextReign(events: number): Beat | null {
-    const reign = this.run.reigns.find((one) => one.fromEvent >= events);
-    return reign === undefined ? null : this.next(reign.fromEvent);
+  nextLeaderEstablished(events: number): KeyEvent | null {
+    const period = this.run.reigns.find((one) => one.fromEvent >= events);
+    return period === undefined ? null : this.next(period.fromEvent);
   }
 
   /**
@@ -109,18 +109,18 @@ export class Beats {
    * null. A change to the cluster makes earlier key events outdated, so that "n5 is the leader" is
    * not shown after n5 has crashed.
    */
-  gravest(fromUs: Micros, toUs: Micros): Beat | null {
-    let best: Beat | null = null;
-    let floor = 0;
-    for (let i = above(this.markedUs, toUs) - 1; i >= 0; i--) {
-      const beat = this.marked[i] as Beat;
-      if (beat.us <= fromUs) break;
-      if (beat.gravity < floor || (floor > 0 && beat.gravity === BEATS.point.gravity)) continue;
-      if (best === null || beat.gravity > best.gravity) best = beat;
+  findMostImportant(fromUs: Micros, toUs: Micros): KeyEvent | null {
+    let best: KeyEvent | null = null;
+    let minPriority = 0;
+    for (let i = countAtMost(this.markedUs, toUs) - 1; i >= 0; i--) {
+      const keyEvent = this.marked[i] as KeyEvent;
+      if (keyEvent.us <= fromUs) break;
+      if (keyEvent.gravity < minPriority || (minPriority > 0 && keyEvent.gravity === KEY_EVENT_KINDS.point.gravity)) continue;
+      if (best === null || keyEvent.gravity > best.gravity) best = keyEvent;
       // A repair hides all earlier key events, even a split brain, whose stated cause may no longer
       // exist.
-      if (BEATS[beat.kind].deed && BEATS[beat.kind].sign === 'mend') break;
-      if (BEATS[beat.kind].deed) floor = BEATS.twoLeaders.gravity;
+      if (KEY_EVENT_KINDS[keyEvent.kind].isClusterChange && KEY_EVENT_KINDS[keyEvent.kind].sign === 'mend') break;
+      if (KEY_EVENT_KINDS[keyEvent.kind].isClusterChange) minPriority = KEY_EVENT_KINDS.twoLeaders.gravity;
     }
     return best;
   }
@@ -128,13 +128,13 @@ export class Beats {
   /** Processes the events added to the run since the last call. */
   extend(): void {
     const { trace, ended } = this.run;
-    const isNews = trace.length !== this.events || (ended === null) === this.hasEnded();
-    if (!isNews) return;
+    const isReportable = trace.length !== this.events || (ended === null) === this.hasEnded();
+    if (!isReportable) return;
     this.events = trace.length;
-    const grew = this.takeFacts();
-    const changed = this.takeExtra(this.run.findings());
+    const grew = this.consumeFacts();
+    const changed = this.updateExtra(this.run.findings());
     if (grew || changed) this.merge();
-    const marked = marking.mark(this.run, this.merged);
+    const marked = highlightHooks.mark(this.run, this.merged);
     if (marked === this.marked) return;
     this.marked = marked;
     this.markedUs = marked.map(({ us }) => us);
@@ -144,7 +144,7 @@ export class Beats {
     return this.extra.at(-1)?.kind === 'ended';
   }
 
-  private takeFacts(): boolean {
+  private consumeFacts(): boolean {
     const { facts, elections } = this.run;
     let grew = false;
     while (this.facts < facts.length || this.elections < elections.length) {
@@ -164,7 +164,7 @@ export class Beats {
         group.last = fact.event;
       }
     }
-    if (grew) this.tellOpen();
+    if (grew) this.describeOpenGroup();
     return grew;
   }
 
@@ -172,53 +172,53 @@ export class Beats {
    * Returns the group for an event. Events with the same timestamp share a group, except that a
    * command always starts a new one.
    */
-  private groupFor(event: number, us: Micros): Group {
+  private groupFor(event: number, us: Micros): FactGroup {
     const { open } = this;
     const begins = open === null || open.us !== us || this.isCommand(open, event);
     if (open !== null && !begins) return open;
-    this.tellOpen();
-    const fresh: Group = { us, event, last: event, facts: [], election: null };
+    this.describeOpenGroup();
+    const fresh: FactGroup = { us, event, last: event, facts: [], election: null };
     this.open = fresh;
-    this.openIsTold = false;
+    this.hasOpenKeyEvent = false;
     return fresh;
   }
 
-  private isCommand(open: Group, event: number): boolean {
+  private isCommand(open: FactGroup, event: number): boolean {
     return event !== open.last && this.run.trace.kind(event) === 'command';
   }
 
-  private tellOpen(): void {
+  private describeOpenGroup(): void {
     const { open } = this;
     if (open === null) return;
-    if (this.openIsTold) this.grouped.pop();
-    const said = this.tell(open);
-    this.openIsTold = said !== null;
-    if (said !== null) this.grouped.push(said);
+    if (this.hasOpenKeyEvent) this.grouped.pop();
+    const description = this.describeGroup(open);
+    this.hasOpenKeyEvent = description !== null;
+    if (description !== null) this.grouped.push(description);
   }
 
-  private tell(group: Group): Beat | null {
+  private describeGroup(group: FactGroup): KeyEvent | null {
     const { run } = this;
     const until = group.last + 1;
-    const happening = happeningOf(run, group.event, until, group.facts, group.election);
-    const { command } = happening;
-    const said = command === null ? tellTurn(run, happening) : tellCommand(run, command, happening);
-    return said === null ? null : beat(said, group.event, until, group.us);
+    const summary = summarizeFacts(run, group.event, until, group.facts, group.election);
+    const { command } = summary;
+    const description = command === null ? describeElectionEvent(run, summary) : describeCommand(run, command, summary);
+    return description === null ? null : keyEvent(description, group.event, until, group.us);
   }
 
   /**
    * Rechecks property violations and the end of the run, which can change with every event. Returns
    * true if they changed.
    */
-  private takeExtra(findings: readonly Finding[]): boolean {
+  private updateExtra(results: readonly PropertyResult[]): boolean {
     const { run } = this;
-    const broken = findings.filter(isNews);
-    const key = broken
+    const violated = results.filter(isReportable);
+    const key = violated
       .map(({ id, breach }) => `${id}@${String(breach?.event)}`)
       .concat(run.ended === null ? [] : [run.ended.reason])
       .join();
     if (key === this.extraKey) return false;
     this.extraKey = key;
-    this.extra = [...broken.map(brokenBeat), ...endBeat(run)].sort((a, b) => a.event - b.event);
+    this.extra = [...violated.map(createViolationKeyEvent), ...createEndKeyEvents(run)].sort((a, b) => a.event - b.event);
     return true;
   }
 
@@ -228,16 +228,16 @@ export class Beats {
   }
 }
 
-function beat(said: Told, event: number, until: number, us: Micros): Beat {
-  const node = said.nodes.length === 1 ? (said.nodes[0] ?? null) : null;
-  return { ...said, event, until, us, node };
+function keyEvent(description: KeyEventDescription, event: number, until: number, us: Micros): KeyEvent {
+  const node = description.nodes.length === 1 ? (description.nodes[0] ?? null) : null;
+  return { ...description, event, until, us, node };
 }
 
 /**
  * Returns true if a property result deserves a key event. Expected violations are left out if they
  * concern a count or a condition that is still unmet, because other captions describe those better.
  */
-function isNews({ breach, verdict, kind, isOfNow }: Finding): boolean {
+function isReportable({ breach, verdict, kind, isOfNow }: PropertyResult): boolean {
   return breach !== null && (verdict !== 'lesson' || (kind !== 'COUNT' && isOfNow !== true));
 }
 
@@ -245,38 +245,38 @@ function isNews({ breach, verdict, kind, isOfNow }: Finding): boolean {
  * An expected violation is not an error, so it ranks below its visible effect, two conflicting
  * leaders.
  */
-function brokenBeat({ id, verdict, breach }: Finding): Beat {
+function createViolationKeyEvent({ id, verdict, breach }: PropertyResult): KeyEvent {
   const { event, us, why, nodes } = breach as NonNullable<typeof breach>;
-  const isLesson = verdict === 'lesson';
+  const isExpected = verdict === 'lesson';
   const values = { id, why: why.replace(/\.$/, '') };
-  const said = told('broken', nodes, phrase(isLesson ? 'brokenLesson' : 'broken', values));
-  const gravity = isLesson ? BEATS.accepted.gravity + 5 : said.gravity;
-  return beat({ ...said, gravity }, event, event + 1, us);
+  const description = createKeyEventDescription('broken', nodes, createNarrationPhrase(isExpected ? 'brokenLesson' : 'broken', values));
+  const gravity = isExpected ? KEY_EVENT_KINDS.accepted.gravity + 5 : description.gravity;
+  return keyEvent({ ...description, gravity }, event, event + 1, us);
 }
 
-function endBeat(run: RunView): readonly Beat[] {
+function createEndKeyEvents(run: RunView): readonly KeyEvent[] {
   const { ended, trace } = run;
   if (ended === null) return [];
   const key = `ended${ended.reason[0]?.toUpperCase() ?? ''}${ended.reason.slice(1)}`;
-  const said = told('ended', [], phrase(key, { detail: ended.detail }));
-  return [beat(said, trace.length, trace.length, ended.us)];
+  const description = createKeyEventDescription('ended', [], createNarrationPhrase(key, { detail: ended.detail }));
+  return [keyEvent(description, trace.length, trace.length, ended.us)];
 }
 
-const known = new WeakMap<RunView, Beats>();
+const keyEventListCache = new WeakMap<RunView, KeyEventList>();
 
 /**
  * Returns the key events of a run up to its frontier. Cheap if the run has not grown since the last
  * call.
  */
-export function beatsOf(run: RunView): Beats {
-  chronicleOf(run);
-  let beats = known.get(run);
+export function getKeyEvents(run: RunView): KeyEventList {
+  getRunHistory(run);
+  let keyEvents = keyEventListCache.get(run);
   const isStale =
-    beats === undefined || beats.revision !== run.revision || beats.length > run.facts.length;
-  if (beats === undefined || isStale) {
-    beats = new Beats(run, run.revision);
-    known.set(run, beats);
+    keyEvents === undefined || keyEvents.revision !== run.revision || keyEvents.length > run.facts.length;
+  if (keyEvents === undefined || isStale) {
+    keyEvents = new KeyEventList(run, run.revision);
+    keyEventListCache.set(run, keyEvents);
   }
-  beats.extend();
-  return beats;
+  keyEvents.extend();
+  return keyEvents;
 }

@@ -1,10 +1,10 @@
 /** Style rules for the caption templates of narration, every algorithm and every workload. */
 import { expect, it } from 'vitest';
-import { registry } from '../algorithms/registry';
-import { variantsOf } from '../engine/variants';
-import { workloads } from '../workloads/registry';
+import { algorithmRegistry } from '../algorithms/registry';
+import { listVariants } from '../engine/variants';
+import { workloadRegistry } from '../workloads/registry';
 import { splitSentences } from './spoken';
-import { texts } from './texts';
+import { narrationTexts } from './texts';
 
 /** Keys of an algorithm's or a workload's texts that are captions, as opposed to labels and help. */
 const CAPTION_KEY = /(?:^|[.:])(?:say|quiet|awaits|under|stranded)\./;
@@ -14,22 +14,22 @@ const NODE = String.raw`\{\{(?:nodes?|others?|leaders?|from|to|who|whom|of|next|
 const NUMBER_BEFORE_NODE = new RegExp(String.raw`(?:\b\d+|\}\})(?<!${NODE})\. ${NODE}`);
 
 async function loadCaptions(): Promise<readonly string[]> {
-  const algorithms = await Promise.all(registry.map(({ load }) => load()));
-  const loaded = await Promise.all(workloads.map(({ load }) => load()));
-  const faces = [
-    ...algorithms.flatMap(({ algorithm }) => variantsOf(algorithm)).map(({ face }) => face),
-    ...loaded.map(({ workload }) => workload.face),
+  const algorithms = await Promise.all(algorithmRegistry.map(({ load }) => load()));
+  const loaded = await Promise.all(workloadRegistry.map(({ load }) => load()));
+  const presentations = [
+    ...algorithms.flatMap(({ algorithm }) => listVariants(algorithm)).map(({ presentation }) => presentation),
+    ...loaded.map(({ workload }) => workload.presentation),
   ];
-  const own = faces
+  const own = presentations
     .flatMap((face) => Object.entries(face.texts.en))
     .filter(([key]) => CAPTION_KEY.test(key));
-  return [...new Set([...Object.values(texts), ...own.map(([, text]) => text)])];
+  return [...new Set([...Object.values(narrationTexts), ...own.map(([, text]) => text)])];
 }
 
 const captions = await loadCaptions();
 
 it('keeps every caption to two sentences', () => {
-  expect(captions.length).toBeGreaterThan(new Set(Object.values(texts)).size + 300);
+  expect(captions.length).toBeGreaterThan(new Set(Object.values(narrationTexts)).size + 300);
   expect(captions.filter((text) => splitSentences(text).length > 2)).toEqual([]);
 });
 

@@ -3,14 +3,14 @@
  * found by binary search. The index grows with the run, is rebuilt after a fork, and checks no
  * properties.
  */
-import type { Attempt, Fact, LinkName, NodeId, Seat, Micros } from '../engine/protocol';
-import type { HeldKind } from '../scenario/types';
+import type { Attempt, Fact, LinkName, NodeId, Leadership, Micros } from '../engine/protocol';
+import type { HeldEventKind } from '../scenario/types';
 import type { RunView } from '../session/types';
 import type { NetworkRules } from './networkRules';
-import { UNTOUCHED, withRules } from './networkRules';
+import { INITIAL_NETWORK_RULES, applyLinkRules } from './networkRules';
 
 /** A value that changes during a run, searchable by time or by event count. */
-export class Track<T> {
+export class TimeSeries<T> {
   private readonly uss: Micros[] = [];
   private readonly events: number[] = [];
   private readonly values: T[] = [];
@@ -30,31 +30,31 @@ export class Track<T> {
 
   /** Returns the value after all events up to and including time `us`. */
   at(us: Micros): T {
-    const count = above(this.uss, us);
+    const count = countAtMost(this.uss, us);
     return count === 0 ? this.initial : (this.values[count - 1] as T);
   }
 
   /** Returns the value after `events` events have been processed. */
   after(events: number): T {
-    const count = above(this.events, events - 1);
+    const count = countAtMost(this.events, events - 1);
     return count === 0 ? this.initial : (this.values[count - 1] as T);
   }
 
   /** Returns the changes made by the first `events` events, in order. */
-  changes(events: number): readonly Change<T>[] {
-    const count = above(this.events, events - 1);
+  changes(events: number): readonly TimedValue<T>[] {
+    const count = countAtMost(this.events, events - 1);
     return this.values.slice(0, count).map((value, at) => ({ us: this.uss[at] as Micros, value }));
   }
 }
 
 /** A value and the time at which it was set. */
-export interface Change<T> {
+export interface TimedValue<T> {
   readonly us: Micros;
   readonly value: T;
 }
 
 /** Counts the entries of a sorted array that are at most `limit`, using binary search. */
-export function above(ascending: readonly number[], limit: number): number {
+export function countAtMost(ascending: readonly number[], limit: number): number {
   let low = 0;
   let high = ascending.length;
   while (low < high) {
@@ -66,7 +66,7 @@ export function above(ascending: readonly number[], limit: number): number {
 }
 
 /** A live node that believes it is the leader. */
-export interface Believer {
+export interface LeaderClaim {
   readonly node: NodeId;
   readonly attempt: Attempt | null;
   /** Index of the event in which the node started to believe that it is the leader. */
@@ -78,64 +78,64 @@ export interface Belief {
   readonly attempt: Attempt | null;
 }
 
-export interface NodeTracks {
-  readonly up: Track<boolean>;
-  readonly paused: Track<boolean>;
+export interface NodeHistory {
+  readonly up: TimeSeries<boolean>;
+  readonly paused: TimeSeries<boolean>;
   /** True from the time the node's disk is wiped until its next crash. */
-  readonly wiped: Track<boolean>;
-  readonly diskStuck: Track<boolean>;
-  readonly role: Track<string>;
-  readonly belief: Track<Belief>;
+  readonly wiped: TimeSeries<boolean>;
+  readonly diskStuck: TimeSeries<boolean>;
+  readonly role: TimeSeries<string>;
+  readonly belief: TimeSeries<Belief>;
 }
 
 /** Fact types that can change whether the nodes agree on a leader. */
-const TURNING: readonly Fact['fact'][] = ['belief', 'up', 'crashed', 'paused', 'resumed'];
+const AGREEMENT_FACTS: readonly Fact['fact'][] = ['belief', 'up', 'crashed', 'paused', 'resumed'];
 
 /** Fact types after which a new attempt may end differently from the previous one. */
-const FRESH: readonly Fact['fact'][] = [
+const RETRY_RESET_FACTS: readonly Fact['fact'][] = [
   ...(['seated', 'unseated', 'links', 'up', 'crashed', 'paused', 'resumed', 'clock'] as const),
 ];
 
-const NOBODY: Belief = { leader: null, attempt: null };
+const NO_LEADER: Belief = { leader: null, attempt: null };
 
-function freshTracks(): NodeTracks {
+function createNodeHistory(): NodeHistory {
   return {
-    up: new Track(true),
-    paused: new Track(false),
-    wiped: new Track(false),
-    diskStuck: new Track(false),
-    role: new Track(''),
-    belief: new Track(NOBODY),
+    up: new TimeSeries(true),
+    paused: new TimeSeries(false),
+    wiped: new TimeSeries(false),
+    diskStuck: new TimeSeries(false),
+    role: new TimeSeries(''),
+    belief: new TimeSeries(NO_LEADER),
   };
 }
 
 /** The time series of a run's cluster and node state. Obtain an instance with `getRunHistory`. */
-export class Chronicle {
-  readonly seats = new Track<readonly Seat[]>([]);
-  readonly believers = new Track<readonly Believer[]>([]);
+export class RunHistory {
+  readonly seats = new TimeSeries<readonly Leadership[]>([]);
+  readonly believers = new TimeSeries<readonly LeaderClaim[]>([]);
   /** The directed network links that are down. */
-  readonly cuts = new Track<ReadonlySet<LinkName>>(new Set());
-  readonly rules = new Track<NetworkRules>(UNTOUCHED);
+  readonly cuts = new TimeSeries<ReadonlySet<LinkName>>(new Set());
+  readonly rules = new TimeSeries<NetworkRules>(INITIAL_NETWORK_RULES);
   /** The kinds of events that are on hold. */
-  readonly holding = new Track<readonly HeldKind[]>([]);
+  readonly holding = new TimeSeries<readonly HeldEventKind[]>([]);
   /**
    * True while all live, unpaused candidates that are cluster members believe in the same leader.
    */
-  readonly agreed = new Track<boolean>(false);
+  readonly agreed = new TimeSeries<boolean>(false);
   /**
    * The most attempts that any one node has started under an established leader, counted since the
    * last leadership change, fault or repair.
    */
-  readonly idleTries = new Track<number>(0);
+  readonly futileAttempts = new TimeSeries<number>(0);
   /** Event index of each attempt that was started, in ascending order. */
   readonly attemptEvents: number[] = [];
   readonly attemptKeys: Attempt[] = [];
-  private readonly nodes = new Map<NodeId, NodeTracks>();
+  private readonly nodes = new Map<NodeId, NodeHistory>();
   private readonly candidates: ReadonlySet<NodeId>;
   private readonly factEvents: number[] = [];
-  private seated: readonly Seat[] = [];
-  private believing: readonly Believer[] = [];
-  private readonly tries = new Map<NodeId, number>();
+  private seated: readonly Leadership[] = [];
+  private currentClaims: readonly LeaderClaim[] = [];
+  private readonly attemptsByNode = new Map<NodeId, number>();
 
   constructor(
     private readonly run: RunView,
@@ -153,13 +153,13 @@ export class Chronicle {
     return this.factEvents.length;
   }
 
-  node(id: NodeId): NodeTracks {
-    let tracks = this.nodes.get(id);
-    if (tracks === undefined) {
-      tracks = freshTracks();
-      this.nodes.set(id, tracks);
+  node(id: NodeId): NodeHistory {
+    let nodeHistory = this.nodes.get(id);
+    if (nodeHistory === undefined) {
+      nodeHistory = createNodeHistory();
+      this.nodes.set(id, nodeHistory);
     }
-    return tracks;
+    return nodeHistory;
   }
 
   /** Returns true if the link from `from` to `to` is up after `events` events. */
@@ -171,11 +171,11 @@ export class Chronicle {
    * Counts the live candidates that are connected to `node` in both directions, including `node`
    * itself.
    */
-  reach(node: NodeId, events: number): number {
+  countReachable(node: NodeId, events: number): number {
     let count = 0;
     for (const id of this.candidates) {
-      const isNear = this.linked(node, id, events) && this.linked(id, node, events);
-      if (isNear && this.node(id).up.after(events)) count++;
+      const isConnected = this.linked(node, id, events) && this.linked(id, node, events);
+      if (isConnected && this.node(id).up.after(events)) count++;
     }
     return count;
   }
@@ -183,13 +183,13 @@ export class Chronicle {
   /** Counts the facts recorded before time `us`. */
   factsBefore(us: Micros): number {
     const events = this.run.trace.countAt(us - 1);
-    return above(this.factEvents, events - 1);
+    return countAtMost(this.factEvents, events - 1);
   }
 
   /** Returns the facts of the events in [from, to). */
   factsIn(from: number, to: number): readonly Fact[] {
-    const first = above(this.factEvents, from - 1);
-    return this.run.facts.slice(first, above(this.factEvents, to - 1));
+    const first = countAtMost(this.factEvents, from - 1);
+    return this.run.facts.slice(first, countAtMost(this.factEvents, to - 1));
   }
 
   /**
@@ -197,14 +197,14 @@ export class Chronicle {
    * leadership or links.
    */
   hasFacts(event: number): boolean {
-    return this.factEvents[above(this.factEvents, event - 1)] === event;
+    return this.factEvents[countAtMost(this.factEvents, event - 1)] === event;
   }
 
   /** Counts the distinct attempts started by the events in [from, to). */
   attemptsIn(from: number, to: number): number {
     const keys = new Set<Attempt>();
-    const last = above(this.attemptEvents, to - 1);
-    for (let i = above(this.attemptEvents, from - 1); i < last; i++) {
+    const last = countAtMost(this.attemptEvents, to - 1);
+    for (let i = countAtMost(this.attemptEvents, from - 1); i < last; i++) {
       keys.add(this.attemptKeys[i] as Attempt);
     }
     return keys.size;
@@ -216,28 +216,28 @@ export class Chronicle {
     for (let i = this.factEvents.length; i < facts.length; i++) {
       const fact = facts[i] as Fact;
       this.add(fact);
-      if (TURNING.includes(fact.fact)) this.agreed.push(fact, this.agree());
-      this.countTries(fact);
+      if (AGREEMENT_FACTS.includes(fact.fact)) this.agreed.push(fact, this.hasAgreement());
+      this.countAttempts(fact);
     }
   }
 
-  private countTries(fact: Fact): void {
+  private countAttempts(fact: Fact): void {
     if (fact.fact === 'attempt' && this.seated.length > 0) {
-      const count = (this.tries.get(fact.node) ?? 0) + 1;
-      this.tries.set(fact.node, count);
-      if (count > this.idleTries.last) this.idleTries.push(fact, count);
-    } else if (FRESH.includes(fact.fact) && this.tries.size > 0) {
-      this.tries.clear();
-      this.idleTries.push(fact, 0);
+      const count = (this.attemptsByNode.get(fact.node) ?? 0) + 1;
+      this.attemptsByNode.set(fact.node, count);
+      if (count > this.futileAttempts.last) this.futileAttempts.push(fact, count);
+    } else if (RETRY_RESET_FACTS.includes(fact.fact) && this.attemptsByNode.size > 0) {
+      this.attemptsByNode.clear();
+      this.futileAttempts.push(fact, 0);
     }
   }
 
   /** Returns true if a node with this role is not a cluster member. */
   private isOutside(role: string): boolean {
-    return this.run.algorithm.face.roles[role]?.outside === true;
+    return this.run.algorithm.presentation.roles[role]?.outside === true;
   }
 
-  private agree(): boolean {
+  private hasAgreement(): boolean {
     let common: Belief | null = null;
     for (const id of this.candidates) {
       const { up, paused, belief, role } = this.node(id);
@@ -256,7 +256,7 @@ export class Chronicle {
       case 'role':
         return this.node(fact.node).role.push(fact, fact.role);
       case 'belief':
-        return this.believe(fact, fact.node, { leader: fact.leader, attempt: fact.attempt });
+        return this.recordBelief(fact, fact.node, { leader: fact.leader, attempt: fact.attempt });
       case 'attempt':
         this.attemptEvents.push(fact.event);
         this.attemptKeys.push(fact.key);
@@ -269,13 +269,13 @@ export class Chronicle {
         this.node(fact.node).paused.push(fact, false);
         this.node(fact.node).wiped.push(fact, false);
         this.node(fact.node).role.push(fact, '');
-        return this.believe(fact, fact.node, NOBODY);
+        return this.recordBelief(fact, fact.node, NO_LEADER);
       case 'paused':
         return this.node(fact.node).paused.push(fact, true);
       case 'resumed':
         return this.node(fact.node).paused.push(fact, false);
       case 'seated': {
-        const seat: Seat = { node: fact.node, attempt: fact.attempt, sinceUs: fact.us };
+        const seat: Leadership = { node: fact.node, attempt: fact.attempt, sinceUs: fact.us };
         this.seated = [...this.seated, seat];
         return this.seats.push(fact, this.seated);
       }
@@ -287,7 +287,7 @@ export class Chronicle {
       case 'links':
         return this.cuts.push(fact, fact.cuts);
       case 'rules':
-        return this.rules.push(fact, withRules(this.rules.last, fact));
+        return this.rules.push(fact, applyLinkRules(this.rules.last, fact));
       case 'blocks':
         return this.rules.push(fact, { ...this.rules.last, blocked: fact.blocked });
       case 'wiped':
@@ -304,34 +304,34 @@ export class Chronicle {
     }
   }
 
-  private believe(fact: Fact, node: NodeId, belief: Belief): void {
+  private recordBelief(fact: Fact, node: NodeId, belief: Belief): void {
     this.node(node).belief.push(fact, belief);
-    const others = this.believing.filter((believer) => believer.node !== node);
+    const others = this.currentClaims.filter((claim) => claim.node !== node);
     const isLeader = belief.leader === node;
-    if (!isLeader && others.length === this.believing.length) return;
-    this.believing = isLeader
+    if (!isLeader && others.length === this.currentClaims.length) return;
+    this.currentClaims = isLeader
       ? [...others, { node, attempt: belief.attempt, since: fact.event }]
       : others;
-    this.believers.push(fact, this.believing);
+    this.believers.push(fact, this.currentClaims);
   }
 }
 
-const chronicles = new WeakMap<RunView, Chronicle>();
+const historyCache = new WeakMap<RunView, RunHistory>();
 
 /**
  * Returns the history of a run up to its frontier. Cheap if the run has not grown since the last
  * call.
  */
-export function chronicleOf(run: RunView): Chronicle {
-  let chronicle = chronicles.get(run);
+export function getRunHistory(run: RunView): RunHistory {
+  let history = historyCache.get(run);
   const isStale =
-    chronicle === undefined ||
-    chronicle.revision !== run.revision ||
-    chronicle.length > run.facts.length;
-  if (chronicle === undefined || isStale) {
-    chronicle = new Chronicle(run, run.revision);
-    chronicles.set(run, chronicle);
+    history === undefined ||
+    history.revision !== run.revision ||
+    history.length > run.facts.length;
+  if (history === undefined || isStale) {
+    history = new RunHistory(run, run.revision);
+    historyCache.set(run, history);
   }
-  if (chronicle.length < run.facts.length) chronicle.extend();
-  return chronicle;
+  if (history.length < run.facts.length) history.extend();
+  return history;
 }

@@ -3,190 +3,190 @@
  * partitioned, or why nothing happened. Immediate consequences are mentioned only if they change
  * the leader.
  */
-import { MISSED } from '../engine/missed';
+import { SKIP_REASONS } from '../engine/missed';
 import type { NodeId, Phrase, Micros } from '../engine/protocol';
-import type { Deed } from '../scenario/types';
+import type { CommandAction } from '../scenario/types';
 import type { RunView } from '../session/types';
-import { attemptPhrase } from './attempts';
-import { BEATS, told } from './beat';
-import type { Told } from './beat';
-import { chronicleOf } from './chronicle';
-import { choose, clock, hold, oneMessage, setting, several } from './manualPhrase';
-import { sidesOf } from '../lib/groups';
-import { newBelievers } from './happening';
-import type { CommandFact, Happening } from './happening';
-import { rivalsAfter } from './rivals';
-import { list, listWithCommas, phrase, time, word } from './words';
+import { createAttemptPhrase } from './attempts';
+import { KEY_EVENT_KINDS, createKeyEventDescription } from './beat';
+import type { KeyEventDescription } from './beat';
+import { getRunHistory } from './chronicle';
+import { describeChooseCommand, describeClockCommand, describeHoldCommand, describeMessageCommand, describeSetCommand, createPhraseForNodes } from './manualPhrase';
+import { getPartitionSides } from '../lib/groups';
+import { findNewLeaderClaims } from './happening';
+import type { CommandFact, FactSummary } from './happening';
+import { describeLeaderConflict } from './rivals';
+import { formatNameList, formatCommaList, createNarrationPhrase, formatSimulationTime, markAsTranslationKey } from './words';
 
 /** Describes a command that has fired, including one that had no effect. */
-export function tellCommand(run: RunView, command: CommandFact, happening: Happening): Told {
+export function describeCommand(run: RunView, command: CommandFact, summary: FactSummary): KeyEventDescription {
   const { deed, targets } = command;
-  if (command.effect === 'missed') return told('missed', [], phrase(`missed.${command.why}`));
-  const refusals = happening.refusals.filter(({ index }) => index === command.index);
+  if (command.effect === 'missed') return createKeyEventDescription('missed', [], createNarrationPhrase(`missed.${command.why}`));
+  const refusals = summary.refusals.filter(({ index }) => index === command.index);
   const [refusal] = refusals;
   if (refusal !== undefined && refusals.length === targets.length) {
-    const why = MISSED[refusal.why].brief;
-    return told('missed', targets, phrase('refused', { node: list(targets), why }));
+    const why = SKIP_REASONS[refusal.why].brief;
+    return createKeyEventDescription('missed', targets, createNarrationPhrase('refused', { node: formatNameList(targets), why }));
   }
   switch (deed.do) {
     case 'crash':
     case 'wipe':
       if (deed.do === 'wipe' && deed.keep !== undefined) {
-        const kind = happening.crashed.length > 0 ? 'crash' : 'wipe';
-        return told(
+        const kind = summary.crashed.length > 0 ? 'crash' : 'wipe';
+        return createKeyEventDescription(
           kind,
           targets,
-          several('wipeKeep', targets, { kept: listWithCommas(deed.keep) }),
+          createPhraseForNodes('wipeKeep', targets, { kept: formatCommaList(deed.keep) }),
         );
       }
-      return fallen(run, 'how' in deed ? deed.how : deed.do, targets, happening);
+      return describeCrash(run, 'how' in deed ? deed.how : deed.do, targets, summary);
     case 'restart':
-      return restart(run, targets, happening);
+      return describeRestart(run, targets, summary);
     case 'pause':
-      return told('pause', targets, pause(targets, deed));
+      return createKeyEventDescription('pause', targets, describePause(targets, deed));
     case 'resume':
-      return told('resume', targets, several('resume', targets));
+      return createKeyEventDescription('resume', targets, createPhraseForNodes('resume', targets));
     case 'clock':
-      return told('clock', targets, clock(deed, targets));
+      return createKeyEventDescription('clock', targets, describeClockCommand(deed, targets));
     case 'partition':
-      return told('partition', targets, split(targets, happening));
+      return createKeyEventDescription('partition', targets, describePartition(targets, summary));
     case 'heal':
-      return told('heal', [], phrase('heal'));
+      return createKeyEventDescription('heal', [], createNarrationPhrase('heal'));
     case 'cut':
     case 'join':
-      return told(deed.do, targets, links(deed, targets, happening));
+      return createKeyEventDescription(deed.do, targets, describeLinkChange(deed, targets, summary));
     case 'block':
     case 'unblock':
-      return told(deed.do, targets, phrase(deed.do, { types: list(deed.types) }));
+      return createKeyEventDescription(deed.do, targets, createNarrationPhrase(deed.do, { types: formatNameList(deed.types) }));
     case 'timeout':
-      return timeout(run, deed, targets, happening);
+      return describeTimeout(run, deed, targets, summary);
     case 'request':
-      return told('request', targets, request(deed, targets));
+      return createKeyEventDescription('request', targets, describeRequest(deed, targets));
     case 'act':
-      return told('act', targets, act(run, deed, targets));
+      return createKeyEventDescription('act', targets, describeAction(run, deed, targets));
     default:
-      return tellHand(run, deed, command);
+      return describeManualCommand(run, deed, command);
   }
 }
 
 /**
  * Describes commands that target a single message, change settings, or control the order of events.
  */
-function tellHand(
+function describeManualCommand(
   run: RunView,
-  deed: Deed & { do: 'drop' | 'duplicate' | 'delay' | 'deliver' | 'set' | HoldWord },
+  deed: CommandAction & { do: 'drop' | 'duplicate' | 'delay' | 'deliver' | 'set' | HoldCommandName },
   command: CommandFact,
-): Told {
+): KeyEventDescription {
   const { targets } = command;
   switch (deed.do) {
     case 'drop':
     case 'duplicate':
     case 'delay':
     case 'deliver':
-      return told(deed.do, targets, oneMessage(run, deed, command));
+      return createKeyEventDescription(deed.do, targets, describeMessageCommand(run, deed, command));
     case 'set':
-      return told('set', 'link' in deed || 'disk' in deed ? targets : [], setting(deed, targets));
+      return createKeyEventDescription('set', 'link' in deed || 'disk' in deed ? targets : [], describeSetCommand(deed, targets));
     case 'hold':
-      return told('hold', deed.nodes === undefined ? [] : targets, hold(deed, targets));
+      return createKeyEventDescription('hold', deed.nodes === undefined ? [] : targets, describeHoldCommand(deed, targets));
     case 'choose':
-      return told('choose', targets, choose(run, deed, command));
+      return createKeyEventDescription('choose', targets, describeChooseCommand(run, deed, command));
     case 'unhold':
-      return told('unhold', [], phrase('unhold'));
+      return createKeyEventDescription('unhold', [], createNarrationPhrase('unhold'));
   }
 }
 
-type HoldWord = 'hold' | 'choose' | 'unhold';
+type HoldCommandName = 'hold' | 'choose' | 'unhold';
 
 /** Returns the leader that lost its majority through a fault without failing itself, or null. */
-function robbed(happening: Happening): NodeId | null {
-  return happening.unseated.find(({ why }) => why === 'linksLost')?.node ?? null;
+function findLeaderThatLostMajority(summary: FactSummary): NodeId | null {
+  return summary.unseated.find(({ why }) => why === 'linksLost')?.node ?? null;
 }
 
 /**
  * Extends the phrase to name the leader that lost its majority through the fault, if there is one.
  */
-function withRobbed(said: Phrase, happening: Happening): Phrase {
-  const leader = robbed(happening);
-  if (leader === null) return said;
-  return { key: `${said.key}Robs`, values: { ...said.values, leader } };
+function withLostMajority(sentence: Phrase, summary: FactSummary): Phrase {
+  const leader = findLeaderThatLostMajority(summary);
+  if (leader === null) return sentence;
+  return { key: `${sentence.key}Robs`, values: { ...sentence.values, leader } };
 }
 
 /**
  * Describes a crash, power loss or disk wipe. A disk can also be wiped while its node is already
  * down.
  */
-function fallen(
+function describeCrash(
   run: RunView,
   what: 'crash' | 'power' | 'wipe',
   targets: readonly NodeId[],
-  happening: Happening,
-): Told {
+  summary: FactSummary,
+): KeyEventDescription {
   const [node] = targets;
   if (node === undefined || targets.length > 1) {
-    const kind = happening.crashed.length > 0 ? 'crash' : 'wipe';
-    return told(kind, targets, withRobbed(several(what, targets), happening));
+    const kind = summary.crashed.length > 0 ? 'crash' : 'wipe';
+    return createKeyEventDescription(kind, targets, withLostMajority(createPhraseForNodes(what, targets), summary));
   }
-  if (!happening.crashed.includes(node)) return told('wipe', targets, phrase('wipeDown', { node }));
-  const lost = happening.unseated.find((seat) => seat.node === node);
+  if (!summary.crashed.includes(node)) return createKeyEventDescription('wipe', targets, createNarrationPhrase('wipeDown', { node }));
+  const lost = summary.unseated.find((seat) => seat.node === node);
   if (lost !== undefined) {
-    return told('crash', targets, attemptPhrase(run, `${what}Leader`, lost.attempt, { node }));
+    return createKeyEventDescription('crash', targets, createAttemptPhrase(run, `${what}Leader`, lost.attempt, { node }));
   }
-  const thought = happening.before.some((believer) => believer.node === node);
-  if (thought) return told('crash', targets, phrase(`${what}Believer`, { node }));
-  return told('crash', targets, withRobbed(phrase(what, { node }), happening));
+  const wasClaimingLeadership = summary.before.some((claim) => claim.node === node);
+  if (wasClaimingLeadership) return createKeyEventDescription('crash', targets, createNarrationPhrase(`${what}Believer`, { node }));
+  return createKeyEventDescription('crash', targets, withLostMajority(createNarrationPhrase(what, { node }), summary));
 }
 
 /**
  * A restarted node can become the leader immediately if the algorithm lets the highest-ranked node
  * declare itself leader.
  */
-function restart(run: RunView, targets: readonly NodeId[], happening: Happening): Told {
-  const claimant = newBelievers(happening).find(({ node }) => targets.includes(node));
-  const chronicle = chronicleOf(run);
-  const wiped = targets.some((id) => chronicle.node(id).wiped.after(happening.event));
+function describeRestart(run: RunView, targets: readonly NodeId[], summary: FactSummary): KeyEventDescription {
+  const claimant = findNewLeaderClaims(summary).find(({ node }) => targets.includes(node));
+  const history = getRunHistory(run);
+  const wiped = targets.some((id) => history.node(id).wiped.after(summary.event));
   const [node] = targets;
   if (claimant === undefined || node === undefined || targets.length > 1) {
-    const said = wiped ? several('restartWiped', targets) : several('restart', targets);
-    return told('restart', targets, said);
+    const sentence = wiped ? createPhraseForNodes('restartWiped', targets) : createPhraseForNodes('restart', targets);
+    return createKeyEventDescription('restart', targets, sentence);
   }
-  const other = happening.after.find((believer) => believer.node !== node);
+  const other = summary.after.find((claim) => claim.node !== node);
   if (other === undefined) {
     const key = wiped ? 'restartWipedLeads' : 'restartLeads';
-    const said = attemptPhrase(run, key, claimant.attempt, { node });
-    return told('restart', targets, said, BEATS.accepted.gravity);
+    const sentence = createAttemptPhrase(run, key, claimant.attempt, { node });
+    return createKeyEventDescription('restart', targets, sentence, KEY_EVENT_KINDS.accepted.gravity);
   }
-  const said = rivalsAfter(run, happening.until, 'restarts');
-  return told(
+  const sentence = describeLeaderConflict(run, summary.until, 'restarts');
+  return createKeyEventDescription(
     'restart',
     [node, other.node],
-    said ?? phrase('restart', { node }),
-    BEATS.twoLeaders.gravity,
+    sentence ?? createNarrationPhrase('restart', { node }),
+    KEY_EVENT_KINDS.twoLeaders.gravity,
   );
 }
 
-function pause(targets: readonly NodeId[], deed: Deed & { do: 'pause' }): Phrase {
-  if (deed.forMs === undefined) return several('pause', targets);
-  const spoken = several('pauseFor', targets);
+function describePause(targets: readonly NodeId[], deed: CommandAction & { do: 'pause' }): Phrase {
+  if (deed.forMs === undefined) return createPhraseForNodes('pause', targets);
+  const sentence = createPhraseForNodes('pauseFor', targets);
   const us: Micros = Math.round(deed.forMs * 1000);
-  return { ...spoken, values: { ...spoken.values, span: time(us) } };
+  return { ...sentence, values: { ...sentence.values, span: formatSimulationTime(us) } };
 }
 
-function split(targets: readonly NodeId[], happening: Happening): Phrase {
-  const { sides, between } = sidesOf(happening.groups ?? [targets]);
-  const groups = list(sides.map((side) => `[${listWithCommas(side)}]`));
-  const said =
+function describePartition(targets: readonly NodeId[], summary: FactSummary): Phrase {
+  const { sides, between } = getPartitionSides(summary.groups ?? [targets]);
+  const groups = formatNameList(sides.map((side) => `[${formatCommaList(side)}]`));
+  const sentence =
     between.length === 0
-      ? phrase('partition', { groups })
-      : phrase('partitionAround', { groups, between: list(between) });
-  return withRobbed(said, happening);
+      ? createNarrationPhrase('partition', { groups })
+      : createNarrationPhrase('partitionAround', { groups, between: formatNameList(between) });
+  return withLostMajority(sentence, summary);
 }
 
-function links(
-  deed: Deed & { do: 'cut' | 'join' },
+function describeLinkChange(
+  deed: CommandAction & { do: 'cut' | 'join' },
   targets: readonly NodeId[],
-  happening: Happening,
+  summary: FactSummary,
 ): Phrase {
-  const [a, b] = [one(deed.from), one(deed.to)];
+  const [a, b] = [getSingleTarget(deed.from), getSingleTarget(deed.to)];
   const direct = targets.length === 2 && a !== null && b !== null;
   const named = direct && targets.includes(a) && targets.includes(b);
   const base = deed.oneWay === true ? `${deed.do}OneWay` : deed.do;
@@ -198,66 +198,66 @@ function links(
     from.length * to.length > 0 &&
     targets.every((id) => from.includes(id) !== to.includes(id));
   const many = areSides
-    ? phrase('cutSides', { from: list(from), to: list(to) })
-    : phrase(`${deed.do}Some`, { nodes: list(targets) });
-  const said = named ? phrase(base, { from: a, to: b }) : many;
-  return deed.do === 'cut' ? withRobbed(said, happening) : said;
+    ? createNarrationPhrase('cutSides', { from: formatNameList(from), to: formatNameList(to) })
+    : createNarrationPhrase(`${deed.do}Some`, { nodes: formatNameList(targets) });
+  const sentence = named ? createNarrationPhrase(base, { from: a, to: b }) : many;
+  return deed.do === 'cut' ? withLostMajority(sentence, summary) : sentence;
 }
 
-function one(targets: string | readonly string[]): string | null {
+function getSingleTarget(targets: string | readonly string[]): string | null {
   if (typeof targets === 'string') return targets;
   return targets.length === 1 ? (targets[0] ?? null) : null;
 }
 
-function timeout(
+function describeTimeout(
   run: RunView,
-  deed: Deed & { do: 'timeout' },
+  deed: CommandAction & { do: 'timeout' },
   targets: readonly NodeId[],
-  happening: Happening,
-): Told {
+  summary: FactSummary,
+): KeyEventDescription {
   const [node] = targets;
   if (node === undefined || targets.length > 1) {
-    return told('timeout', targets, several('timeout', targets));
+    return createKeyEventDescription('timeout', targets, createPhraseForNodes('timeout', targets));
   }
-  const opened = happening.attempts.find((attempt) => attempt.node === node);
+  const opened = summary.attempts.find((attempt) => attempt.node === node);
   if (opened !== undefined) {
-    return told('timeout', targets, attemptPhrase(run, 'timeoutAttempt', opened.key, { node }));
+    return createKeyEventDescription('timeout', targets, createAttemptPhrase(run, 'timeoutAttempt', opened.key, { node }));
   }
-  const wait = deed.timer === undefined ? undefined : run.algorithm.face.waits[deed.timer];
-  if (deed.timer === undefined) return told('timeout', targets, phrase('timeout', { node }));
-  const timer = wait === undefined ? deed.timer : word(wait.word);
-  return told('timeout', targets, phrase('timeoutNamed', { node, timer }));
+  const wait = deed.timer === undefined ? undefined : run.algorithm.presentation.waits[deed.timer];
+  if (deed.timer === undefined) return createKeyEventDescription('timeout', targets, createNarrationPhrase('timeout', { node }));
+  const timer = wait === undefined ? deed.timer : markAsTranslationKey(wait.word);
+  return createKeyEventDescription('timeout', targets, createNarrationPhrase('timeoutNamed', { node, timer }));
 }
 
 /**
  * Collects the node IDs in an action's arguments, which may be one node, a list, or lists keyed by
  * kind of change.
  */
-function findNames(args: unknown): string[] {
+function findNodeIds(args: unknown): string[] {
   if (typeof args === 'string') return [args];
-  return typeof args === 'object' && args !== null ? Object.values(args).flatMap(findNames) : [];
+  return typeof args === 'object' && args !== null ? Object.values(args).flatMap(findNodeIds) : [];
 }
 
 /** Describes an action sent to a node, naming any other nodes that the action concerns. */
-function act(run: RunView, deed: Deed & { do: 'act' }, targets: readonly NodeId[]): Phrase {
+function describeAction(run: RunView, deed: CommandAction & { do: 'act' }, targets: readonly NodeId[]): Phrase {
   const { action, args = null } = deed;
-  const isAbout = run.algorithm.face.aboutNodes?.[action] !== undefined;
-  const whom = isAbout ? findNames(args) : [];
-  const values = { action: actionWord(run, action) };
-  if (whom.length === 0) return several('act', targets, values);
-  return phrase('actAbout', { node: list(targets), whom: list(whom), ...values });
+  const isAbout = run.algorithm.presentation.aboutNodes?.[action] !== undefined;
+  const subjects = isAbout ? findNodeIds(args) : [];
+  const values = { action: getActionLabel(run, action) };
+  if (subjects.length === 0) return createPhraseForNodes('act', targets, values);
+  return createNarrationPhrase('actAbout', { node: formatNameList(targets), whom: formatNameList(subjects), ...values });
 }
 
 /** Returns the presentation's label for an action, or the raw action name if it has none. */
-function actionWord(run: RunView, action: string): string {
+function getActionLabel(run: RunView, action: string): string {
   const key = `action.${action}`;
-  return run.algorithm.face.texts.en[key] === undefined ? action : word(key);
+  return run.algorithm.presentation.texts.en[key] === undefined ? action : markAsTranslationKey(key);
 }
 
-function request(deed: Deed & { do: 'request' }, targets: readonly NodeId[]): Phrase {
-  const node = list(targets);
+function describeRequest(deed: CommandAction & { do: 'request' }, targets: readonly NodeId[]): Phrase {
+  const node = formatNameList(targets);
   if ('put' in deed.op) {
-    return phrase('requestPut', { node, item: deed.op.put[0], value: deed.op.put[1] });
+    return createNarrationPhrase('requestPut', { node, item: deed.op.put[0], value: deed.op.put[1] });
   }
-  return phrase('requestGet', { node, item: deed.op.get });
+  return createNarrationPhrase('requestGet', { node, item: deed.op.get });
 }

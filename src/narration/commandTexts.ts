@@ -2,7 +2,7 @@
  * English caption templates for commands. Sentences about clocks, link rules and holds are built
  * from clauses. Every combination is generated up front, so that each key used at run time exists.
  */
-import { list } from './words';
+import { formatNameList } from './words';
 
 type Texts = { [key: string]: string };
 
@@ -21,18 +21,18 @@ const JUMPS: { readonly [key: string]: string } = {
 };
 
 /** Turns "runs" and "jumps" into "run" and "jump" for sentences about several clocks. */
-function plural(clause: string): string {
+function pluralizeVerbs(clause: string): string {
   return clause.replace(/\b(run|jump)s\b/g, '$1');
 }
 
-function clockTexts(): Texts {
+function buildClockTexts(): Texts {
   const all: Texts = {};
   for (const [rate, runs] of Object.entries(RATES)) {
     for (const [jump, jumps] of Object.entries(JUMPS)) {
       const clauses = [jumps, runs].filter((text) => text !== '').join(' and ');
-      const said = clauses === '' ? 'is unchanged' : clauses;
-      all[`clock${rate}${jump}`] = `{{node}}'s clock ${said}.`;
-      const many = clauses === '' ? 'are unchanged' : plural(clauses);
+      const sentence = clauses === '' ? 'is unchanged' : clauses;
+      all[`clock${rate}${jump}`] = `{{node}}'s clock ${sentence}.`;
+      const many = clauses === '' ? 'are unchanged' : pluralizeVerbs(clauses);
       all[`clock${rate}${jump}Many`] = `The clocks of {{nodes}} ${many}.`;
     }
   }
@@ -40,7 +40,7 @@ function clockTexts(): Texts {
 }
 
 /** Clauses for the links whose rules change, indexed by the first part of the template key. */
-const PLACES: { readonly [key: string]: string } = {
+const SCOPES: { readonly [key: string]: string } = {
   Network: 'on all links',
   Link: 'between {{from}} and {{to}}',
   LinkOneWay: 'from {{from}} to {{to}}',
@@ -59,7 +59,7 @@ const LOSSES: { readonly [key: string]: string } = {
   '': '',
   Loss: 'are lost {{loss}}% of the time',
 };
-const COPIES: { readonly [key: string]: string } = {
+const DUPLICATIONS: { readonly [key: string]: string } = {
   '': '',
   Copies: 'are duplicated {{duplicate}}% of the time',
 };
@@ -69,17 +69,17 @@ const ORDERS: { readonly [key: string]: string } = {
   Free: 'may be reordered',
 };
 
-function setTexts(): Texts {
+function buildLinkRuleTexts(): Texts {
   const all: Texts = {};
-  for (const [place, where] of Object.entries(PLACES)) {
+  for (const [place, where] of Object.entries(SCOPES)) {
     for (const [delay, delayed] of Object.entries(DELAYS)) {
       for (const [loss, lost] of Object.entries(LOSSES)) {
-        for (const [copy, copied] of Object.entries(COPIES)) {
+        for (const [copy, copied] of Object.entries(DUPLICATIONS)) {
           for (const [order, ordered] of Object.entries(ORDERS)) {
             const clauses = [delayed, lost, copied, ordered].filter((text) => text !== '');
             if (clauses.length === 0) continue;
             const key = `set${place}${delay}${loss}${copy}${order}`;
-            all[key] = `From now on, messages ${where} ${list(clauses)}.`;
+            all[key] = `From now on, messages ${where} ${formatNameList(clauses)}.`;
           }
         }
       }
@@ -99,7 +99,7 @@ const HELD: { readonly [key: string]: string } = {
   MTW: 'messages, timers and disk writes',
 };
 
-function holdTexts(): Texts {
+function buildHoldTexts(): Texts {
   const all: Texts = {};
   for (const [kinds, held] of Object.entries(HELD)) {
     all[`hold${kinds}`] = `From now on, ${held} are held until you release them.`;
@@ -108,7 +108,7 @@ function holdTexts(): Texts {
   return all;
 }
 
-const single: Texts = {
+const advancedCommandTexts: Texts = {
   wipe: '{{node}} crashes and its disk is wiped, so all of its persistent state is lost.',
   wipeMany:
     '{{nodes}} are now down and their disks are wiped, so all of their persistent state is lost.',
@@ -151,7 +151,7 @@ const single: Texts = {
 };
 
 /** Templates for the most common commands. */
-const usual = {
+const basicCommandTexts = {
   crash: '{{node}} crashes.',
   crashMany: '{{nodes}} crash.',
   crashRobs: '{{node}} crashes, so {{leader}} loses its majority.',
@@ -202,21 +202,21 @@ const usual = {
 };
 
 /** Derives the power loss templates from the crash templates. */
-function powerTexts(): Texts {
+function buildPowerLossTexts(): Texts {
   const all: Texts = {};
-  for (const [key, text] of Object.entries(usual)) {
+  for (const [key, text] of Object.entries(basicCommandTexts)) {
     if (!key.startsWith('crash')) continue;
-    const said = text.replace('crashes', 'loses power').replace('crash', 'lose power');
-    all[key.replace('crash', 'power')] = said;
+    const sentence = text.replace('crashes', 'loses power').replace('crash', 'lose power');
+    all[key.replace('crash', 'power')] = sentence;
   }
   return all;
 }
 
 export const commandTexts: { readonly [key: string]: string } = {
-  ...usual,
-  ...powerTexts(),
-  ...single,
-  ...clockTexts(),
-  ...setTexts(),
-  ...holdTexts(),
+  ...basicCommandTexts,
+  ...buildPowerLossTexts(),
+  ...advancedCommandTexts,
+  ...buildClockTexts(),
+  ...buildLinkRuleTexts(),
+  ...buildHoldTexts(),
 };

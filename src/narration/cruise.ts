@@ -5,14 +5,14 @@
  */
 import type { Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { autoPace, eased } from './pace';
-import type { AutoPace } from './pace';
+import { computeAutoSpeed, easeSpeed } from './pace';
+import type { AutoSpeed } from './pace';
 
 /** The subset of a session that Auto playback needs. */
-export type Cruised = RunView & { advanceTo(us: Micros, eventsMax: number): boolean };
+export type AutoPlaybackSession = RunView & { advanceTo(us: Micros, eventsMax: number): boolean };
 
 /** Playback state that the caller carries from one frame to the next. */
-export interface Cruise {
+export interface AutoPlaybackState {
   /** The playhead time, including fractions of a microsecond. */
   readonly exactUs: number;
   /** The current speed, which eases toward the target speed. */
@@ -23,9 +23,9 @@ export interface Cruise {
  * A substep lasts the minimum message delay divided by this number, which limits how much of a
  * message's flight can be skipped.
  */
-const STRIDES_PER_DELAY = 16;
+const SUBSTEPS_PER_DELAY = 16;
 /** Limit on substeps per frame. At the highest speeds a frame is coarse anyway. */
-const STRIDES_MAX = 64;
+const MAX_SUBSTEPS = 64;
 
 /**
  * Advances by `seconds` of wall-clock time, computing at most `eventsMax` events. Returns the new
@@ -33,26 +33,26 @@ const STRIDES_MAX = 64;
  * `advanceTo` to move the playhead with a function that may stop early, and `paceAt` if the speed
  * depends on more than this run.
  */
-export function cruise(
-  session: Cruised,
-  from: Cruise,
+export function advanceAutoPlayback(
+  session: AutoPlaybackSession,
+  from: AutoPlaybackState,
   seconds: number,
   eventsMax: number,
-  advanceTo: Cruised['advanceTo'] = (us, most) => session.advanceTo(us, most),
-  paceAt: typeof autoPace = autoPace,
-): Cruise & { readonly auto: AutoPace; readonly arrived: boolean } {
-  const strideUs = Math.max(1, session.delayUs.min / STRIDES_PER_DELAY);
+  advanceTo: AutoPlaybackSession['advanceTo'] = (us, maxEvents) => session.advanceTo(us, maxEvents),
+  paceAt: typeof computeAutoSpeed = computeAutoSpeed,
+): AutoPlaybackState & { readonly auto: AutoSpeed; readonly arrived: boolean } {
+  const substepUs = Math.max(1, session.delayUs.min / SUBSTEPS_PER_DELAY);
   const eventsEnd = session.playhead.event + eventsMax;
   let { exactUs, msPerSecond } = from;
   let auto = paceAt(session, session.playhead.us);
-  let left = seconds;
+  let secondsLeft = seconds;
   let arrived = true;
-  for (let stride = 1; left > 0 && arrived; stride++) {
+  for (let substep = 1; secondsLeft > 0 && arrived; substep++) {
     const pace = Math.max(msPerSecond, auto.msPerSecond);
-    const span = stride === STRIDES_MAX ? left : Math.min(left, strideUs / (pace * 1000));
-    msPerSecond = eased(msPerSecond, auto.msPerSecond, span);
+    const span = substep === MAX_SUBSTEPS ? secondsLeft : Math.min(secondsLeft, substepUs / (pace * 1000));
+    msPerSecond = easeSpeed(msPerSecond, auto.msPerSecond, span);
     exactUs += msPerSecond * 1000 * span;
-    left -= span;
+    secondsLeft -= span;
     arrived = advanceTo(Math.floor(exactUs), Math.max(1, eventsEnd - session.playhead.event));
     auto = paceAt(session, session.playhead.us);
   }

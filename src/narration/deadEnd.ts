@@ -5,52 +5,52 @@
  */
 import type { NodeId, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { chronicleOf } from './chronicle';
+import { getRunHistory } from './chronicle';
 import type { DeadEnd } from './lacking';
-import { hanging, lacking, lastToFall } from './lacking';
-import { leadsBy } from './standing';
-import { isRoutine } from './story';
-import { list, phrase } from './words';
+import { findNodeBlockedOnDisk, findMissingQuorum, findLastCrashedNode } from './lacking';
+import { explainWhyNodeLeads } from './standing';
+import { isRoutineMessage } from './story';
+import { formatNameList, createNarrationPhrase } from './words';
 
 export type { DeadEnd } from './lacking';
 
 /** Number of failed attempts within one election after which the election counts as a dead end. */
-export const TRIES_MANY = 8;
+export const DEAD_END_ATTEMPT_COUNT = 8;
 
 /** Commands that repair a fault. While one is still scheduled, the cluster is not stuck. */
-const MENDING: ReadonlySet<string> = new Set(['restart', 'resume', 'heal', 'join', 'unblock']);
+const REPAIR_COMMANDS: ReadonlySet<string> = new Set(['restart', 'resume', 'heal', 'join', 'unblock']);
 
 /** Returns the dead end at the playhead, or null if the cluster may still recover. */
-export function deadEnd(run: RunView): DeadEnd | null {
-  return over(run) ?? stuck(run);
+export function findDeadEnd(run: RunView): DeadEnd | null {
+  return findRunEnd(run) ?? findStuckCluster(run);
 }
 
 /** Returns true if the dead end is only the scenario reaching its end time. */
-export const isOver = (end: DeadEnd): boolean => end.phrase.key === phrase('endUntil').key;
+export const isScenarioEnd = (end: DeadEnd): boolean => end.phrase.key === createNarrationPhrase('endUntil').key;
 
-function over(run: RunView): DeadEnd | null {
+function findRunEnd(run: RunView): DeadEnd | null {
   const { ended, playhead, trace } = run;
   if (ended === null || playhead.event < trace.length) return null;
   switch (ended.reason) {
     case 'until':
       if (playhead.us < ended.us) return null;
-      return { phrase: phrase('endUntil'), wayOn: 'replay' };
+      return { phrase: createNarrationPhrase('endUntil'), remedy: 'replay' };
     case 'quiet':
-      return stuck(run) ?? waitsFor(run) ?? { phrase: lasting(run), wayOn: 'replay' };
+      return findStuckCluster(run) ?? findAwaitedRepair(run) ?? { phrase: describeFinalState(run), remedy: 'replay' };
     case 'held': {
       // Held events of a node that has since crashed will never happen, even if released.
       const waits = run.pending().some(({ held }) => held);
-      const way = waits ? null : stuck(run);
-      return way ?? { phrase: phrase('endHeld'), wayOn: 'unhold' };
+      const way = waits ? null : findStuckCluster(run);
+      return way ?? { phrase: createNarrationPhrase('endHeld'), remedy: 'unhold' };
     }
     case 'guardInstant':
-      return { phrase: phrase('endGuardInstant'), wayOn: 'newSeed' };
+      return { phrase: createNarrationPhrase('endGuardInstant'), remedy: 'newSeed' };
     case 'guardEvents':
-      return { phrase: phrase('endGuardEvents'), wayOn: 'newSeed' };
+      return { phrase: createNarrationPhrase('endGuardEvents'), remedy: 'newSeed' };
     case 'guardMessages':
-      return { phrase: phrase('endGuardMessages'), wayOn: 'newSeed' };
+      return { phrase: createNarrationPhrase('endGuardMessages'), remedy: 'newSeed' };
     case 'error':
-      return { phrase: phrase('endError', { detail: ended.detail }), wayOn: 'newSeed' };
+      return { phrase: createNarrationPhrase('endError', { detail: ended.detail }), remedy: 'newSeed' };
   }
 }
 
@@ -58,65 +58,65 @@ function over(run: RunView): DeadEnd | null {
  * Detects that there is no leader because the nodes are waiting for a crashed node, a cut link or a
  * stalled disk.
  */
-function waitsFor(run: RunView): DeadEnd | null {
+function findAwaitedRepair(run: RunView): DeadEnd | null {
   const { world, algorithm } = run;
   const { candidates } = world;
   if (candidates.some((id) => world.node(id).belief.leader === id)) return null;
-  const node = lastToFall(run, downOf(run));
+  const node = findLastCrashedNode(run, getDownCandidates(run));
   if (node !== null) {
-    const own = algorithm.face.awaits?.(world);
+    const own = algorithm.presentation.awaits?.(world);
     if (own?.values?.['node'] === node && !own.until)
-      return { phrase: own, wayOn: 'restart', node };
-    const isRing = algorithm.face.layout === 'ring';
+      return { phrase: own, remedy: 'restart', node };
+    const isRing = algorithm.presentation.layout === 'ring';
     const key = isRing ? 'endRingBroken' : 'endAnswerLost';
-    return { phrase: phrase(key, { node }), wayOn: 'restart', node };
+    return { phrase: createNarrationPhrase(key, { node }), remedy: 'restart', node };
   }
-  return isCut(world) ? { phrase: phrase('endLinkLost'), wayOn: 'heal' } : stuckDisk(run);
+  return hasCutLink(world) ? { phrase: createNarrationPhrase('endLinkLost'), remedy: 'heal' } : findStalledDisk(run);
 }
 
-function stuckDisk(run: RunView): DeadEnd | null {
-  const node = hanging(run);
+function findStalledDisk(run: RunView): DeadEnd | null {
+  const node = findNodeBlockedOnDisk(run);
   return node === undefined
     ? null
-    : { phrase: phrase('endDisk', { node }), wayOn: 'freeDisk', node };
+    : { phrase: createNarrationPhrase('endDisk', { node }), remedy: 'freeDisk', node };
 }
 
 /**
  * Describes a run with no events left, in which the current leaders are final, even if there are
  * several.
  */
-function lasting(run: RunView): Phrase {
+function describeFinalState(run: RunView): Phrase {
   const { world } = run;
-  const { candidates, seats } = world;
+  const { candidates, leaderships } = world;
   const leaders = candidates.filter((id) => world.node(id).belief.leader === id);
   const [node, other] = leaders;
-  if (node === undefined) return phrase('endQuiet');
-  if (leaders.length > 2) return phrase('endQuietMany', { nodes: list(leaders) });
-  if (other !== undefined) return phrase('endQuietTwo', { node, other });
-  const isSeated = seats.some((seat) => seat.node === node);
-  return isSeated ? leadsBy(run, 'endQuietLed', node) : phrase('endQuietBelieved', { node });
+  if (node === undefined) return createNarrationPhrase('endQuiet');
+  if (leaders.length > 2) return createNarrationPhrase('endQuietMany', { nodes: formatNameList(leaders) });
+  if (other !== undefined) return createNarrationPhrase('endQuietTwo', { node, other });
+  const isEstablished = leaderships.some((seat) => seat.node === node);
+  return isEstablished ? explainWhyNodeLeads(run, 'endQuietLed', node) : createNarrationPhrase('endQuietBelieved', { node });
 }
 
-function stuck(run: RunView): DeadEnd | null {
+function findStuckCluster(run: RunView): DeadEnd | null {
   const { world } = run;
-  if (mendsByItself(run)) return null;
-  if (world.seats.length > 0) return stranded(run);
+  if (hasPendingRepair(run)) return null;
+  if (world.leaderships.length > 0) return findStrandedNodes(run);
   const { candidates } = world;
   const live = candidates.filter((id) => world.node(id).up);
-  const node = lastToFall(run, downOf(run));
+  const node = findLastCrashedNode(run, getDownCandidates(run));
   if (live.length === 0 && node !== null) {
-    return { phrase: phrase('endAllDown', { node }), wayOn: 'restart', node };
+    return { phrase: createNarrationPhrase('endAllDown', { node }), remedy: 'restart', node };
   }
-  const awake = live.filter((id) => !world.node(id).paused);
-  const asleep = live.find((id) => world.node(id).paused);
-  if (awake.length === 0 && asleep !== undefined) {
-    return { phrase: phrase('endAllPaused'), wayOn: 'resume', node: asleep };
+  const running = live.filter((id) => !world.node(id).paused);
+  const pausedNode = live.find((id) => world.node(id).paused);
+  if (running.length === 0 && pausedNode !== undefined) {
+    return { phrase: createNarrationPhrase('endAllPaused'), remedy: 'resume', node: pausedNode };
   }
-  return lacking(run) ?? endless(run);
+  return findMissingQuorum(run) ?? findEndlessElection(run);
 }
 
 /** Returns true if the link between any two candidates is down. */
-function isCut({ candidates, linked }: RunView['world']): boolean {
+function hasCutLink({ candidates, linked }: RunView['world']): boolean {
   return candidates.some((a) => candidates.some((b) => a !== b && !linked(a, b)));
 }
 
@@ -124,28 +124,28 @@ function isCut({ candidates, linked }: RunView['world']): boolean {
  * Detects that there is a leader but some nodes will never learn of it by themselves. The
  * algorithm's presentation supplies the reason.
  */
-function stranded(run: RunView): DeadEnd | null {
+function findStrandedNodes(run: RunView): DeadEnd | null {
   const { world, algorithm } = run;
-  const tell = algorithm.face.stranded;
-  if (tell === undefined) return null;
+  const describeStranded = algorithm.presentation.stranded;
+  if (describeStranded === undefined) return null;
   const [leader, other] = world.candidates.filter((id) => world.node(id).belief.leader === id);
   if (leader === undefined || other !== undefined) return null;
-  const isUnderWay = run.flights().some(({ message }) => !isRoutine(run, message));
-  return isUnderWay ? null : tell(world, leader);
+  const hasNotableFlight = run.flights().some(({ message }) => !isRoutineMessage(run, message));
+  return hasNotableFlight ? null : describeStranded(world, leader);
 }
 
-function downOf({ world }: RunView): readonly NodeId[] {
+function getDownCandidates({ world }: RunView): readonly NodeId[] {
   return world.candidates.filter((id) => !world.node(id).up);
 }
 
 /**
  * Returns true if a scheduled command will repair a fault, or a timed pause is still due to end.
  */
-function mendsByItself(run: RunView): boolean {
+function hasPendingRepair(run: RunView): boolean {
   const { event, us } = run.playhead;
   return run.commands.some(({ command, outcome, us: dueUs }) => {
-    const isToCome = outcome === null ? dueUs >= us : outcome.event >= event;
-    if (isToCome) return outcome?.effect !== 'missed' && MENDING.has(command.do);
+    const isPending = outcome === null ? dueUs >= us : outcome.event >= event;
+    if (isPending) return outcome?.effect !== 'missed' && REPAIR_COMMANDS.has(command.do);
     if (command.do !== 'pause' || command.forMs === undefined || outcome === null) return false;
     const isPaused = outcome.targets.some((id) => run.world.node(id).paused);
     return isPaused && outcome.us + Math.round(command.forMs * 1000) >= us;
@@ -157,44 +157,44 @@ function mendsByItself(run: RunView): boolean {
  * show one. Otherwise randomness is blamed last, because a new seed cannot fix a crashed node, a
  * stalled disk, a cut link or a blocked message type.
  */
-function endless(run: RunView): DeadEnd | null {
+function findEndlessElection(run: RunView): DeadEnd | null {
   const { world } = run;
   const { event } = run.playhead;
   const open = run.elections.findLast(({ startEvent }) => startEvent < event);
   if (open === undefined || (open.endEvent !== null && open.endEvent < event)) return null;
   // Count only the attempts made since the last repair.
-  const mended = run.commands.findLast(
+  const lastRepair = run.commands.findLast(
     ({ command, outcome }) =>
-      MENDING.has(command.do) && outcome?.effect !== 'missed' && (outcome?.event ?? event) < event,
+      REPAIR_COMMANDS.has(command.do) && outcome?.effect !== 'missed' && (outcome?.event ?? event) < event,
   );
-  const from = Math.max(open.startEvent, mended?.outcome?.event ?? 0);
-  const { most, rounds, contested } = triesIn(run, from, event);
-  const byMajority = run.algorithm.mandate === 'majority';
+  const from = Math.max(open.startEvent, lastRepair?.outcome?.event ?? 0);
+  const { most, rounds, contested } = countAttempts(run, from, event);
+  const byMajority = run.algorithm.leadershipRule === 'majority';
   // Without majority voting, many nodes normally start attempts at once, so count attempts per
   // node.
   const count = byMajority ? rounds : most;
-  if (count < TRIES_MANY) return null;
-  if (isCut(world)) return { phrase: phrase('endTriesCut', { count }), wayOn: 'heal' };
-  const { blocked } = chronicleOf(run).rules.after(event);
-  if (blocked.length > 0) return { phrase: phrase('endTriesBlocked', { count }), wayOn: 'unblock' };
-  const disk = stuckDisk(run);
+  if (count < DEAD_END_ATTEMPT_COUNT) return null;
+  if (hasCutLink(world)) return { phrase: createNarrationPhrase('endTriesCut', { count }), remedy: 'heal' };
+  const { blocked } = getRunHistory(run).rules.after(event);
+  if (blocked.length > 0) return { phrase: createNarrationPhrase('endTriesBlocked', { count }), remedy: 'unblock' };
+  const disk = findStalledDisk(run);
   if (disk !== null) return disk;
   // Every attempt had several candidates, so the cause is randomness even if some nodes are down.
   if (byMajority && contested === rounds) {
-    return { phrase: phrase('endSplitVotes', { count }), wayOn: 'newSeed' };
+    return { phrase: createNarrationPhrase('endSplitVotes', { count }), remedy: 'newSeed' };
   }
-  const down = downOf(run);
-  const node = lastToFall(run, down);
-  if (node === null) return { phrase: phrase('endTries', { count }), wayOn: 'newSeed' };
-  const said = phrase('endTriesDown', { count, missing: list(down) });
-  return { phrase: said, wayOn: 'restart', node };
+  const down = getDownCandidates(run);
+  const node = findLastCrashedNode(run, down);
+  if (node === null) return { phrase: createNarrationPhrase('endTries', { count }), remedy: 'newSeed' };
+  const sentence = createNarrationPhrase('endTriesDown', { count, missing: formatNameList(down) });
+  return { phrase: sentence, remedy: 'restart', node };
 }
 
 /**
  * Counts the attempts in events [from, to): the most by one node, the distinct attempts, and those
  * started by more than one node.
  */
-function triesIn(
+function countAttempts(
   run: RunView,
   from: number,
   to: number,
@@ -202,7 +202,7 @@ function triesIn(
   const byNode = new Map<NodeId, number>();
   const byKey = new Map<number, number>();
   let most = 0;
-  for (const fact of chronicleOf(run).factsIn(from, to)) {
+  for (const fact of getRunHistory(run).factsIn(from, to)) {
     if (fact.fact !== 'attempt') continue;
     const count = (byNode.get(fact.node) ?? 0) + 1;
     byNode.set(fact.node, count);

@@ -1,7 +1,7 @@
 /** English caption templates for dead ends and for the end of a run. */
 
 /** Templates that explain why a run is stuck. The remedy appears on a button next to the text. */
-const ends = {
+const deadEndTemplates = {
   endAllDown: 'All nodes are down, so there can be no leader until one restarts.',
   endAllPaused: 'All live nodes are paused, so nothing will happen until one resumes.',
   endNodesDown: 'All {{total}} eligible nodes are down, so no leader can be elected.',
@@ -86,7 +86,7 @@ const ends = {
 };
 
 /** Templates for the end of a run, used in key events and on the leader bar. */
-const breaks = {
+const runEndTemplates = {
   endedUntil: 'The scenario has ended.',
   endedQuiet: 'No events remain, so nothing will change from here on.',
   endedHeld: 'All remaining events are on hold.',
@@ -97,4 +97,4 @@ const breaks = {
   endedError: 'The run stopped because of a simulator error: {{detail}}',
 };
 
-export const endTexts: { readonly [key: string]: string } = { ...ends, ...breaks };
+export const deadEndTexts: { readonly [key: string]: string } = { ...deadEndTemplates, ...runEndTemplates };

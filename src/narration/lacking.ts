@@ -5,17 +5,17 @@
  */
 import type { NodeId, Phrase, VoterGroups } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { canTalk, serversOf } from './service';
-import { list, phrase } from './words';
-import type { Values } from './words';
+import { canCommunicate, getCoordinationServers } from './service';
+import { formatNameList, createNarrationPhrase } from './words';
+import type { PhraseValues } from './words';
 
-export type WayOn =
+export type DeadEndRemedy =
   | ('restart' | 'resume' | 'timeout' | 'freeDisk')
   | ('heal' | 'unblock' | 'unhold' | 'newSeed' | 'replay');
 
 export interface DeadEnd {
   readonly phrase: Phrase;
-  readonly wayOn: WayOn;
+  readonly remedy: DeadEndRemedy;
   /**
    * The node that the remedy applies to: the one to restart, resume, time out, or whose disk is
    * stalled.
@@ -27,14 +27,14 @@ export interface DeadEnd {
  * Returns the dead end caused by a missing quorum, or null if enough nodes are available. Call only
  * when there is no established leader.
  */
-export function lacking(run: RunView): DeadEnd | null {
+export function findMissingQuorum(run: RunView): DeadEnd | null {
   const { algorithm } = run;
-  const byMajority = algorithm.mandate === 'majority' || algorithm.quorum === true;
-  return (byMajority ? fewNodes(run) : null) ?? fewServers(run);
+  const byMajority = algorithm.leadershipRule === 'majority' || algorithm.quorum === true;
+  return (byMajority ? findMissingNodeQuorum(run) : null) ?? findMissingServerQuorum(run);
 }
 
 /** A group of nodes that decides by majority, split by availability. */
-interface Assembly {
+interface QuorumStatus {
   readonly total: number;
   readonly needed: number;
   readonly down: readonly NodeId[];
@@ -42,7 +42,7 @@ interface Assembly {
   readonly paused: readonly NodeId[];
 }
 
-function assembly({ world }: RunView, ids: readonly NodeId[]): Assembly {
+function getQuorumStatus({ world }: RunView, ids: readonly NodeId[]): QuorumStatus {
   const live = ids.filter((id) => world.node(id).up);
   return {
     total: ids.length,
@@ -54,7 +54,7 @@ function assembly({ world }: RunView, ids: readonly NodeId[]): Assembly {
 }
 
 /** Returns a candidate that believes it is the leader, unaware that the quorum is missing. */
-function believer({ world }: RunView): NodeId | undefined {
+function findClaimedLeader({ world }: RunView): NodeId | undefined {
   return world.candidates.find((id) => world.node(id).belief.leader === id);
 }
 
@@ -62,97 +62,97 @@ function believer({ world }: RunView): NodeId | undefined {
  * Checks the quorum when the membership has changed or some nodes are not voters. These phrases
  * give no counts.
  */
-function fewVoters(run: RunView, groups: VoterGroups): DeadEnd | null {
+function findMissingVoterQuorum(run: RunView, groups: VoterGroups): DeadEnd | null {
   for (const group of groups) {
-    const { needed, down, live, paused } = assembly(run, group);
-    const node = lastToFall(run, down);
+    const { needed, down, live, paused } = getQuorumStatus(run, group);
+    const node = findLastCrashedNode(run, down);
     if (live.length < needed && node !== null) {
-      const said = phrase('endVotersDown', { missing: list(down) });
-      return { phrase: said, wayOn: 'restart', node };
+      const sentence = createNarrationPhrase('endVotersDown', { missing: formatNameList(down) });
+      return { phrase: sentence, remedy: 'restart', node };
     }
-    const [asleep] = paused;
-    if (live.length - paused.length < needed && asleep !== undefined) {
-      const said = phrase('endVotersPaused', { missing: list(paused) });
-      return { phrase: said, wayOn: 'resume', node: asleep };
+    const [pausedNode] = paused;
+    if (live.length - paused.length < needed && pausedNode !== undefined) {
+      const sentence = createNarrationPhrase('endVotersPaused', { missing: formatNameList(paused) });
+      return { phrase: sentence, remedy: 'resume', node: pausedNode };
     }
-    if (!hasMeeting(run, live, needed)) return { phrase: phrase('endVotersCut'), wayOn: 'heal' };
+    if (!hasConnectedQuorum(run, live, needed)) return { phrase: createNarrationPhrase('endVotersCut'), remedy: 'heal' };
   }
   return null;
 }
 
-function fewNodes(run: RunView): DeadEnd | null {
+function findMissingNodeQuorum(run: RunView): DeadEnd | null {
   const groups = run.algorithm.voters?.(run.world, null) ?? null;
-  if (groups !== null) return fewVoters(run, groups);
-  const { total, needed, down, live, paused } = assembly(run, run.world.candidates);
-  const node = lastToFall(run, down);
-  const leader = believer(run);
-  const told = (key: string, values: Values): Phrase =>
-    leader === undefined ? phrase(key, values) : phrase(`${key}Led`, { ...values, leader });
+  if (groups !== null) return findMissingVoterQuorum(run, groups);
+  const { total, needed, down, live, paused } = getQuorumStatus(run, run.world.candidates);
+  const node = findLastCrashedNode(run, down);
+  const leader = findClaimedLeader(run);
+  const phraseWithLeader = (key: string, values: PhraseValues): Phrase =>
+    leader === undefined ? createNarrationPhrase(key, values) : createNarrationPhrase(`${key}Led`, { ...values, leader });
   if (live.length < needed && node !== null) {
-    const values = { count: live.length, total, needed, missing: list(down) };
+    const values = { count: live.length, total, needed, missing: formatNameList(down) };
     const none =
-      total === 1 ? phrase('endServerDown', { node }) : phrase('endNodesDown', { total });
+      total === 1 ? createNarrationPhrase('endServerDown', { node }) : createNarrationPhrase('endNodesDown', { total });
     return {
-      phrase: live.length === 0 ? none : told('endMajorityDown', values),
-      wayOn: 'restart',
+      phrase: live.length === 0 ? none : phraseWithLeader('endMajorityDown', values),
+      remedy: 'restart',
       node,
     };
   }
-  const [asleep] = paused;
-  const awake = live.length - paused.length;
-  if (awake < needed && asleep !== undefined) {
-    const values = { count: awake, total, needed, missing: list([...down, ...paused]) };
-    return { phrase: told('endMajorityPaused', values), wayOn: 'resume', node: asleep };
+  const [pausedNode] = paused;
+  const runningCount = live.length - paused.length;
+  if (runningCount < needed && pausedNode !== undefined) {
+    const values = { count: runningCount, total, needed, missing: formatNameList([...down, ...paused]) };
+    return { phrase: phraseWithLeader('endMajorityPaused', values), remedy: 'resume', node: pausedNode };
   }
-  if (hasMeeting(run, live, needed)) return null;
-  const said =
+  if (hasConnectedQuorum(run, live, needed)) return null;
+  const sentence =
     down.length > 0 && leader === undefined
-      ? phrase('endMajorityCutDown', { needed, total, missing: list(down) })
-      : told('endMajorityCut', { needed, total });
-  return { phrase: said, wayOn: 'heal' };
+      ? createNarrationPhrase('endMajorityCutDown', { needed, total, missing: formatNameList(down) })
+      : phraseWithLeader('endMajorityCut', { needed, total });
+  return { phrase: sentence, remedy: 'heal' };
 }
 
 /**
  * Returns true if some live node is connected in both directions to `needed` live nodes, including
  * itself.
  */
-function hasMeeting(run: RunView, live: readonly NodeId[], needed: number): boolean {
-  return live.some((id) => live.filter((to) => canTalk(run, id, to)).length >= needed);
+function hasConnectedQuorum(run: RunView, live: readonly NodeId[], needed: number): boolean {
+  return live.some((id) => live.filter((to) => canCommunicate(run, id, to)).length >= needed);
 }
 
-function fewServers(run: RunView): DeadEnd | null {
+function findMissingServerQuorum(run: RunView): DeadEnd | null {
   const { world } = run;
-  const ids = serversOf(run);
+  const ids = getCoordinationServers(run);
   if (ids.length === 0) return null;
-  const { total, needed, down, live, paused } = assembly(run, ids);
-  const leader = believer(run);
-  const told = (key: string, values: Values = {}): Phrase =>
-    leader === undefined ? phrase(key, values) : phrase(`${key}Led`, { ...values, leader });
-  const node = lastToFall(run, down);
+  const { total, needed, down, live, paused } = getQuorumStatus(run, ids);
+  const leader = findClaimedLeader(run);
+  const phraseWithLeader = (key: string, values: PhraseValues = {}): Phrase =>
+    leader === undefined ? createNarrationPhrase(key, values) : createNarrationPhrase(`${key}Led`, { ...values, leader });
+  const node = findLastCrashedNode(run, down);
   if (live.length < needed && node !== null) {
-    const many = { count: live.length, total, needed, missing: list(down) };
+    const many = { count: live.length, total, needed, missing: formatNameList(down) };
     const key = live.length === 0 ? 'endServersGone' : 'endServersDown';
-    const said = total === 1 ? told('endServerDown', { node }) : told(key, many);
-    return { phrase: said, wayOn: 'restart', node };
+    const sentence = total === 1 ? phraseWithLeader('endServerDown', { node }) : phraseWithLeader(key, many);
+    return { phrase: sentence, remedy: 'restart', node };
   }
-  const [asleep] = paused;
-  if (live.length - paused.length < needed && asleep !== undefined) {
-    return { phrase: told('endServerPaused', { node: asleep }), wayOn: 'resume', node: asleep };
+  const [pausedNode] = paused;
+  if (live.length - paused.length < needed && pausedNode !== undefined) {
+    return { phrase: phraseWithLeader('endServerPaused', { node: pausedNode }), remedy: 'resume', node: pausedNode };
   }
-  if (!hasMeeting(run, live, needed)) return { phrase: told('endServersTorn'), wayOn: 'heal' };
+  if (!hasConnectedQuorum(run, live, needed)) return { phrase: phraseWithLeader('endServersTorn'), remedy: 'heal' };
   const { candidates } = world;
-  const isReached = candidates.some((id) => live.some((server) => canTalk(run, id, server)));
+  const isReached = candidates.some((id) => live.some((server) => canCommunicate(run, id, server)));
   if (isReached || !candidates.some((id) => world.node(id).up)) return null;
-  return { phrase: told('endServersCut'), wayOn: 'heal' };
+  return { phrase: phraseWithLeader('endServersCut'), remedy: 'heal' };
 }
 
 /** Returns the first node that is blocked on a write to a stalled disk. */
-export function hanging({ world }: RunView): NodeId | undefined {
+export function findNodeBlockedOnDisk({ world }: RunView): NodeId | undefined {
   return world.ids.find((id) => world.node(id).writingUntilUs === Infinity);
 }
 
 /** Returns the node in `down` that crashed most recently, or null if `down` is empty. */
-export function lastToFall(run: RunView, down: readonly NodeId[]): NodeId | null {
+export function findLastCrashedNode(run: RunView, down: readonly NodeId[]): NodeId | null {
   for (let i = run.facts.length - 1; i >= 0 && down.length > 0; i--) {
     const fact = run.facts[i];
     if (fact === undefined || fact.event >= run.playhead.event) continue;

@@ -3,20 +3,20 @@
  * local clock reaches a deadline.
  */
 import type {
-  Face,
+  Presentation,
   Micros,
   NodeId,
   NodeView,
   TimerView,
-  Until,
+  Deadline,
   WorldView,
 } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { PACES } from './pace';
+import { PLAYBACK_SPEEDS } from './pace';
 
 const MILLION = 1_000_000;
 
-export function timerOf(node: NodeView, name: string, key?: string): TimerView | undefined {
+export function findNodeTimer(node: NodeView, name: string, key?: string): TimerView | undefined {
   return node.timers.find(
     (timer) => timer.name === name && (key === undefined || timer.key === key),
   );
@@ -27,9 +27,9 @@ export function timerOf(node: NodeView, name: string, key?: string): TimerView |
  * if the timer does not exist. The world reflects its last event, so the time since then is
  * subtracted.
  */
-export function leftUs(world: WorldView, us: Micros, until: Until): Micros | null {
+export function getRemainingUs(world: WorldView, us: Micros, until: Deadline): Micros | null {
   if ('timer' in until) {
-    const timer = timerOf(world.node(until.of), until.timer, until.key);
+    const timer = findNodeTimer(world.node(until.of), until.timer, until.key);
     return timer === undefined ? null : timer.dueUs - us;
   }
   const { clock } = world.node(until.clock);
@@ -41,9 +41,9 @@ export function leftUs(world: WorldView, us: Micros, until: Until): Micros | nul
  * Formats a countdown, rounded up so that it stays readable. At the idle playback speed it changes
  * at most five times per second.
  */
-export function remaining({ algorithm, params }: RunView, us: Micros): string {
-  const { routineUs } = algorithm.face.periods(params);
-  const step = PACES.find((one) => one >= routineUs / 5000) ?? 1;
+export function formatRemainingTime({ algorithm, params }: RunView, us: Micros): string {
+  const { routineUs } = algorithm.presentation.periods(params);
+  const step = PLAYBACK_SPEEDS.find((one) => one >= routineUs / 5000) ?? 1;
   const ms = Math.ceil(us / 1000 / step) * step;
   return ms < 1000 ? `${ms} ms` : `${Number((ms / 1000).toFixed(1))} s`;
 }
@@ -52,28 +52,28 @@ export function remaining({ algorithm, params }: RunView, us: Micros): string {
  * Formats the time from the playhead to a deadline. Returns null if there is no deadline or it has
  * passed.
  */
-export function leftIn(run: RunView, until: Until | null): string | null {
-  const us = until === null ? null : leftUs(run.world, run.playhead.us, until);
-  return us === null || us <= 0 ? null : remaining(run, us);
+export function formatTimeUntil(run: RunView, until: Deadline | null): string | null {
+  const us = until === null ? null : getRemainingUs(run.world, run.playhead.us, until);
+  return us === null || us <= 0 ? null : formatRemainingTime(run, us);
 }
 
 /**
  * Finds the node whose timer fires first, with the formatted time left. Returns null if no matching
  * timer is running.
  */
-export function firstDue(
+export function findFirstDueTimer(
   run: RunView,
   ids: readonly NodeId[],
-  counts: (wait: Face['waits'][string]) => boolean,
+  shouldInclude: (wait: Presentation['waits'][string]) => boolean,
 ): { readonly node: NodeId; readonly left: string } | null {
   const { world, algorithm, playhead } = run;
   const [first] = ids
     .flatMap((node) => world.node(node).timers.map(({ name, dueUs }) => ({ node, name, dueUs })))
     .filter(({ name }) => {
-      const wait = algorithm.face.waits[name];
-      return wait?.arc === true && counts(wait);
+      const wait = algorithm.presentation.waits[name];
+      return wait?.arc === true && shouldInclude(wait);
     })
     .sort((a, b) => a.dueUs - b.dueUs);
   const us = (first?.dueUs ?? 0) - playhead.us;
-  return first === undefined || us <= 0 ? null : { node: first.node, left: remaining(run, us) };
+  return first === undefined || us <= 0 ? null : { node: first.node, left: formatRemainingTime(run, us) };
 }

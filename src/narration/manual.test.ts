@@ -7,46 +7,46 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
-import { toy } from '../engine/testing/toy';
-import type { Command, Deed, Scenario } from '../scenario/types';
-import { BEATS, staysMarked } from './beat';
-import { beatsOf } from './beats';
-import type { Beat } from './beat';
-import { captionAt } from './caption';
-import { deadEnd } from './deadEnd';
-import { sentenceOf } from './stepSentence';
-import { falseClaims } from './testing/claims';
-import { Recording, scenarioOf } from './testing/record';
-import { plainly } from './testing/plainly';
-import { say } from './words';
+import { toyAlgorithm } from '../engine/testing/toy';
+import type { Command, CommandAction, Scenario } from '../scenario/types';
+import { KEY_EVENT_KINDS, isSymbolAlwaysShown } from './beat';
+import { getKeyEvents } from './beats';
+import type { KeyEvent } from './beat';
+import { getPlaybackCaption } from './caption';
+import { findDeadEnd } from './deadEnd';
+import { describeStep } from './stepSentence';
+import { findSentenceErrors } from './testing/claims';
+import { RecordedRun, createTestScenario } from './testing/record';
+import { createTestTranslator } from './testing/plainly';
+import { formatPhrase } from './words';
 
-const inWords = plainly(raft.face.texts.en);
-const spoken = (beat: Beat | undefined): string =>
-  beat === undefined ? '' : say(beat.phrase, inWords);
+const translate = createTestTranslator(raft.presentation.texts.en);
+const formatKeyEvent = (keyEvent: KeyEvent | undefined): string =>
+  keyEvent === undefined ? '' : formatPhrase(keyEvent.phrase, translate);
 
-type Given = Deed & { readonly atMs: number };
+type TimedCommand = CommandAction & { readonly atMs: number };
 
-function runOf(commands: readonly Given[], more: Partial<Scenario> = {}): Recording {
-  const seated = { initial: { leader: 'n1' }, untilMs: 3000 };
-  return new Recording(
-    scenarioOf(raft, { ...seated, commands: commands as Command[], ...more }),
+function createRun(commands: readonly TimedCommand[], more: Partial<Scenario> = {}): RecordedRun {
+  const defaults = { initial: { leader: 'n1' }, untilMs: 3000 };
+  return new RecordedRun(
+    createTestScenario(raft, { ...defaults, commands: commands as Command[], ...more }),
     raft,
   );
 }
 
 /** Returns the caption of each command in a run, in order. */
-function said(commands: readonly Given[], more: Partial<Scenario> = {}): readonly string[] {
-  const run = runOf(commands, more).goOn(3e6);
+function getCommandCaptions(commands: readonly TimedCommand[], more: Partial<Scenario> = {}): readonly string[] {
+  const run = createRun(commands, more).runUntil(3e6);
   const events = run.facts.flatMap((fact) => (fact.fact === 'command' ? [fact.event] : []));
-  return beatsOf(run)
+  return getKeyEvents(run)
     .all.filter(({ event, kind }) => events.includes(event) && kind !== 'ended')
-    .map(spoken);
+    .map(formatKeyEvent);
 }
 
 describe("command captions", () => {
   it("describes commands on single messages", () => {
     expect(
-      said([
+      getCommandCaptions([
         { atMs: 1, do: 'drop', message: 'n1>n2#1' },
         { atMs: 1, do: 'duplicate', message: 'n1>n3#1' },
         { atMs: 1, do: 'delay', message: 'n1>n4#1', byMs: 20 },
@@ -62,7 +62,7 @@ describe("command captions", () => {
 
   it("describes clock and disk commands", () => {
     expect(
-      said([
+      getCommandCaptions([
         { atMs: 100, do: 'clock', node: 'n2', ppm: 50_000 },
         { atMs: 110, do: 'clock', node: 'n2', ppm: -100, jumpMs: 1500 },
         { atMs: 120, do: 'clock', node: ['n2', 'n3'], ppm: 0, jumpMs: -7.5 },
@@ -99,7 +99,7 @@ describe("command captions", () => {
   it("describes changes to link rules and parameters", () => {
     const curve = { dist: 'longTail', p50: 5, p99: 90, min: 1 } as const;
     expect(
-      said([
+      getCommandCaptions([
         { atMs: 100, do: 'set', network: { loss: 0.2 } },
         { atMs: 110, do: 'set', network: { delayMs: [20, 30], duplicate: 0.015, fifo: true } },
         { atMs: 120, do: 'set', link: { from: 'n1', to: ['n2'], oneWay: true, fifo: false } },
@@ -118,7 +118,7 @@ describe("command captions", () => {
   });
 
   it("describes holding and releasing events", () => {
-    const spokenOf = said(
+    const captions = getCommandCaptions(
       [
         { atMs: 2, do: 'hold', kinds: ['messages', 'timers'], nodes: ['n2', 'n4'] },
         { atMs: 3, do: 'choose', message: 'n1>n4#1' },
@@ -133,7 +133,7 @@ describe("command captions", () => {
       ],
       { disk: { writeMs: 3 } },
     );
-    expect(spokenOf).toEqual([
+    expect(captions).toEqual([
       'From now on, messages and timers at n2 and n4 are held until you release them.',
       'The AppendEntries message from n1 to n4 is released.',
       'The election timer is no longer on hold at n2 and n4.',
@@ -150,62 +150,62 @@ describe("command captions", () => {
 
 describe("injected faults as key events", () => {
   it("marks a fault on the leader bar and shows it in the caption", () => {
-    const run = runOf([
+    const run = createRun([
       { atMs: 500, do: 'clock', node: 'n2', ppm: 1000 },
       { atMs: 900, do: 'set', network: { loss: 0.5 } },
-    ]).goOn(1e6);
-    const { all } = beatsOf(run);
+    ]).runUntil(1e6);
+    const { all } = getKeyEvents(run);
     const faults = all.filter(({ us }) => us === 5e5 || us === 9e5);
-    expect(faults.map((beat) => [beat.kind, BEATS[beat.kind].sign, staysMarked(beat)])).toEqual([
+    expect(faults.map((keyEvent) => [keyEvent.kind, KEY_EVENT_KINDS[keyEvent.kind].sign, isSymbolAlwaysShown(keyEvent)])).toEqual([
       ['clock', 'fault', true],
       ['set', 'fault', true],
     ]);
-    expect(say(captionAt(run, 5e5, 10).phrase, inWords)).toBe("n2's clock now runs 0.1% fast.");
+    expect(formatPhrase(getPlaybackCaption(run, 5e5, 10).phrase, translate)).toBe("n2's clock now runs 0.1% fast.");
   });
 
   it("counts a disk wipe as a crash only if the node was up", () => {
-    const run = runOf([
+    const run = createRun([
       { atMs: 500, do: 'wipe', node: 'n2' },
       { atMs: 600, do: 'wipe', node: 'n2' },
-    ]).goOn(1e6);
-    const kinds = beatsOf(run).all.filter(({ us }) => us === 5e5 || us === 6e5);
+    ]).runUntil(1e6);
+    const kinds = getKeyEvents(run).all.filter(({ us }) => us === 5e5 || us === 6e5);
     expect(kinds.map(({ kind }) => kind)).toEqual(['crash', 'wipe']);
   });
 });
 
 describe("a run whose remaining events are all on hold", () => {
   it("offers to release the held events", () => {
-    const { untilMs: _open, ...open } = scenarioOf(raft, {
+    const { untilMs: _open, ...open } = createTestScenario(raft, {
       initial: { leader: 'n1' },
       commands: [{ atMs: 5, do: 'hold' }],
     });
-    const run = new Recording(open, raft).goOn(1e7);
+    const run = new RecordedRun(open, raft).runUntil(1e7);
     expect(run.ended?.reason).toBe('held');
-    const end = deadEnd(run);
-    expect(end?.wayOn).toBe('unhold');
-    expect(say(end?.phrase ?? { key: '' }, inWords)).toMatch(
+    const end = findDeadEnd(run);
+    expect(end?.remedy).toBe('unhold');
+    expect(formatPhrase(end?.phrase ?? { key: '' }, translate)).toMatch(
       /on hold\. Nothing will happen until you release one\.$/,
     );
-    expect(spoken(beatsOf(run).all.at(-1))).toMatch(/^All remaining events are on hold\.$/);
+    expect(formatKeyEvent(getKeyEvents(run).all.at(-1))).toMatch(/^All remaining events are on hold\.$/);
   });
 });
 
 describe("a run whose held events can no longer happen", () => {
   it("offers a restart instead of a release", () => {
-    const { untilMs: _open, ...open } = scenarioOf(raft, {
+    const { untilMs: _open, ...open } = createTestScenario(raft, {
       commands: [
         { atMs: 5, do: 'hold', kinds: ['timers'] },
         { atMs: 900, do: 'crash', node: ['n1', 'n2', 'n3', 'n4', 'n5'] },
       ],
     });
-    const run = new Recording(open, raft).goOn(1e7);
+    const run = new RecordedRun(open, raft).runUntil(1e7);
     expect(run.pending()).toEqual([]);
-    expect(deadEnd(run)).toMatchObject({ wayOn: 'restart' });
+    expect(findDeadEnd(run)).toMatchObject({ remedy: 'restart' });
   });
 });
 
 /** Generates random commands to inject into a run. */
-const deed: fc.Arbitrary<object> = fc.oneof(
+const commandArbitrary: fc.Arbitrary<object> = fc.oneof(
   fc.record({
     do: fc.constantFrom('drop', 'duplicate', 'deliver', 'choose'),
     message: fc
@@ -229,58 +229,58 @@ const deed: fc.Arbitrary<object> = fc.oneof(
 
 describe("findSentenceErrors", () => {
   it("detects a false disk wipe, a wrong clock rate, a false release and a wrong message", () => {
-    const spoil = (from: string, to: string): readonly string[] => {
-      const wrong: string[] = [];
-      const commands: readonly Given[] = [
+    const checkWithInjectedError = (from: string, to: string): readonly string[] => {
+      const errors: string[] = [];
+      const commands: readonly TimedCommand[] = [
         { atMs: 1, do: 'drop', message: 'n1>n2#1' },
         { atMs: 5, do: 'clock', node: 'n2', ppm: 500 },
         { atMs: 9, do: 'crash', node: 'n3' },
         { atMs: 10, do: 'hold' },
       ];
-      const seated = { initial: { leader: 'n1' }, commands: commands as Command[] };
-      new Recording(scenarioOf(raft, seated), raft, (step, view) => {
-        const phrase = sentenceOf(step, view);
+      const defaults = { initial: { leader: 'n1' }, commands: commands as Command[] };
+      new RecordedRun(createTestScenario(raft, defaults), raft, (step, view) => {
+        const phrase = describeStep(step, view);
         const key = phrase.key === `narration:${from}` ? `narration:${to}` : phrase.key;
         const values = to === 'values' ? { ...phrase.values, from: 'n2', to: 'n1' } : phrase.values;
-        const spoilt = to === 'values' ? { ...phrase, values } : { ...phrase, key };
-        wrong.push(...falseClaims(spoilt as typeof phrase, step, view));
-      }).goOn(2e4);
-      return wrong;
+        const corrupted = to === 'values' ? { ...phrase, values } : { ...phrase, key };
+        errors.push(...findSentenceErrors(corrupted as typeof phrase, step, view));
+      }).runUntil(2e4);
+      return errors;
     };
-    expect(spoil('nothing', 'nothing')).toEqual([]);
-    expect(spoil('crash', 'wipe').join()).toContain('no disk was emptied');
-    expect(spoil('clockFast', 'clockSlow').join()).toContain('no clock runs slow');
-    expect(spoil('holdMTW', 'unhold').join()).toContain('something is held');
-    expect(spoil('dropMessage', 'values').join()).toContain('another message');
+    expect(checkWithInjectedError('nothing', 'nothing')).toEqual([]);
+    expect(checkWithInjectedError('crash', 'wipe').join()).toContain('no disk was emptied');
+    expect(checkWithInjectedError('clockFast', 'clockSlow').join()).toContain('no clock runs slow');
+    expect(checkWithInjectedError('holdMTW', 'unhold').join()).toContain('something is held');
+    expect(checkWithInjectedError('dropMessage', 'values').join()).toContain('another message');
   });
 });
 
 describe("every event has an accurate sentence in runs with random commands", () => {
   it.each([
     ['raft', raft],
-    ['raft without sentences of its own', { ...raft, face: { ...raft.face, sentences: {} } }],
+    ['raft without sentences of its own', { ...raft, presentation: { ...raft.presentation, sentences: {} } }],
     ['bully', bully],
-    ['the toy', toy],
+    ['the toy', toyAlgorithm],
   ] as readonly (readonly [string, Algorithm])[])('%s', (_, algorithm) => {
-    const commands = fc.array(fc.tuple(fc.integer({ min: 1, max: 900 }), deed), {
+    const commands = fc.array(fc.tuple(fc.integer({ min: 1, max: 900 }), commandArbitrary), {
       minLength: 8,
       maxLength: 25,
     });
     fc.assert(
       fc.property(commands, (list) => {
-        const wrong: string[] = [];
-        const scenario = scenarioOf(algorithm, {
+        const errors: string[] = [];
+        const scenario = createTestScenario(algorithm, {
           disk: { writeMs: [0, 4] },
           commands: list.map(([atMs, what]) => ({ atMs, ...what }) as Command),
         });
-        const run = new Recording(scenario, algorithm, (step, view) => {
-          wrong.push(...falseClaims(sentenceOf(step, view), step, view));
-        }).goOn(1.2e6);
-        for (const { phrase } of beatsOf(run).all) {
-          const text = say(phrase, plainly(algorithm.face.texts.en));
-          if (/[{}\p{Cc}]|narration:|undefined/u.test(text)) wrong.push(text);
+        const run = new RecordedRun(scenario, algorithm, (step, view) => {
+          errors.push(...findSentenceErrors(describeStep(step, view), step, view));
+        }).runUntil(1.2e6);
+        for (const { phrase } of getKeyEvents(run).all) {
+          const text = formatPhrase(phrase, createTestTranslator(algorithm.presentation.texts.en));
+          if (/[{}\p{Cc}]|narration:|undefined/u.test(text)) errors.push(text);
         }
-        expect(wrong).toEqual([]);
+        expect(errors).toEqual([]);
       }),
       { seed: 11, numRuns: 25, endOnFailure: true },
     );

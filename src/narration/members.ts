@@ -4,14 +4,14 @@
  */
 import type { NodeId, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import type { Chronicle } from './chronicle';
+import type { RunHistory } from './chronicle';
 
 /**
  * Returns false if the membership was changed or some nodes are not voters. A quorum is then not a
  * majority of all nodes.
  */
-export function allVote({ algorithm, commands, world }: RunView): boolean {
-  const { aboutNodes } = algorithm.face;
+export function areAllNodesVoters({ algorithm, commands, world }: RunView): boolean {
+  const { aboutNodes } = algorithm.presentation;
   if (aboutNodes === undefined) return true;
   const isChanged = commands.some(
     ({ command, outcome }) =>
@@ -23,12 +23,12 @@ export function allVote({ algorithm, commands, world }: RunView): boolean {
 /**
  * Returns the nodes in `ids` that were cluster members at time `us`, according to their own role.
  */
-export function belonging(
+export function filterClusterMembers(
   { algorithm }: RunView,
-  chronicle: Chronicle,
+  history: RunHistory,
   us: Micros,
   ids: readonly NodeId[],
 ): readonly NodeId[] {
-  const { roles } = algorithm.face;
-  return ids.filter((id) => roles[chronicle.node(id).role.at(us)]?.outside !== true);
+  const { roles } = algorithm.presentation;
+  return ids.filter((id) => roles[history.node(id).role.at(us)]?.outside !== true);
 }

@@ -4,9 +4,9 @@ import type { RunView } from '../session/types';
 import { formatMessageName } from './messageName';
 
 /** Returns the protocol's name for a message, with its key field if it has one. */
-export function messageWord(run: RunView, message: AnyMessage | null): string {
+export function formatCaptionMessageName(run: RunView, message: AnyMessage | null): string {
   if (message === null) return '';
   const { type } = message;
-  const face = run.algorithm.face.messages[type]?.(message);
+  const face = run.algorithm.presentation.messages[type]?.(message);
   return face === undefined ? type : formatMessageName({ type, face });
 }

@@ -2,7 +2,7 @@
  * The link rules and blocked message types that commands have set. The value is accumulated from a
  * run's facts and is immutable: each change creates a new one.
  */
-import type { Blocked, Fact, LinkName } from '../engine/protocol';
+import type { BlockedMessages, Fact, LinkName } from '../engine/protocol';
 import type { LinkRules } from '../scenario/types';
 
 export interface NetworkRules {
@@ -12,10 +12,10 @@ export interface NetworkRules {
   readonly everywhere: LinkRules;
   /** Rules set for individual directed links. */
   readonly links: ReadonlyMap<LinkName, LinkRules>;
-  readonly blocked: readonly Blocked[];
+  readonly blocked: readonly BlockedMessages[];
 }
 
-export const UNTOUCHED: NetworkRules = { everywhere: {}, links: new Map(), blocked: [] };
+export const INITIAL_NETWORK_RULES: NetworkRules = { everywhere: {}, links: new Map(), blocked: [] };
 
 type RulesFact = Extract<Fact, { fact: 'rules' }>;
 
@@ -23,10 +23,10 @@ type RulesFact = Extract<Fact, { fact: 'rules' }>;
  * Returns the network rules after a `rules` fact. Rules set for all links also apply to links that
  * have their own rules.
  */
-export function withRules(now: NetworkRules, { links: named, rules }: RulesFact): NetworkRules {
-  const links = new Map(now.links);
+export function applyLinkRules(current: NetworkRules, { links: named, rules }: RulesFact): NetworkRules {
+  const links = new Map(current.links);
   for (const link of named ?? links.keys()) links.set(link, { ...links.get(link), ...rules });
   return named === null
-    ? { ...now, links, everywhere: { ...now.everywhere, ...rules } }
-    : { ...now, links };
+    ? { ...current, links, everywhere: { ...current.everywhere, ...rules } }
+    : { ...current, links };
 }

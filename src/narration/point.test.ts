@@ -3,161 +3,161 @@
  * key event navigation stops at it, and the scene matches its text.
  */
 import { describe, expect, it } from 'vitest';
-import { part } from '../lib/testing/amount';
+import { sampleTestCases } from '../lib/testing/amount';
 import { loadProperties } from '../properties/registry';
-import { registry } from '../algorithms/registry';
-import { isComplete } from '../algorithms/testing/complete';
-import { library } from '../scenario/library';
-import { pointsOf } from '../scenario/points';
+import { algorithmRegistry } from '../algorithms/registry';
+import { isCompleteAlgorithm } from '../algorithms/testing/complete';
+import { loadScenarioLibrary } from '../scenario/library';
+import { getPresetHighlights } from '../scenario/points';
 import type { Scenario } from '../scenario/types';
 import { buildScene } from '../scene/buildScene';
-import { viewOf } from '../scene/testing/runs';
+import { createTestViewOptions } from '../scene/testing/runs';
 import type { Scene } from '../scene/types';
 import { createSession } from '../session/createSession';
-import { pointEvent } from '../session/point';
+import { findHighlightEvent } from '../session/point';
 import type { Session } from '../session/types';
-import type { Beat } from './beat';
-import { beatsOf, marking, POINT } from './beats';
-import { captionAt } from './caption';
-import { tellPoints } from './point';
-import { captionNow, captionWords } from './spoken';
-import { plainly } from './testing/plainly';
-import { say } from './words';
+import type { KeyEvent } from './beat';
+import { getKeyEvents, highlightHooks, HIGHLIGHT_PHRASE_KEY } from './beats';
+import { getPlaybackCaption } from './caption';
+import { installHighlights } from './point';
+import { getCurrentCaption, formatCaptionText } from './spoken';
+import { createTestTranslator } from './testing/plainly';
+import { formatPhrase } from './words';
 
-tellPoints(pointEvent);
+installHighlights(findHighlightEvent);
 
 /** Highlights are optional, except for the scenarios of complete algorithms and of workloads. */
 const isOptional = (id: string): boolean =>
-  registry.some((entry) => id.startsWith(`${entry.id}/`) && !isComplete(entry.id));
+  algorithmRegistry.some((entry) => id.startsWith(`${entry.id}/`) && !isCompleteAlgorithm(entry.id));
 
-const all = (await library()).filter(({ id, point }) => point !== '' || !isOptional(id));
+const all = (await loadScenarioLibrary()).filter(({ id, point }) => point !== '' || !isOptional(id));
 
 /** How long to play a scenario that has no end time. Every highlight occurs before this. */
-const FAR_MS = 15_000;
+const MAX_PLAY_MS = 15_000;
 
 /** Longer than any caption stays on screen. */
-const AFTERWARDS_US = 2_500_000;
+const FOLLOW_UP_US = 2_500_000;
 
 /**
  * Computes the run until the highlight occurs or the scenario ends. Returns the highlight's event,
  * or -1.
  */
-function playToPoint(session: Session): number {
-  const endUs = (session.scenario.untilMs ?? FAR_MS) * 1000;
-  while (pointEvent(session) < 0 && session.ended === null && session.frontier.us < endUs) {
+function playToHighlight(session: Session): number {
+  const endUs = (session.scenario.untilMs ?? MAX_PLAY_MS) * 1000;
+  while (findHighlightEvent(session) < 0 && session.ended === null && session.frontier.us < endUs) {
     session.computeTo(Math.min(endUs, session.frontier.us + 200_000), Infinity);
   }
-  return pointEvent(session);
+  return findHighlightEvent(session);
 }
 
 /** Returns the playhead position after each move to the next or previous key event. */
-function stops(first: number, step: (events: number) => Beat | null): readonly number[] {
+function collectStops(first: number, step: (events: number) => KeyEvent | null): readonly number[] {
   const places: number[] = [];
-  for (let beat = step(first); beat !== null; beat = step(beat.until)) places.push(beat.until);
+  for (let keyEvent = step(first); keyEvent !== null; keyEvent = step(keyEvent.until)) places.push(keyEvent.until);
   return places;
 }
 
 // Claims that a sentence makes about the scene
 
-interface Seen {
+interface SceneSnapshot {
   readonly scene: Scene;
   /** Send indexes of the rejections that this event sent or received. */
   readonly refusals: readonly number[];
 }
 
-const nodeIn = ({ scene }: Seen, id = '') => scene.nodes.find((node) => node.id === id);
+const findSceneNode = ({ scene }: SceneSnapshot, id = '') => scene.nodes.find((node) => node.id === id);
 
 /**
  * Returns true if the node is drawn with a crown, as the established leader or as a node that
  * believes it is the leader.
  */
-function isCrowned(seen: Seen, id?: string): boolean {
-  const node = nodeIn(seen, id);
+function isCrowned(snapshot: SceneSnapshot, id?: string): boolean {
+  const node = findSceneNode(snapshot, id);
   return node !== undefined && (node.glyph === 'crown' || node.seated);
 }
 
-const crownsOf = (seen: Seen): number =>
-  seen.scene.nodes.filter(({ id }) => isCrowned(seen, id)).length;
+const countCrowns = (snapshot: SceneSnapshot): number =>
+  snapshot.scene.nodes.filter(({ id }) => isCrowned(snapshot, id)).length;
 
-type Holds = (seen: Seen, first?: string, second?: string) => boolean;
+type ScenePredicate = (snapshot: SceneSnapshot, first?: string, second?: string) => boolean;
 
-type Claim = readonly [words: RegExp, holds: Holds];
+type Claim = readonly [words: RegExp, holds: ScenePredicate];
 
 /**
  * Claims about the cluster state, which must hold for as long as the caption is shown. Capture
  * groups are node IDs.
  */
-const STATES: readonly Claim[] = [
+const STATE_CLAIMS: readonly Claim[] = [
   [/(n\d)(?:, which)?(?: alone)? (?:leads|is (?:still )?the (?:leader|master))/g, isCrowned],
   [/(n\d)(?: [^.\d]*?)? (?:becomes|is) the coordinator/g, isCrowned],
   [
     /(?:[Bb]oth )?(n\d) and (n\d) (?:are acting as|both remain) coordinator/g,
-    (seen, one, other) => isCrowned(seen, one) && isCrowned(seen, other),
+    (snapshot, one, other) => isCrowned(snapshot, one) && isCrowned(snapshot, other),
   ],
-  [/(n\d) (?:has crashed|is down)/g, (seen, node) => nodeIn(seen, node)?.up === false],
-  [/(n\d) alone leads/g, (seen) => crownsOf(seen) === 1],
+  [/(n\d) (?:has crashed|is down)/g, (snapshot, node) => findSceneNode(snapshot, node)?.up === false],
+  [/(n\d) alone leads/g, (snapshot) => countCrowns(snapshot) === 1],
   [/(n\d) still believes (?:that it leads|it is the leader)/g, isCrowned],
   [
     /(n\d) and (n\d) both (?:(?:believe that they )?lead|believe they are the (?:leader|master))/g,
-    (seen, one, other) => isCrowned(seen, one) && isCrowned(seen, other),
+    (snapshot, one, other) => isCrowned(snapshot, one) && isCrowned(snapshot, other),
   ],
-  [/[Nn]obody leads|[Tt]here is no (?:leader|master)/g, (seen) => crownsOf(seen) === 0],
-  [/([a-z]\d)(?:, which)? is (?:dead|down)/g, (seen, node) => nodeIn(seen, node)?.up === false],
-  [/(n\d) (?:is paused|sleeps)/g, (seen, node) => nodeIn(seen, node)?.paused === true],
-  [/(n\d) follows (n\d)/g, (seen, node, leader) => nodeIn(seen, node)?.belief === leader],
-  [/([a-z]\d)\b/g, (seen, node) => nodeIn(seen, node) !== undefined],
+  [/[Nn]obody leads|[Tt]here is no (?:leader|master)/g, (snapshot) => countCrowns(snapshot) === 0],
+  [/([a-z]\d)(?:, which)? is (?:dead|down)/g, (snapshot, node) => findSceneNode(snapshot, node)?.up === false],
+  [/(n\d) (?:is paused|sleeps)/g, (snapshot, node) => findSceneNode(snapshot, node)?.paused === true],
+  [/(n\d) follows (n\d)/g, (snapshot, node, leader) => findSceneNode(snapshot, node)?.belief === leader],
+  [/([a-z]\d)\b/g, (snapshot, node) => findSceneNode(snapshot, node) !== undefined],
 ];
 
 /** Claims about what just happened, which must hold in the scene at that time. */
-const EVENTS: readonly Claim[] = [
+const EVENT_CLAIMS: readonly Claim[] = [
   [/(n\d) (?:takes the lead|becomes the leader)/g, isCrowned],
-  [/takes over before n\d has stepped down/g, (seen) => crownsOf(seen) === 2],
-  [/(n\d)[^.:,]* (?:steps down|stops leading)/g, (seen, node) => !isCrowned(seen, node)],
-  [/takes over from (n\d)/g, (seen, node) => !isCrowned(seen, node)],
+  [/takes over before n\d has stepped down/g, (snapshot) => countCrowns(snapshot) === 2],
+  [/(n\d)[^.:,]* (?:steps down|stops leading)/g, (snapshot, node) => !isCrowned(snapshot, node)],
+  [/takes over from (n\d)/g, (snapshot, node) => !isCrowned(snapshot, node)],
   [
     /(n\d) (?:turns|switches) to (n\d)/g,
-    (seen, node, leader) => nodeIn(seen, node)?.belief === leader,
+    (snapshot, node, leader) => findSceneNode(snapshot, node)?.belief === leader,
   ],
   [/refuse[sd]?\b|rejects?\b/g, ({ refusals }) => refusals.length > 0],
 ];
 
 /** Returns the claims in a sentence that the scene contradicts. */
-function lies(
+function findFalseClaims(
   sentence: string,
-  seen: Seen,
-  claims: readonly Claim[] = [...STATES, ...EVENTS],
+  snapshot: SceneSnapshot,
+  claims: readonly Claim[] = [...STATE_CLAIMS, ...EVENT_CLAIMS],
 ): readonly string[] {
   return claims.flatMap(([words, holds]) =>
     [...sentence.matchAll(words)]
-      .filter(([, first, second]) => !holds(seen, first, second))
+      .filter(([, first, second]) => !holds(snapshot, first, second))
       .map(([claim]) => claim),
   );
 }
 
 /** Returns the claims that become false while the caption is still shown at Auto speed. */
-function liesWhileTold(session: Session, beat: Beat, said: string): readonly string[] {
-  const later = session.facts.filter(({ event }) => event >= beat.until);
+function findFalseClaimsWhileShown(session: Session, keyEvent: KeyEvent, text: string): readonly string[] {
+  const later = session.facts.filter(({ event }) => event >= keyEvent.until);
   for (const { event, us } of later) {
-    if (captionAt(session, us, 'auto').beat?.event !== beat.event) break;
+    if (getPlaybackCaption(session, us, 'auto').beat?.event !== keyEvent.event) break;
     session.seekEvent(event + 1);
-    const wrong = lies(said, { scene: sceneOf(session), refusals: [] }, STATES);
+    const wrong = findFalseClaims(text, { scene: buildFullScene(session), refusals: [] }, STATE_CLAIMS);
     if (wrong.length > 0) return wrong;
   }
   return [];
 }
 
-const sceneOf = (session: Session): Scene => buildScene(session, viewOf({ messages: 'all' }));
+const buildFullScene = (session: Session): Scene => buildScene(session, createTestViewOptions({ messages: 'all' }));
 
 /** Captures the current scene and the rejections that the event sent or received. */
-function seenAt(session: Session, event: number): Seen {
-  const { face } = session.algorithm;
+function captureScene(session: Session, event: number): SceneSnapshot {
+  const { presentation } = session.algorithm;
   const isRefusal = (sent: number): boolean => {
     const message = session.message(sent);
-    return face.messages[message.type]?.(message).shape === 'refusal';
+    return presentation.messages[message.type]?.(message).shape === 'refusal';
   };
   const [first, end] = session.trace.event(event).sends;
   const sends = Array.from({ length: end - first }, (_, index) => first + index);
-  const scene = sceneOf(session);
+  const scene = buildFullScene(session);
   const drawn = scene.messages.filter(({ shape }) => shape === 'refusal').map(({ sent }) => sent);
   const received = session.trace.messageOf(event);
   const refusals = [
@@ -167,7 +167,7 @@ function seenAt(session: Session, event: number): Seen {
   return { scene, refusals };
 }
 
-async function opened(id: string, change: Partial<Scenario> = {}): Promise<Session> {
+async function openScenario(id: string, change: Partial<Scenario> = {}): Promise<Session> {
   const loaded = all.find((entry) => entry.id === id)?.load();
   if (loaded?.ok !== true) throw new Error(`${id}: ${JSON.stringify(loaded)}`);
   const { scenario, algorithm } = loaded.value;
@@ -179,54 +179,54 @@ describe("highlights of library scenarios", () => {
   it("defines a highlight for every scenario and for no unknown ones", () => {
     const ids = all.map(({ id }) => id);
     const owners = [...new Set(ids.map((id) => id.slice(0, id.indexOf('/'))))];
-    const told = owners.flatMap((owner) =>
-      Object.keys(pointsOf(owner)).map((example) => `${owner}/${example}`),
+    const highlightIds = owners.flatMap((owner) =>
+      Object.keys(getPresetHighlights(owner)).map((example) => `${owner}/${example}`),
     );
-    expect(new Set(told)).toEqual(new Set(ids));
+    expect(new Set(highlightIds)).toEqual(new Set(ids));
   });
 
-  it.each(part(all).map(({ id }) => id))('%s', async (id) => {
-    const session = await opened(id);
-    const event = playToPoint(session);
+  it.each(sampleTestCases(all).map(({ id }) => id))('%s', async (id) => {
+    const session = await openScenario(id);
+    const event = playToHighlight(session);
     expect(event).toBeGreaterThanOrEqual(0);
 
-    const beat = beatsOf(session).all.find(({ phrase }) => phrase.key === POINT);
-    expect(beat).toBeDefined();
-    const { us, until } = beat!;
+    const keyEvent = getKeyEvents(session).all.find(({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY);
+    expect(keyEvent).toBeDefined();
+    const { us, until } = keyEvent!;
     expect(event).toBeLessThan(until);
     session.seekEvent(until);
-    const { phrase } = captionAt(session, us, 'auto');
-    const said = say(phrase, plainly(session.algorithm.face.texts.en));
-    expect(said).toBe(session.scenario.point?.say);
-    expect(lies(said, seenAt(session, event))).toEqual([]);
+    const { phrase } = getPlaybackCaption(session, us, 'auto');
+    const text = formatPhrase(phrase, createTestTranslator(session.algorithm.presentation.texts.en));
+    expect(text).toBe(session.scenario.point?.say);
+    expect(findFalseClaims(text, captureScene(session, event))).toEqual([]);
 
-    session.computeTo(us + AFTERWARDS_US, Infinity);
-    expect(liesWhileTold(session, beat!, said)).toEqual([]);
+    session.computeTo(us + FOLLOW_UP_US, Infinity);
+    expect(findFalseClaimsWhileShown(session, keyEvent!, text)).toEqual([]);
 
-    const beats = beatsOf(session);
-    expect(marking.said?.(session, until)).toEqual(phrase);
-    expect(stops(0, (events) => beats.next(events))).toContain(until);
-    expect(stops(session.trace.length + 1, (events) => beats.previous(events))).toContain(until);
+    const keyEvents = getKeyEvents(session);
+    expect(highlightHooks.getPhrase?.(session, until)).toEqual(phrase);
+    expect(collectStops(0, (events) => keyEvents.next(events))).toContain(until);
+    expect(collectStops(session.trace.length + 1, (events) => keyEvents.previous(events))).toContain(until);
   });
 });
 
 describe("a highlight", () => {
   it("does not carry over to the next scenario opened in the session", async () => {
-    const session = await opened('bully/short-wait');
-    const event = playToPoint(session);
-    expect(marking.reached?.(session, 0, Infinity)).toBeGreaterThan(event);
-    const next = await opened('raft/old-leader');
+    const session = await openScenario('bully/short-wait');
+    const event = playToHighlight(session);
+    expect(highlightHooks.findReached?.(session, 0, Infinity)).toBeGreaterThan(event);
+    const next = await openScenario('raft/old-leader');
     session.open(next.scenario, next.algorithm);
     session.seekEvent(event + 10);
-    expect(marking.reached?.(session, 0, Infinity)).toBeNull();
+    expect(highlightHooks.findReached?.(session, 0, Infinity)).toBeNull();
   });
 
   it("is shown in full despite conflicting leaders and a short length limit", async () => {
-    const session = await opened('bully/original-split');
-    session.seekEvent(playToPoint(session) + 1);
-    const words = plainly(session.algorithm.face.texts.en);
-    const spoken = captionNow(session, false, 'auto')!;
-    expect(captionWords(session, spoken, (one) => say(one, words), 100)).toBe(
+    const session = await openScenario('bully/original-split');
+    session.seekEvent(playToHighlight(session) + 1);
+    const words = createTestTranslator(session.algorithm.presentation.texts.en);
+    const caption = getCurrentCaption(session, false, 'auto')!;
+    expect(formatCaptionText(session, caption, (one) => formatPhrase(one, words), 100)).toBe(
       session.scenario.point?.say,
     );
   });
@@ -234,23 +234,23 @@ describe("a highlight", () => {
 
 describe("the highlight checks", () => {
   it("detect a highlight that never happens", async () => {
-    const calm = await opened('raft/old-leader', { commands: [] });
-    expect(playToPoint(calm)).toBe(-1);
+    const faultFree = await openScenario('raft/old-leader', { commands: [] });
+    expect(playToHighlight(faultFree)).toBe(-1);
   });
 
   it("detect a claim that becomes false while it is shown", async () => {
-    const session = await opened('bully/short-wait');
-    playToPoint(session);
-    session.computeTo(AFTERWARDS_US, Infinity);
-    const beat = beatsOf(session).all.find(({ phrase }) => phrase.key === POINT);
-    expect(liesWhileTold(session, beat!, 'n3 and n4 both lead')).toEqual(['n3 and n4 both lead']);
+    const session = await openScenario('bully/short-wait');
+    playToHighlight(session);
+    session.computeTo(FOLLOW_UP_US, Infinity);
+    const keyEvent = getKeyEvents(session).all.find(({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY);
+    expect(findFalseClaimsWhileShown(session, keyEvent!, 'n3 and n4 both lead')).toEqual(['n3 and n4 both lead']);
   });
 
   it("reject a false example of every claim", async () => {
-    const session = await opened('bully/slow-answer');
-    const event = playToPoint(session);
+    const session = await openScenario('bully/slow-answer');
+    const event = playToHighlight(session);
     session.seekEvent(event + 1);
-    const seen = seenAt(session, event);
+    const snapshot = captureScene(session, event);
     const wrong = [
       'n1 leads',
       'n3 alone leads',
@@ -270,35 +270,35 @@ describe("the highlight checks", () => {
       'n1 takes the lead',
       'n1 turns to n2',
     ];
-    expect(wrong.filter((sentence) => lies(sentence, seen).length === 0)).toEqual([]);
+    expect(wrong.filter((sentence) => findFalseClaims(sentence, snapshot).length === 0)).toEqual([]);
     // The claim that two leaders overlap is false only in another run.
-    expect(wrong).toHaveLength(STATES.length + EVENTS.length - 1);
-    const alone = await opened('bully/leader-crashes');
-    const won = playToPoint(alone);
+    expect(wrong).toHaveLength(STATE_CLAIMS.length + EVENT_CLAIMS.length - 1);
+    const alone = await openScenario('bully/leader-crashes');
+    const won = playToHighlight(alone);
     alone.seekEvent(won + 1);
-    expect(lies('takes over before n5 has stepped down', seenAt(alone, won))).toHaveLength(1);
-    expect(lies('n3 and n4 both lead, and n5 is dead', seen)).toEqual([]);
+    expect(findFalseClaims('takes over before n5 has stepped down', captureScene(alone, won))).toHaveLength(1);
+    expect(findFalseClaims('n3 and n4 both lead, and n5 is dead', snapshot)).toEqual([]);
   });
 });
 
 describe("after a manual command", () => {
   it("the highlight stays a key event but uses the event's own sentence", async () => {
-    const session = await opened('payments/fenced-bank');
+    const session = await openScenario('payments/fenced-bank');
     session.seekUs(900_000);
     session.act({ do: 'crash', node: 'u1' });
-    const event = playToPoint(session);
-    const beat = beatsOf(session).all.find((one) => one.event <= event && event < one.until);
-    expect(beat?.phrase.key).not.toBe(POINT);
-    const said = say(beat!.phrase, plainly(session.algorithm.face.texts.en));
-    expect(said).toContain('rejects the Charge from n1');
+    const event = playToHighlight(session);
+    const keyEvent = getKeyEvents(session).all.find((one) => one.event <= event && event < one.until);
+    expect(keyEvent?.phrase.key).not.toBe(HIGHLIGHT_PHRASE_KEY);
+    const text = formatPhrase(keyEvent!.phrase, createTestTranslator(session.algorithm.presentation.texts.en));
+    expect(text).toContain('rejects the Charge from n1');
   });
 
   it("a later command replaces the highlight in the caption", async () => {
-    const session = await opened('payments/fenced-bank');
-    session.seekEvent(playToPoint(session) + 1);
+    const session = await openScenario('payments/fenced-bank');
+    session.seekEvent(playToHighlight(session) + 1);
     const { us } = session.playhead;
-    expect(captionAt(session, us, 100).phrase.key).toBe(POINT);
+    expect(getPlaybackCaption(session, us, 100).phrase.key).toBe(HIGHLIGHT_PHRASE_KEY);
     session.act({ do: 'crash', node: 'n1' });
-    expect(captionAt(session, us, 100).beat?.kind).toBe('crash');
+    expect(getPlaybackCaption(session, us, 100).beat?.kind).toBe('crash');
   });
 });

@@ -4,16 +4,16 @@
  */
 import type { Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { BEATS } from './beat';
-import type { Beat } from './beat';
-import { beatsOf, marking, POINT } from './beats';
-import { stepSentence } from './stepSentence';
+import { KEY_EVENT_KINDS } from './beat';
+import type { KeyEvent } from './beat';
+import { getKeyEvents, highlightHooks, HIGHLIGHT_PHRASE_KEY } from './beats';
+import { describeEvent } from './stepSentence';
 
 /**
  * Returns true if a manual command took effect by this event, in which case the scenario's text may
  * no longer be accurate.
  */
-function wasChanged({ commands }: RunView, event: number): boolean {
+function wasChangedByUser({ commands }: RunView, event: number): boolean {
   return commands.some(
     ({ origin, outcome }) =>
       origin === 'hand' && outcome?.effect === 'done' && outcome.event <= event,
@@ -24,13 +24,13 @@ function wasChanged({ commands }: RunView, event: number): boolean {
  * Creates the highlight's key event, either standalone or as a replacement for `host`, the key
  * event that contains it.
  */
-function told(run: RunView, event: number, host: Beat | undefined): Beat {
+function createHighlightKeyEvent(run: RunView, event: number, host: KeyEvent | undefined): KeyEvent {
   const { trace, world, scenario } = run;
-  const say = wasChanged(run, event) ? undefined : scenario.point?.say;
-  const said: Phrase | null = say === undefined ? null : { key: POINT, values: { say } };
-  const { gravity } = BEATS.point;
+  const say = wasChangedByUser(run, event) ? undefined : scenario.point?.say;
+  const sentence: Phrase | null = say === undefined ? null : { key: HIGHLIGHT_PHRASE_KEY, values: { say } };
+  const { gravity } = KEY_EVENT_KINDS.point;
   if (host !== undefined) {
-    return { ...host, phrase: said ?? host.phrase, gravity: Math.max(host.gravity, gravity) };
+    return { ...host, phrase: sentence ?? host.phrase, gravity: Math.max(host.gravity, gravity) };
   }
   const node = world.ids[trace.actorOf(event)] ?? null;
   return {
@@ -41,56 +41,56 @@ function told(run: RunView, event: number, host: Beat | undefined): Beat {
     gravity,
     node,
     nodes: node === null ? [] : [node],
-    phrase: said ?? stepSentence(run, event),
+    phrase: sentence ?? describeEvent(run, event),
   };
 }
 
 /** The last result, cached so that an unchanged highlight keeps its object identity. */
-interface Known {
+interface HighlightCache {
   readonly revision: number;
   readonly event: number;
-  readonly host: Beat | undefined;
-  readonly beat: Beat;
-  readonly among: readonly Beat[];
-  readonly beats: readonly Beat[];
+  readonly host: KeyEvent | undefined;
+  readonly beat: KeyEvent;
+  readonly among: readonly KeyEvent[];
+  readonly beats: readonly KeyEvent[];
 }
 
 /**
  * Enables highlights for all runs. `findHighlightEvent` returns the event that matches the
  * highlight of a run's scenario, or -1.
  */
-export function tellPoints(eventOf: (run: RunView) => number): void {
-  marking.said = (run, events) =>
-    beatsOf(run).all.find(({ until, phrase }) => until === events && phrase.key === POINT)?.phrase;
-  const marked = new WeakMap<RunView, Known>();
-  marking.reached = (run, from, to) => {
+export function installHighlights(findHighlightEvent: (run: RunView) => number): void {
+  highlightHooks.getPhrase = (run, events) =>
+    getKeyEvents(run).all.find(({ until, phrase }) => until === events && phrase.key === HIGHLIGHT_PHRASE_KEY)?.phrase;
+  const caches = new WeakMap<RunView, HighlightCache>();
+  highlightHooks.findReached = (run, from, to) => {
     // Getting the key events also refreshes the cached highlight.
-    if (beatsOf(run).all.length === 0) return null;
-    const beat = marked.get(run)?.beat;
-    const isTold = beat?.phrase.key === POINT && beat.until > from && beat.until <= to;
-    return isTold ? beat.until : null;
+    if (getKeyEvents(run).all.length === 0) return null;
+    const beat = caches.get(run)?.beat;
+    const isReached = beat?.phrase.key === HIGHLIGHT_PHRASE_KEY && beat.until > from && beat.until <= to;
+    return isReached ? beat.until : null;
   };
-  marking.mark = (run, among) => {
-    const event = eventOf(run);
+  highlightHooks.mark = (run, among) => {
+    const event = findHighlightEvent(run);
     if (event < 0) {
       // Drop the cached highlight, which may belong to an earlier scenario or fork of the same
       // session.
-      marked.delete(run);
+      caches.delete(run);
       return among;
     }
     const { revision } = run;
-    const before = marked.get(run);
-    const isSame = before?.revision === revision && before.event === event;
-    if (isSame && before.among === among) return before.beats;
+    const cached = caches.get(run);
+    const isSame = cached?.revision === revision && cached.event === event;
+    if (isSame && cached.among === among) return cached.beats;
     const at = among.findIndex(
       (beat) => beat.kind !== 'broken' && beat.event <= event && event < beat.until,
     );
     const host = among[at];
-    const beat = isSame && before.host === host ? before.beat : told(run, event, host);
+    const beat = isSame && cached.host === host ? cached.beat : createHighlightKeyEvent(run, event, host);
     const next = among.findIndex((one) => one.event > event);
-    const place = next < 0 ? among.length : next;
-    const beats = host === undefined ? among.toSpliced(place, 0, beat) : among.with(at, beat);
-    marked.set(run, { revision, event, host, beat, among, beats });
+    const insertAt = next < 0 ? among.length : next;
+    const beats = host === undefined ? among.toSpliced(insertAt, 0, beat) : among.with(at, beat);
+    caches.set(run, { revision, event, host, beat, among, beats });
     return beats;
   };
 }

@@ -4,7 +4,7 @@
  * that each key used at run time exists.
  */
 
-const HEADS: { readonly [key: string]: string } = {
+const OPENINGS: { readonly [key: string]: string } = {
   takes: '{{node}} becomes the leader',
   restarts: '{{node}} restarts and becomes the leader',
   leads: '{{node}} is the leader',
@@ -28,22 +28,22 @@ const REASONS: { readonly [key: string]: string } = {
   Plain: '',
 };
 
-function combined(): { readonly [key: string]: string } {
+function buildCombinations(): { readonly [key: string]: string } {
   const all: { [key: string]: string } = {};
-  for (const [head, begins] of Object.entries(HEADS)) {
-    for (const [reason, ends] of Object.entries(REASONS)) {
+  for (const [head, openingText] of Object.entries(OPENINGS)) {
+    for (const [reason, reasonText] of Object.entries(REASONS)) {
       const still = 'but {{other}} believes it is still the leader.';
       all[`rivals_${head}_${reason}`] =
-        `${begins}, ${still}${ends.replace('{news}', 'learned of the change')}`;
+        `${openingText}, ${still}${reasonText.replace('{news}', 'learned of the change')}`;
       all[`rivals_${head}_${reason}In`] =
-        `${begins} for {{word}} {{attempt}}, ${still}${ends.replace('{news}', 'seen {{word}} {{attempt}}')}`;
+        `${openingText} for {{word}} {{attempt}}, ${still}${reasonText.replace('{news}', 'seen {{word}} {{attempt}}')}`;
     }
   }
   return all;
 }
 
-export const rivalTexts: { readonly [key: string]: string } = {
-  ...combined(),
+export const leaderConflictTexts: { readonly [key: string]: string } = {
+  ...buildCombinations(),
   rivalsLate: '{{node}} is the leader, but {{other}} now also believes it is the leader.',
   rivalsLateIn:
     '{{node}} is the leader for {{word}} {{attempt}}, but {{other}} now believes it is the leader for an earlier {{word}}.',

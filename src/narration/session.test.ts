@@ -10,97 +10,97 @@ import type { Algorithm } from '../engine/protocol';
 import type { Command } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
-import { beatsOf } from './beats';
-import { captionAt } from './caption';
-import { deadEnd } from './deadEnd';
-import { autoPace } from './pace';
-import { nextStory, previousStory } from './story';
-import { stepSentence } from './stepSentence';
-import { plainly } from './testing/plainly';
-import { say } from './words';
+import { getKeyEvents } from './beats';
+import { getPlaybackCaption } from './caption';
+import { findDeadEnd } from './deadEnd';
+import { computeAutoSpeed } from './pace';
+import { findNextNotableEvent, findPreviousNotableEvent } from './story';
+import { describeEvent } from './stepSentence';
+import { createTestTranslator } from './testing/plainly';
+import { formatPhrase } from './words';
 
 const CRASH: Command = { atMs: 1000, do: 'crash', node: 'leader' };
 
-function open(algorithm: Algorithm, commands: readonly Command[], seed = '1'): Session {
+function openSession(algorithm: Algorithm, commands: readonly Command[], seed = '1'): Session {
   const scenario = { v: 2 as const, algorithm: algorithm.id, nodes: 5, seed, commands };
   return createSession(scenario, algorithm, 0, () => []);
 }
 
-const words = (run: Session, phrase: { key: string }): string =>
-  say(phrase, plainly(run.algorithm.face.texts.en));
+const formatText = (run: Session, phrase: { key: string }): string =>
+  formatPhrase(phrase, createTestTranslator(run.algorithm.presentation.texts.en));
 
 /** Returns the caption, Auto speed and dead end at a time. */
-function told(run: Session, us: number): unknown {
-  return [captionAt(run, us, 'auto').phrase, autoPace(run, us), deadEnd(run)];
+function getNarrationAt(run: Session, us: number): unknown {
+  return [getPlaybackCaption(run, us, 'auto').phrase, computeAutoSpeed(run, us), findDeadEnd(run)];
 }
 
 describe('narration of a session', () => {
   it("is the same whether a time is reached by playing forward or seeking backward", () => {
     for (const algorithm of [raft, bully, ring]) {
-      const run = open(algorithm, [CRASH, { atMs: 1600, do: 'restart', node: 'crashed' }]);
+      const run = openSession(algorithm, [CRASH, { atMs: 1600, do: 'restart', node: 'crashed' }]);
       const forward: unknown[] = [];
       const instants = Array.from({ length: 220 }, (_, i) => 1 + i * 9973);
       for (const us of instants) {
         run.advanceTo(us, 1e6);
-        forward.push(told(run, us));
+        forward.push(getNarrationAt(run, us));
       }
       const backward = instants.toReversed().map((us) => {
         run.seekUs(us);
-        return told(run, us);
+        return getNarrationAt(run, us);
       });
       expect(backward.toReversed()).toEqual(forward);
     }
   });
 
   it("treats a manual fork like a scripted run, and reverts on undo", () => {
-    const run = open(raft, [CRASH]);
+    const run = openSession(raft, [CRASH]);
     run.advanceTo(2e6, 1e6);
-    const before = beatsOf(run).all;
+    const before = getKeyEvents(run).all;
     run.seekUs(1.5e6);
     run.act({ do: 'partition', groups: [['n1', 'n2'], ['rest']] });
     run.advanceTo(3e6, 1e6);
-    const forked = beatsOf(run).all;
-    const hand = run.toScenario().commands ?? [];
-    expect(hand.length).toBe(2);
-    const written = open(raft, hand);
+    const forked = getKeyEvents(run).all;
+    const recordedCommands = run.toScenario().commands ?? [];
+    expect(recordedCommands.length).toBe(2);
+    const written = openSession(raft, recordedCommands);
     written.advanceTo(3e6, 1e6);
-    expect(forked).toEqual(beatsOf(written).all);
+    expect(forked).toEqual(getKeyEvents(written).all);
     expect(forked.some(({ kind, us }) => kind === 'partition' && us === 1.5e6)).toBe(true);
     run.undo();
     run.seekUs(2e6);
-    const undone = beatsOf(run).all.filter(({ us }) => us <= 2e6);
+    const undone = getKeyEvents(run).all.filter(({ us }) => us <= 2e6);
     expect(undone).toEqual(before);
   });
 
   it("gives every event the same sentence on replay as it had live", () => {
     for (const algorithm of [raft, bully]) {
-      const run = open(algorithm, [CRASH]);
+      const run = openSession(algorithm, [CRASH]);
       const live: string[] = [];
       while (run.playhead.us < 1.4e6 && run.stepForward()) {
-        live.push(words(run, stepSentence(run, run.playhead.event - 1)));
+        live.push(formatText(run, describeEvent(run, run.playhead.event - 1)));
       }
-      const again = live.map((_, event) => words(run, stepSentence(run, event)));
+      const again = live.map((_, event) => formatText(run, describeEvent(run, event)));
       expect(again).toEqual(live);
       expect(live.filter((text) => !text.endsWith('.'))).toEqual([]);
     }
   });
 
   it("steps between notable events in a run that has not been narrated yet", () => {
-    const run = open(raft, [CRASH]);
+    const run = openSession(raft, [CRASH]);
     run.seekUs(2e6);
-    const first = nextStory(run, run.trace.countAt(1e6 - 1)) ?? 0;
+    const first = findNextNotableEvent(run, run.trace.countAt(1e6 - 1)) ?? 0;
     expect(run.trace.kind(first - 1)).toBe('command');
-    const vote = nextStory(run, first) ?? 0;
-    expect(words(run, stepSentence(run, vote - 1))).toMatch(/starts an election for term 2\.$/);
-    expect(previousStory(run, vote)).toBe(first);
+    const vote = findNextNotableEvent(run, first) ?? 0;
+    expect(formatText(run, describeEvent(run, vote - 1))).toMatch(/starts an election for term 2\.$/);
+    expect(findPreviousNotableEvent(run, vote)).toBe(first);
   });
 });
 
 describe("key events of Bully", () => {
   it("reports that the highest node takes over on restart while another still leads", () => {
-    const run = open(bully, [CRASH, { atMs: 3000, do: 'restart', node: 'crashed' }]);
+    const run = openSession(bully, [CRASH, { atMs: 3000, do: 'restart', node: 'crashed' }]);
     run.seekUs(4e6);
-    const texts = beatsOf(run).all.map(({ phrase }) => words(run, phrase));
+    const texts = getKeyEvents(run).all.map(({ phrase }) => formatText(run, phrase));
     expect(texts).toContain('n5, the leader, crashes.');
     expect(texts).toContain(
       'n5 restarts and becomes the leader, but n4 believes it is still the leader. n4 has not learned of the change yet.',
@@ -109,16 +109,16 @@ describe("key events of Bully", () => {
 
   it("reports two leaders during a partition and after it heals", () => {
     const groups = [['n4', 'n5'], ['rest']];
-    const run = open(bully, [
+    const run = openSession(bully, [
       { atMs: 1000, do: 'partition', groups },
       { atMs: 3000, do: 'heal' },
     ]);
     run.seekUs(5e6);
-    const texts = beatsOf(run).all.map(({ phrase }) => words(run, phrase));
+    const texts = getKeyEvents(run).all.map(({ phrase }) => formatText(run, phrase));
     expect(texts).toContain(
       'n3 becomes the leader, but n5 believes it is still the leader. n5 has not learned of the change because of the partition.',
     );
-    expect(words(run, captionAt(run, 5e6, 50).phrase)).toBe(
+    expect(formatText(run, getPlaybackCaption(run, 5e6, 50).phrase)).toBe(
       'Split brain: n3 and n5 are both leaders. They are connected, but n5 has not been notified about n3.',
     );
   });

@@ -1,7 +1,7 @@
 /** Legend text for each event symbol on the leader bar. Loaded together with the legend. */
-import type { Sign } from './beat';
+import type { EventSymbol } from './beat';
 
-export const SIGN_MEANINGS: Readonly<Record<Sign, string>> = {
+export const EVENT_SYMBOL_LEGEND: Readonly<Record<EventSymbol, string>> = {
   violation: 'two leaders or a property violation',
   crash: 'a node crashed',
   tear: 'network links were cut',

@@ -5,28 +5,28 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm, Phrase } from '../engine/protocol';
-import { plainly } from './testing/plainly';
-import { say } from './words';
+import { createTestTranslator } from './testing/plainly';
+import { formatPhrase } from './words';
 import type { Scenario } from '../scenario/types';
 import { createSession } from '../session/createSession';
 import type { Session } from '../session/types';
-import { examplesOf } from '../scenario/examples';
-import { captionNow, captionWords, splitSentences } from './spoken';
+import { getAlgorithmPresets } from '../scenario/examples';
+import { getCurrentCaption, formatCaptionText, splitSentences } from './spoken';
 
-function open(algorithm: Algorithm, scenario: Scenario, untilMs: number): Session {
+function openSession(algorithm: Algorithm, scenario: Scenario, untilMs: number): Session {
   const session = createSession(scenario, algorithm, undefined, () => []);
   session.seekUs(untilMs * 1000);
   return session;
 }
 
-function words(session: Session, most: number): string {
-  const inWords = plainly(session.algorithm.face.texts.en);
-  const spoken = captionNow(session, false, 'auto');
-  if (spoken === null) return '';
-  return captionWords(session, spoken, (phrase: Phrase) => say(phrase, inWords), most);
+function getPausedCaption(session: Session, maxLength: number): string {
+  const translate = createTestTranslator(session.algorithm.presentation.texts.en);
+  const caption = getCurrentCaption(session, false, 'auto');
+  if (caption === null) return '';
+  return formatCaptionText(session, caption, (phrase: Phrase) => formatPhrase(phrase, translate), maxLength);
 }
 
-const torn: Scenario = {
+const partitionScenario: Scenario = {
   v: 2,
   algorithm: 'raft',
   nodes: 5,
@@ -35,17 +35,17 @@ const torn: Scenario = {
 };
 
 it("explains why a node is the initial leader", () => {
-  const crash = examplesOf(bully).find(({ id }) => id === 'leader-crashes');
-  const session = open(bully, crash?.scenario as unknown as Scenario, 100);
-  expect(words(session, 400)).toBe('n5 is the initial leader because it has the highest ID.');
+  const crash = getAlgorithmPresets(bully).find(({ id }) => id === 'leader-crashes');
+  const session = openSession(bully, crash?.scenario as unknown as Scenario, 100);
+  expect(getPausedCaption(session, 400)).toBe('n5 is the initial leader because it has the highest ID.');
 });
 
 it('composes at most two sentences, and never puts a node name right after a number', () => {
-  const session = open(raft, torn, 1400);
+  const session = openSession(raft, partitionScenario, 1400);
   let composed = 0;
   for (let event = session.playhead.event; event > 0; event--) {
     session.seekEvent(event);
-    const text = words(session, 400);
+    const text = getPausedCaption(session, 400);
     const { length } = splitSentences(text);
     expect(length, text).toBeLessThanOrEqual(2);
     expect(text).not.toMatch(/\b\d+\. n\d/);
@@ -56,8 +56,8 @@ it('composes at most two sentences, and never puts a node name right after a num
 
 describe("the caption of a paused run with conflicting leaders", () => {
   it('names the leader and explains why the stale leader has not stepped down', () => {
-    const session = open(raft, torn, 2900);
-    const text = words(session, 400);
+    const session = openSession(raft, partitionScenario, 2900);
+    const text = getPausedCaption(session, 400);
     expect(text).toMatch(
       /^n\d is the leader for term \d+, but n\d believes it is still the leader\. /,
     );
@@ -65,20 +65,20 @@ describe("the caption of a paused run with conflicting leaders", () => {
   });
 
   it("replaces a routine event with the conflict when both do not fit", () => {
-    const session = open(raft, torn, 2900);
-    expect(words(session, 120)).toMatch(
+    const session = openSession(raft, partitionScenario, 2900);
+    expect(getPausedCaption(session, 120)).toMatch(
       /^n\d is the leader for term \d+, but n\d believes it is still/,
     );
   });
 
   it("stays within the length limit and always names both leaders", () => {
-    const two = examplesOf(bully).find(({ id }) => id === 'two-leaders');
+    const two = getAlgorithmPresets(bully).find(({ id }) => id === 'two-leaders');
     const scenario = two?.scenario as unknown as Scenario;
-    const session = open(bully, scenario, 6000);
+    const session = openSession(bully, scenario, 6000);
     let both = 0;
     for (let event = session.playhead.event; event > 0; event -= 3) {
       session.seekEvent(event);
-      const text = words(session, 150);
+      const text = getPausedCaption(session, 150);
       const { world } = session;
       const believers = world.candidates.filter((id) => world.node(id).belief.leader === id);
       if (believers.length !== 2) continue;
@@ -90,10 +90,10 @@ describe("the caption of a paused run with conflicting leaders", () => {
   });
 
   it("does not repeat the conflict when the event sentence already describes it", () => {
-    const session = open(raft, torn, 900);
+    const session = openSession(raft, partitionScenario, 900);
     session.act({ do: 'partition', groups: [['leader'], ['rest']] });
     expect(
-      words(session, 150).match(/believes it is still the leader/g)?.length ?? 0,
+      getPausedCaption(session, 150).match(/believes it is still the leader/g)?.length ?? 0,
     ).toBeLessThanOrEqual(1);
   });
 });

@@ -4,26 +4,26 @@
  */
 import type { NodeId, Phrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import type { Beat } from './beat';
-import { marking } from './beats';
-import { captionAt } from './caption';
-import { rivalsAfter, rivalsInBrief } from './rivals';
-import { fromStart, standing } from './standing';
-import { stepSentence } from './stepSentence';
-import { isStoryEvent, story } from './story';
-import { phrase as plain } from './words';
+import type { KeyEvent } from './beat';
+import { highlightHooks } from './beats';
+import { getPlaybackCaption } from './caption';
+import { describeLeaderConflict, describeLeaderConflictBriefly } from './rivals';
+import { describeInitialLeader, explainLeadershipStatus } from './standing';
+import { describeEvent } from './stepSentence';
+import { isNotableEvent, isNotableMessage } from './story';
+import { createNarrationPhrase as plain } from './words';
 
 /**
  * The caption at the playhead: a sentence and its time. The time is null if the sentence describes
  * the state of the cluster.
  */
-export interface Spoken {
+export interface CurrentCaption {
   readonly phrase: Phrase;
   /** The reason, if it needs a separate sentence. */
   readonly more: Phrase | null;
   readonly us: Micros | null;
   /** The key event that the caption describes during playback. */
-  readonly beat: Beat | null;
+  readonly beat: KeyEvent | null;
   /** Full and brief descriptions of conflicting leaders. Set only while paused. */
   readonly rivals: { readonly full: Phrase; readonly brief: Phrase } | null;
   /**
@@ -37,25 +37,25 @@ export interface Spoken {
  * During playback, returns the most important recent key event. While paused, returns the sentence
  * for the last event, or the scenario's text for its highlight.
  */
-export function captionNow(run: RunView, playing: boolean, pace: number | 'auto'): Spoken | null {
+export function getCurrentCaption(run: RunView, playing: boolean, pace: number | 'auto'): CurrentCaption | null {
   const { event, us } = run.playhead;
-  if (playing) return { ...captionAt(run, us, pace), rivals: null, standing: null };
+  if (playing) return { ...getPlaybackCaption(run, us, pace), rivals: null, standing: null };
   if (event === 0) return null;
-  const point = marking.said?.(run, event) ?? fromStart(run);
-  const phrase = point ?? stepSentence(run, event - 1);
-  const full = rivalsAfter(run, event);
-  const brief = rivalsInBrief(run, event);
-  const isSaid = point !== null || /:(rivals|manyLeaders)/.test(phrase.key);
-  const rivals = isSaid || full === null || brief === null ? null : { full, brief };
-  const isAbout = point !== null || full !== null || makesLeader(run, event - 1);
-  const stands = isAbout ? null : standing(run);
+  const highlight = highlightHooks.getPhrase?.(run, event) ?? describeInitialLeader(run);
+  const phrase = highlight ?? describeEvent(run, event - 1);
+  const full = describeLeaderConflict(run, event);
+  const brief = describeLeaderConflictBriefly(run, event);
+  const isConflictDescribed = highlight !== null || /:(rivals|manyLeaders)/.test(phrase.key);
+  const rivals = isConflictDescribed || full === null || brief === null ? null : { full, brief };
+  const isStateDescribed = highlight !== null || full !== null || isLeaderCreatingEvent(run, event - 1);
+  const clusterState = isStateDescribed ? null : explainLeadershipStatus(run);
   return {
     phrase,
     us: run.trace.timeUs(event - 1),
     beat: null,
     more: null,
     rivals,
-    standing: stands,
+    standing: clusterState,
   };
 }
 
@@ -63,7 +63,7 @@ export function captionNow(run: RunView, playing: boolean, pace: number | 'auto'
  * Returns true if the acting node claimed or won leadership in this event. The event's own sentence
  * then names the leader and the reason.
  */
-function makesLeader(run: RunView, event: number): boolean {
+function isLeaderCreatingEvent(run: RunView, event: number): boolean {
   const { us, actor } = run.trace.event(event);
   if (run.reigns.some(({ fromEvent, leader }) => fromEvent === event && leader === actor))
     return true;
@@ -75,37 +75,37 @@ function makesLeader(run: RunView, event: number): boolean {
  * `maxLength` characters allow. Conflicting leaders appear in full, in brief, or instead of a
  * routine event.
  */
-export function captionWords(
+export function formatCaptionText(
   run: RunView,
-  { phrase, more, rivals, standing: stands }: Spoken,
-  say: (phrase: Phrase) => string,
-  most: number,
+  { phrase, more, rivals, standing: clusterState }: CurrentCaption,
+  formatText: (phrase: Phrase) => string,
+  maxLength: number,
 ): string {
-  const text = say(phrase);
+  const text = formatText(phrase);
   const join = (first: string, second: string): string | undefined =>
-    joinSentences(first, second, run.world.ids, most);
-  if (more !== null) return join(text, say(more)) ?? text;
-  const isStory = (): boolean => isStoryEvent(run, run.playhead.event - 1);
+    joinSentences(first, second, run.world.ids, maxLength);
+  if (more !== null) return join(text, formatText(more)) ?? text;
+  const isNotable = (): boolean => isNotableEvent(run, run.playhead.event - 1);
   if (rivals !== null) {
-    const full = say(rivals.full);
-    if (!isStory()) return join(text, full) ?? full;
-    const brief = say(rivals.brief);
-    return join(text, full) ?? join(text, firstSentence(full)) ?? join(text, brief) ?? text;
+    const full = formatText(rivals.full);
+    if (!isNotable()) return join(text, full) ?? full;
+    const brief = formatText(rivals.brief);
+    return join(text, full) ?? join(text, getFirstSentence(full)) ?? join(text, brief) ?? text;
   }
-  if (stands === null) return text;
+  if (clusterState === null) return text;
   // A notable event comes first, and the cluster state is shortened to fit. A routine event comes
   // last or is left out.
-  const full = say(stands);
-  const state = VOTE_COUNT.test(text) && VOTE_COUNT.test(full) ? mainClause(full) : full;
-  const brief = firstSentence(state);
-  if (isStory())
-    return join(text, state) ?? join(text, brief) ?? join(text, mainClause(brief)) ?? text;
-  const isCalm = run.world.seats.length > 0 && !run.flights().some((flight) => story(run, flight));
-  const alone = (isCalm ? join(state, say(plain('nothingNew'))) : undefined) ?? state;
-  return join(state, text) ?? (alone.length < most ? alone : (join(brief, text) ?? state));
+  const full = formatText(clusterState);
+  const state = VOTE_COUNT.test(text) && VOTE_COUNT.test(full) ? getMainClause(full) : full;
+  const brief = getFirstSentence(state);
+  if (isNotable())
+    return join(text, state) ?? join(text, brief) ?? join(text, getMainClause(brief)) ?? text;
+  const isIdle = run.world.leaderships.length > 0 && !run.flights().some((flight) => isNotableMessage(run, flight));
+  const alone = (isIdle ? join(state, formatText(plain('nothingNew'))) : undefined) ?? state;
+  return join(state, text) ?? (alone.length < maxLength ? alone : (join(brief, text) ?? state));
 }
 
-const SENTENCES_MAX = 2;
+const MAX_SENTENCES = 2;
 
 /**
  * Detects a vote count, so that a caption does not give it in both the event sentence and the
@@ -117,12 +117,12 @@ export function splitSentences(text: string): readonly string[] {
   return text.split(/(?<=\.) /);
 }
 
-function firstSentence(text: string): string {
+function getFirstSentence(text: string): string {
   return splitSentences(text)[0] ?? text;
 }
 
 /** Reduces a sentence about the cluster's state to who the leader is. */
-function mainClause(state: string): string {
+function getMainClause(state: string): string {
   return state.replace(
     /^(There is no (?:leader|master)(?: yet)?|\S+ (?:is the leader|has been elected|believes it is still the leader))[ ,].*/,
     '$1.',
@@ -137,10 +137,10 @@ function joinSentences(
   first: string,
   second: string,
   ids: readonly NodeId[],
-  most: number,
+  maxLength: number,
 ): string | undefined {
   const joined = `${first} ${second}`;
-  if (joined.length >= most || splitSentences(joined).length > SENTENCES_MAX) return undefined;
+  if (joined.length >= maxLength || splitSentences(joined).length > MAX_SENTENCES) return undefined;
   const runsTogether = (before: string, after: string): boolean =>
     /\b\d+\.$/.test(before) && ids.includes(after.split(/[ ,']/)[0] ?? '');
   if (!runsTogether(first, second)) return joined;

@@ -4,65 +4,65 @@
  */
 import type { NodeId, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { attemptPhrase } from './attempts';
-import { chronicleOf } from './chronicle';
-import { obstacle } from './obstacle';
-import { stateSentence } from './state';
-import { NAMESPACE, phrase, word } from './words';
+import { createAttemptPhrase } from './attempts';
+import { getRunHistory } from './chronicle';
+import { describeLeadershipObstacle } from './obstacle';
+import { describeClusterState } from './state';
+import { NARRATION_NAMESPACE, createNarrationPhrase, markAsTranslationKey } from './words';
 
 /** Describes the state of the cluster at the playhead, including the reason for it. */
-export function standing(run: RunView): Phrase {
-  return obstacle(run) ?? leader(run) ?? withWinner(run, stateSentence(run, run.playhead.us));
+export function explainLeadershipStatus(run: RunView): Phrase {
+  return describeLeadershipObstacle(run) ?? explainSoleLeader(run) ?? withWinReason(run, describeClusterState(run, run.playhead.us));
 }
 
 /** Adds the reason why a node won to a phrase that announces its election. */
-function withWinner(run: RunView, state: Phrase): Phrase {
-  const isElected = state.key.startsWith(`${NAMESPACE}:stateElected`);
-  const said = isElected ? leadsBy(run, 'hasWon', String(state.values?.['node'])) : state;
-  return said.values?.['why'] === word(`${NAMESPACE}:whyFromStart`) ? state : said;
+function withWinReason(run: RunView, state: Phrase): Phrase {
+  const isElected = state.key.startsWith(`${NARRATION_NAMESPACE}:stateElected`);
+  const sentence = isElected ? explainWhyNodeLeads(run, 'hasWon', String(state.values?.['node'])) : state;
+  return sentence.values?.['why'] === markAsTranslationKey(`${NARRATION_NAMESPACE}:whyFromStart`) ? state : sentence;
 }
 
 /**
  * Describes the initial leader if the last event established it at time 0. Returns null for any
  * other event.
  */
-export function fromStart(run: RunView): Phrase | null {
+export function describeInitialLeader(run: RunView): Phrase | null {
   const { event } = run.playhead;
-  const [seat] = run.world.seats;
+  const [seat] = run.world.leaderships;
   if (seat === undefined || run.trace.timeUs(event - 1) > 0) return null;
-  const begins = chronicleOf(run).factsIn(event - 1, event);
-  if (!begins.some(({ fact }) => fact === 'seated')) return null;
-  return leadsBy(run, 'leadsFromStart', seat.node, 'whyGiven');
+  const facts = getRunHistory(run).factsIn(event - 1, event);
+  if (!facts.some(({ fact }) => fact === 'seated')) return null;
+  return explainWhyNodeLeads(run, 'leadsFromStart', seat.node, 'whyGiven');
 }
 
 /**
  * Explains why the sole, undisputed leader leads. Returns null if there is something more important
  * to report.
  */
-function leader(run: RunView): Phrase | null {
+function explainSoleLeader(run: RunView): Phrase | null {
   const { world } = run;
-  const [seat, second] = world.seats;
+  const [seat, second] = world.leaderships;
   if (seat === undefined || second !== undefined || world.candidates.length === 1) return null;
   // During a network partition it is more important to report which nodes the leader cannot reach.
   if (world.groups.length > 1) return null;
   const believers = world.candidates.filter((id) => world.node(id).belief.leader === id);
   if (believers.join() !== seat.node) return null;
-  return leadsBy(run, world.node(seat.node).paused ? 'leadsPaused' : 'leadsBy', seat.node);
+  return explainWhyNodeLeads(run, world.node(seat.node).paused ? 'leadsPaused' : 'leadsBy', seat.node);
 }
 
 /**
  * Creates the phrase `key`, or its variant with the attempt number, explaining why `node` is the
  * leader. `fallbackReason` is used if the node simply began the run as the leader.
  */
-export function leadsBy(run: RunView, key: string, node: NodeId, given = 'whyFromStart'): Phrase {
+export function explainWhyNodeLeads(run: RunView, key: string, node: NodeId, fallbackReason = 'whyFromStart'): Phrase {
   const { world, params, algorithm, playhead } = run;
-  const { leadsBy: reason, electedBy } = algorithm.face;
-  if (reason !== undefined) return phrase(key, { node, why: word(reason) });
-  const believer = chronicleOf(run)
+  const { leadsBy: reason, electedBy } = algorithm.presentation;
+  if (reason !== undefined) return createNarrationPhrase(key, { node, why: markAsTranslationKey(reason) });
+  const claim = getRunHistory(run)
     .believers.after(playhead.event)
     .find((one) => one.node === node);
-  const began = believer !== undefined && run.trace.kind(believer.since) === 'start';
+  const began = claim !== undefined && run.trace.kind(claim.since) === 'start';
   const why = electedBy?.({ node, world, params, began }) ?? null;
-  if (why === null) return phrase(key, { node, why: word(`${NAMESPACE}:${given}`) });
-  return attemptPhrase(run, key, believer?.attempt ?? null, { node, why: word(why) });
+  if (why === null) return createNarrationPhrase(key, { node, why: markAsTranslationKey(`${NARRATION_NAMESPACE}:${fallbackReason}`) });
+  return createAttemptPhrase(run, key, claim?.attempt ?? null, { node, why: markAsTranslationKey(why) });
 }

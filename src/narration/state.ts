@@ -5,152 +5,152 @@
  */
 import type { Attempt, NodeId, NodeView, Phrase, Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { ledApart } from './apart';
-import { attemptPhrase } from './attempts';
-import { chronicleOf } from './chronicle';
-import type { Believer, Chronicle } from './chronicle';
-import { rivalsAfter } from './rivals';
-import { allVote, belonging } from './members';
-import { serversOf } from './service';
-import { NAMESPACE, list, phrase, word } from './words';
+import { describePartitionedLeader } from './apart';
+import { createAttemptPhrase } from './attempts';
+import { getRunHistory } from './chronicle';
+import type { LeaderClaim, RunHistory } from './chronicle';
+import { describeLeaderConflict } from './rivals';
+import { areAllNodesVoters, filterClusterMembers } from './members';
+import { getCoordinationServers } from './service';
+import { NARRATION_NAMESPACE, formatNameList, createNarrationPhrase, markAsTranslationKey } from './words';
 
 /** Returns the candidates that are up at `us`. Nonmembers are included only if no member is up. */
-function liveAt(run: RunView, chronicle: Chronicle, us: Micros): readonly NodeId[] {
-  const live = run.world.candidates.filter((id) => chronicle.node(id).up.at(us));
-  const members = belonging(run, chronicle, us, live);
+function getLiveCandidates(run: RunView, history: RunHistory, us: Micros): readonly NodeId[] {
+  const live = run.world.candidates.filter((id) => history.node(id).up.at(us));
+  const members = filterClusterMembers(run, history, us, live);
   return members.length === 0 ? live : members;
 }
 
 /** Describes the cluster at `us`, which must not be beyond the frontier. */
-export function stateSentence(run: RunView, us: Micros): Phrase {
-  const chronicle = chronicleOf(run);
-  const live = liveAt(run, chronicle, us);
-  if (live.length === 0) return phrase('stateAllDown');
-  const believers = chronicle.believers.at(us);
+export function describeClusterState(run: RunView, us: Micros): Phrase {
+  const history = getRunHistory(run);
+  const live = getLiveCandidates(run, history, us);
+  if (live.length === 0) return createNarrationPhrase('stateAllDown');
+  const believers = history.believers.at(us);
   const [first, second] = believers;
-  if (first === undefined) return leaderless(run, chronicle, us, live);
+  if (first === undefined) return describeLeaderlessCluster(run, history, us, live);
   if (second !== undefined) {
     // At least two nodes claim leadership here, so the fallback phrase is never used.
-    return rivalsAfter(run, run.trace.countAt(us)) ?? phrase('stateNobody');
+    return describeLeaderConflict(run, run.trace.countAt(us)) ?? createNarrationPhrase('stateNobody');
   }
-  const isSeated = chronicle.seats.at(us).some(({ node }) => node === first.node);
-  return isSeated ? led(run, chronicle, us, live, first) : unheard(run, chronicle, us, live, first);
+  const isEstablished = history.seats.at(us).some(({ node }) => node === first.node);
+  return isEstablished ? describeEstablishedLeader(run, history, us, live, first) : describeUnestablishedLeader(run, history, us, live, first);
 }
 
-function led(
+function describeEstablishedLeader(
   run: RunView,
-  chronicle: Chronicle,
+  history: RunHistory,
   us: Micros,
   live: readonly NodeId[],
-  believer: Believer,
+  claim: LeaderClaim,
 ): Phrase {
-  const { node, attempt } = believer;
-  const tell = (key: string, values = {}): Phrase =>
-    attemptPhrase(run, key, attempt, { node, ...values });
-  if (chronicle.node(node).paused.at(us)) return tell('statePausedLeader');
+  const { node, attempt } = claim;
+  const describeLeader = (key: string, values = {}): Phrase =>
+    createAttemptPhrase(run, key, attempt, { node, ...values });
+  if (history.node(node).paused.at(us)) return describeLeader('statePausedLeader');
   if (run.world.candidates.length === 1) {
-    const { leadsBy } = run.algorithm.face;
-    return leadsBy ? phrase('leadsBy', { node, why: word(leadsBy) }) : tell('stateAlone');
+    const { leadsBy } = run.algorithm.presentation;
+    return leadsBy ? createNarrationPhrase('leadsBy', { node, why: markAsTranslationKey(leadsBy) }) : describeLeader('stateAlone');
   }
-  const up = run.world.candidates.filter((id) => chronicle.node(id).up.at(us));
-  const apart = ledApart(run, believer, up, run.trace.countAt(us));
-  if (apart !== null) return apart;
-  const others = live.filter((id) => chronicle.node(id).belief.at(us).leader !== node);
-  if (others.length === 1) return tell('stateAllButOne', { other: others[0] ?? '' });
-  if (others.length > 1) return tell('stateAllBut', { others: list(others) });
-  if (chronicle.cuts.at(us).size > 0) return tell('stateAgreedCut');
-  const isWhole = live.length === belonging(run, chronicle, us, run.world.candidates).length;
-  return tell(isWhole ? 'stateAgreed' : 'stateAgreedUp');
+  const up = run.world.candidates.filter((id) => history.node(id).up.at(us));
+  const partitioned = describePartitionedLeader(run, claim, up, run.trace.countAt(us));
+  if (partitioned !== null) return partitioned;
+  const others = live.filter((id) => history.node(id).belief.at(us).leader !== node);
+  if (others.length === 1) return describeLeader('stateAllButOne', { other: others[0] ?? '' });
+  if (others.length > 1) return describeLeader('stateAllBut', { others: formatNameList(others) });
+  if (history.cuts.at(us).size > 0) return describeLeader('stateAgreedCut');
+  const areAllUp = live.length === filterClusterMembers(run, history, us, run.world.candidates).length;
+  return describeLeader(areAllUp ? 'stateAgreed' : 'stateAgreedUp');
 }
 
 /** Returns true if the node was the established leader in this attempt at any time up to `us`. */
-export function hasLed(run: RunView, node: NodeId, attempt: Attempt | null, us: Micros): boolean {
+export function hasBeenLeader(run: RunView, node: NodeId, attempt: Attempt | null, us: Micros): boolean {
   return run.reigns.some(
-    (reign) => reign.leader === node && reign.attempt === attempt && reign.fromUs <= us,
+    (period) => period.leader === node && period.attempt === attempt && period.fromUs <= us,
   );
 }
 
 /** Describes a node that believes it is the leader but does not satisfy the leadership rule. */
-function unheard(
+function describeUnestablishedLeader(
   run: RunView,
-  chronicle: Chronicle,
+  history: RunHistory,
   us: Micros,
   live: readonly NodeId[],
-  { node, attempt }: Believer,
+  { node, attempt }: LeaderClaim,
 ): Phrase {
   const total = run.world.candidates.length;
   const needed = Math.floor(total / 2) + 1;
-  const reached = chronicle.reach(node, run.trace.countAt(us));
-  if (run.algorithm.mandate === 'majority' && reached < needed && allVote(run)) {
-    return attemptPhrase(run, 'stateMinority', attempt, { node, reached, total, needed });
+  const reached = history.countReachable(node, run.trace.countAt(us));
+  if (run.algorithm.leadershipRule === 'majority' && reached < needed && areAllNodesVoters(run)) {
+    return createAttemptPhrase(run, 'stateMinority', attempt, { node, reached, total, needed });
   }
-  if (run.algorithm.mandate === 'majority' && hasLed(run, node, attempt, us)) {
-    return attemptPhrase(run, 'stateLostMajority', attempt, { node });
+  if (run.algorithm.leadershipRule === 'majority' && hasBeenLeader(run, node, attempt, us)) {
+    return createAttemptPhrase(run, 'stateLostMajority', attempt, { node });
   }
-  if (run.algorithm.mandate === 'granted') {
-    return phrase(serversOf(run).length > 0 ? 'stateUnbacked' : 'stateLapsed', { node });
+  if (run.algorithm.leadershipRule === 'granted') {
+    return createNarrationPhrase(getCoordinationServers(run).length > 0 ? 'stateUnbacked' : 'stateLapsed', { node });
   }
   // If no other live node knows of an equal or newer attempt, this node has just won and its
   // announcement is still in flight.
-  const isNews = live.every((id) => {
-    const other = chronicle.node(id).belief.at(us);
+  const isNewlyElected = live.every((id) => {
+    const other = history.node(id).belief.at(us);
     return other.leader === node || (other.attempt ?? -1) < (attempt ?? 0);
   });
-  if (isNews) return attemptPhrase(run, 'stateElected', attempt, { node });
-  const count = live.filter((id) => chronicle.node(id).belief.at(us).leader === node).length;
-  if (count === 1) return attemptPhrase(run, 'stateUnheardByAll', attempt, { node });
-  return attemptPhrase(run, 'stateUnheard', attempt, { node, count, total });
+  if (isNewlyElected) return createAttemptPhrase(run, 'stateElected', attempt, { node });
+  const count = live.filter((id) => history.node(id).belief.at(us).leader === node).length;
+  if (count === 1) return createAttemptPhrase(run, 'stateUnheardByAll', attempt, { node });
+  return createAttemptPhrase(run, 'stateUnheard', attempt, { node, count, total });
 }
 
 /** Returns true if some node has started an attempt in the election that is open at `us`. */
-function isChoosing(run: RunView, chronicle: Chronicle, us: Micros): boolean {
+function hasElectionAttempt(run: RunView, history: RunHistory, us: Micros): boolean {
   const events = run.trace.countAt(us);
   const open = run.elections.findLast(({ startEvent }) => startEvent < events);
   if (open === undefined || (open.endEvent !== null && open.endEvent < events)) return false;
-  return chronicle.factsIn(open.startEvent, events).some(({ fact }) => fact === 'attempt');
+  return history.factsIn(open.startEvent, events).some(({ fact }) => fact === 'attempt');
 }
 
 /** Returns the sentence that explains how a candidate wins the election. */
-function toWin(run: RunView): string {
-  if ('toWin' in run.algorithm.face.texts.en) return word('toWin');
-  return word(`${NAMESPACE}:${serversOf(run).length > 0 ? 'serversDecide' : 'undecided'}`);
+function getWinCondition(run: RunView): string {
+  if ('toWin' in run.algorithm.presentation.texts.en) return markAsTranslationKey('toWin');
+  return markAsTranslationKey(`${NARRATION_NAMESPACE}:${getCoordinationServers(run).length > 0 ? 'serversDecide' : 'undecided'}`);
 }
 
-function leaderless(
+function describeLeaderlessCluster(
   run: RunView,
-  chronicle: Chronicle,
+  history: RunHistory,
   us: Micros,
   live: readonly NodeId[],
 ): Phrase {
-  const { roles } = run.algorithm.face;
-  const standing = live.filter((id) => {
-    const glyph = roles[chronicle.node(id).role.at(us)]?.glyph;
+  const { roles } = run.algorithm.presentation;
+  const campaigning = live.filter((id) => {
+    const glyph = roles[history.node(id).role.at(us)]?.glyph;
     return glyph === 'hand' || glyph === 'electing';
   });
-  if (standing.length > 0) {
-    const key = standing.length === 1 ? 'stateCandidate' : 'stateCandidates';
-    return phrase(key, { nodes: list(standing), how: toWin(run) });
+  if (campaigning.length > 0) {
+    const key = campaigning.length === 1 ? 'stateCandidate' : 'stateCandidates';
+    return createNarrationPhrase(key, { nodes: formatNameList(campaigning), how: getWinCondition(run) });
   }
   const leaders = new Set<NodeId>();
   for (const id of live) {
-    const { leader } = chronicle.node(id).belief.at(us);
+    const { leader } = history.node(id).belief.at(us);
     if (leader !== null) leaders.add(leader);
   }
   const [leader] = leaders;
   if (leader === undefined) {
-    if (isChoosing(run, chronicle, us)) return phrase('stateChoosing', { how: toWin(run) });
+    if (hasElectionAttempt(run, history, us)) return createNarrationPhrase('stateChoosing', { how: getWinCondition(run) });
     // Clients of a coordination service open a session or read its state long before they request
     // leadership, so avoid saying that nothing has started.
-    return phrase(run.algorithm.face.layout === 'tiers' ? 'stateVacant' : 'stateNobody');
+    return createNarrationPhrase(run.algorithm.presentation.layout === 'tiers' ? 'stateVacant' : 'stateNobody');
   }
-  if (leaders.size > 1) return phrase('stateStale', { leaders: list([...leaders]) });
-  const faithful = live.filter((id) => chronicle.node(id).belief.at(us).leader === leader);
-  const nodes = list(faithful);
-  const isUp = chronicle.node(leader).up.at(us);
-  if (faithful.length === 1) {
-    return phrase(isUp ? 'stateOneBelieves' : 'stateOneBelievesDown', { node: nodes, leader });
+  if (leaders.size > 1) return createNarrationPhrase('stateStale', { leaders: formatNameList([...leaders]) });
+  const followers = live.filter((id) => history.node(id).belief.at(us).leader === leader);
+  const nodes = formatNameList(followers);
+  const isUp = history.node(leader).up.at(us);
+  if (followers.length === 1) {
+    return createNarrationPhrase(isUp ? 'stateOneBelieves' : 'stateOneBelievesDown', { node: nodes, leader });
   }
-  return phrase(isUp ? 'stateSomeBelieve' : 'stateSomeBelieveDown', { nodes, leader });
+  return createNarrationPhrase(isUp ? 'stateSomeBelieve' : 'stateSomeBelieveDown', { nodes, leader });
 }
 
 /**
@@ -159,32 +159,32 @@ function leaderless(
  */
 export function describeNode(run: RunView, id: NodeId): readonly Phrase[] {
   const node = run.world.node(id);
-  if (!node.up) return [phrase('nodeDown')];
-  const { face } = run.algorithm;
-  const said: Phrase[] = [];
-  const role = face.roles[node.role];
-  if (role !== undefined) said.push(phrase('nodeRole', { role: word(role.word) }));
-  const badge = (face.kinds?.[node.kind]?.badge ?? face.badge)(node.state);
+  if (!node.up) return [createNarrationPhrase('nodeDown')];
+  const { presentation } = run.algorithm;
+  const phrases: Phrase[] = [];
+  const role = presentation.roles[node.role];
+  if (role !== undefined) phrases.push(createNarrationPhrase('nodeRole', { role: markAsTranslationKey(role.word) }));
+  const badge = (presentation.kinds?.[node.kind]?.badge ?? presentation.badge)(node.state);
   if (badge !== null) {
-    said.push(phrase('nodeBadge', { word: word(badge.word), value: badge.value }));
+    phrases.push(createNarrationPhrase('nodeBadge', { word: markAsTranslationKey(badge.word), value: badge.value }));
   }
   const { leader } = node.belief;
   // A server that only grants leadership has no leader to follow.
   const hasBelief = node.candidate || leader !== null;
-  if (!hasBelief) return [...said, ...hindered(node)];
-  if (leader === null) said.push(phrase('nodeKnowsNobody'));
-  else if (leader === id) said.push(phrase('nodeThinksItLeads'));
-  else said.push(phrase('nodeFollows', { leader }));
-  return [...said, ...hindered(node)];
+  if (!hasBelief) return [...phrases, ...describeNodeImpairments(node)];
+  if (leader === null) phrases.push(createNarrationPhrase('nodeKnowsNobody'));
+  else if (leader === id) phrases.push(createNarrationPhrase('nodeThinksItLeads'));
+  else phrases.push(createNarrationPhrase('nodeFollows', { leader }));
+  return [...phrases, ...describeNodeImpairments(node)];
 }
 
 /** Describes conditions that stop or delay a node: a pause, a disk write or clock drift. */
-function hindered(node: NodeView): readonly Phrase[] {
-  const said: Phrase[] = [];
-  if (node.paused) said.push(phrase('nodePaused'));
-  else if (node.writingUntilUs !== null) said.push(phrase('nodeWriting'));
+function describeNodeImpairments(node: NodeView): readonly Phrase[] {
+  const phrases: Phrase[] = [];
+  if (node.paused) phrases.push(createNarrationPhrase('nodePaused'));
+  else if (node.writingUntilUs !== null) phrases.push(createNarrationPhrase('nodeWriting'));
   const { ppm } = node.clock;
   const rate = String(Math.abs(ppm) / 10_000);
-  if (ppm !== 0) said.push(phrase(ppm > 0 ? 'nodeClockFast' : 'nodeClockSlow', { rate }));
-  return said;
+  if (ppm !== 0) phrases.push(createNarrationPhrase(ppm > 0 ? 'nodeClockFast' : 'nodeClockSlow', { rate }));
+  return phrases;
 }

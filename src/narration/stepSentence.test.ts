@@ -6,17 +6,17 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithm as bully } from '../algorithms/bully/index';
 import type { Algorithm, Phrase, Step } from '../engine/protocol';
-import { toy } from '../engine/testing/toy';
+import { toyAlgorithm } from '../engine/testing/toy';
 import type { Scenario } from '../scenario/types';
 import type { RunView } from '../session/types';
-import { sentenceOf, stepSentence } from './stepSentence';
-import { falseClaims } from './testing/claims';
-import { Recording, scenarioOf } from './testing/record';
-import { plainly } from './testing/plainly';
-import { say } from './words';
+import { describeStep, describeEvent } from './stepSentence';
+import { findSentenceErrors } from './testing/claims';
+import { RecordedRun, createTestScenario } from './testing/record';
+import { createTestTranslator } from './testing/plainly';
+import { formatPhrase } from './words';
 
 /** A scenario that produces every kind of event and every message outcome. */
-const TROUBLE: Partial<Scenario> = {
+const FAULTY_SCENARIO: Partial<Scenario> = {
   network: { delayMs: [5, 15], loss: 0.05, duplicate: 0.05 },
   disk: { writeMs: [0, 4] },
   untilMs: 4000,
@@ -41,50 +41,50 @@ const TROUBLE: Partial<Scenario> = {
 };
 
 /** Removes the presentation's own sentences, so that the generic ones are used. */
-function mute(algorithm: Algorithm): Algorithm {
-  return { ...algorithm, face: { ...algorithm.face, sentences: {} } };
+function withoutRuleSentences(algorithm: Algorithm): Algorithm {
+  return { ...algorithm, presentation: { ...algorithm.presentation, sentences: {} } };
 }
 
 /** Runs a scenario and returns the keys of all its sentences and any errors in them. */
-function listen(
+function checkAllSentences(
   algorithm: Algorithm,
   more: Partial<Scenario>,
-  speak: (step: Step, run: RunView) => Phrase = sentenceOf,
-): { readonly keys: Set<string>; readonly wrong: string[]; readonly run: Recording } {
+  getSentence: (step: Step, run: RunView) => Phrase = describeStep,
+): { readonly keys: Set<string>; readonly wrong: string[]; readonly run: RecordedRun } {
   const keys = new Set<string>();
-  const wrong: string[] = [];
-  const run = new Recording(scenarioOf(algorithm, more), algorithm, (step, view) => {
-    const spoken = speak(step, view);
-    keys.add(spoken.key);
-    wrong.push(...falseClaims(spoken, step, view));
-  }).goOn(4e6);
-  return { keys, wrong, run };
+  const errors: string[] = [];
+  const run = new RecordedRun(createTestScenario(algorithm, more), algorithm, (step, view) => {
+    const sentence = getSentence(step, view);
+    keys.add(sentence.key);
+    errors.push(...findSentenceErrors(sentence, step, view));
+  }).runUntil(4e6);
+  return { keys, wrong: errors, run };
 }
 
 describe("every event of a complete run has an accurate sentence", () => {
   for (const [name, algorithm] of [
     ['raft', raft],
-    ['raft without sentences of its own', mute(raft)],
+    ['raft without sentences of its own', withoutRuleSentences(raft)],
     ['bully', bully],
-    ['bully without sentences of its own', mute(bully)],
-    ['the toy', toy],
+    ['bully without sentences of its own', withoutRuleSentences(bully)],
+    ['the toy', toyAlgorithm],
   ] as const) {
     it(name, () => {
       for (let seed = 1; seed <= 4; seed++) {
-        const { wrong, run } = listen(algorithm, { ...TROUBLE, seed: String(seed) });
-        expect(wrong).toEqual([]);
+        const { wrong: errors, run } = checkAllSentences(algorithm, { ...FAULTY_SCENARIO, seed: String(seed) });
+        expect(errors).toEqual([]);
         expect(run.trace.length).toBeGreaterThan(100);
       }
     });
   }
 
   it("covers every message outcome and every reason for queuing", () => {
-    const heard = new Set<string>();
+    const seenKeys = new Set<string>();
     for (let seed = 1; seed <= 4; seed++) {
-      const { keys } = listen(mute(raft), { ...TROUBLE, seed: String(seed) });
-      for (const key of keys) heard.add(key.slice('narration:'.length));
+      const { keys } = checkAllSentences(withoutRuleSentences(raft), { ...FAULTY_SCENARIO, seed: String(seed) });
+      for (const key of keys) seenKeys.add(key.slice('narration:'.length));
     }
-    expect([...heard]).toEqual(
+    expect([...seenKeys]).toEqual(
       expect.arrayContaining([
         'dropLost',
         'dropCut',
@@ -109,50 +109,50 @@ describe("every event of a complete run has an accurate sentence", () => {
 
 describe("findSentenceErrors", () => {
   it("detects a wrong node, attempt or outcome, a missing template and an omitted send", () => {
-    const spoil = (change: (said: Phrase, step: Step) => Phrase): readonly string[] =>
-      listen(mute(raft), { ...TROUBLE }, (step, run) => change(sentenceOf(step, run), step)).wrong;
-    const set = (name: string, value: string | number) => (said: Phrase) =>
-      said.values?.[name] === undefined
-        ? said
-        : { ...said, values: { ...said.values, [name]: value } };
-    expect(spoil(set('node', 'n9')).join()).toContain('names n9');
-    expect(spoil(set('attempt', 99)).join()).toContain('names attempt 99');
+    const checkWithInjectedError = (change: (output: Phrase, step: Step) => Phrase): readonly string[] =>
+      checkAllSentences(withoutRuleSentences(raft), { ...FAULTY_SCENARIO }, (step, run) => change(describeStep(step, run), step)).wrong;
+    const set = (name: string, value: string | number) => (output: Phrase) =>
+      output.values?.[name] === undefined
+        ? output
+        : { ...output, values: { ...output.values, [name]: value } };
+    expect(checkWithInjectedError(set('node', 'n9')).join()).toContain('names n9');
+    expect(checkWithInjectedError(set('attempt', 99)).join()).toContain('names attempt 99');
     expect(
-      spoil((said) => ({ ...said, key: said.key.replace('dropCut', 'dropLost') })),
+      checkWithInjectedError((output) => ({ ...output, key: output.key.replace('dropCut', 'dropLost') })),
     ).not.toEqual([]);
-    expect(spoil((said) => ({ ...said, key: 'narration:noSuch' })).join()).toContain('in words');
-    const silent = (said: Phrase): Phrase => ({ ...said, key: said.key.replace(/_many$/, '_') });
-    expect(spoil(silent).join()).toContain('hides a send');
+    expect(checkWithInjectedError((output) => ({ ...output, key: 'narration:noSuch' })).join()).toContain('in words');
+    const dropSendClause = (output: Phrase): Phrase => ({ ...output, key: output.key.replace(/_many$/, '_') });
+    expect(checkWithInjectedError(dropSendClause).join()).toContain('hides a send');
   });
 });
 
 describe("event sentences", () => {
-  const inWords = plainly(raft.face.texts.en);
+  const translate = createTestTranslator(raft.presentation.texts.en);
 
   it("prefers the presentation's sentence, which gives the reason", () => {
-    const { run } = listen(raft, { untilMs: 400 });
+    const { run } = checkAllSentences(raft, { untilMs: 400 });
     const timer = run.steps.find(({ event }) => event.kind === 'timer') as Step;
-    expect(say(sentenceOf(timer, run), inWords)).toMatch(
+    expect(formatPhrase(describeStep(timer, run), translate)).toMatch(
       /^n\d has not heard from a leader for \d+ ms, so it starts an election for term 1\.$/,
     );
   });
 
   it("falls back to a generic sentence with the algorithm's own terms", () => {
-    const { run } = listen(mute(raft), { untilMs: 400 });
+    const { run } = checkAllSentences(withoutRuleSentences(raft), { untilMs: 400 });
     const timer = run.steps.find(({ event }) => event.kind === 'timer') as Step;
-    expect(say(sentenceOf(timer, run), inWords)).toBe(
+    expect(formatPhrase(describeStep(timer, run), translate)).toBe(
       `When its election timer expires, ${timer.node ?? ''} starts an election for term 1 and sends RequestVote to 4 nodes.`,
     );
   });
 
   it("produces readable sentences for an algorithm that defines none", () => {
-    const said = new Set<string>();
-    const bare = mute(toy);
-    const run = new Recording(scenarioOf(bare, { seed: '3' }), bare, (step, view) =>
-      said.add(say(sentenceOf(step, view), plainly(toy.face.texts.en))),
-    ).goOn(1e6);
+    const output = new Set<string>();
+    const bare = withoutRuleSentences(toyAlgorithm);
+    const run = new RecordedRun(createTestScenario(bare, { seed: '3' }), bare, (step, view) =>
+      output.add(formatPhrase(describeStep(step, view), createTestTranslator(toyAlgorithm.presentation.texts.en))),
+    ).runUntil(1e6);
     expect(run.trace.length).toBeGreaterThan(50);
-    expect([...said]).toEqual(
+    expect([...output]).toEqual(
       expect.arrayContaining([
         'n1 starts.',
         'When its patience expires, n1 becomes the leader for claim 1 and sends Claim to 4 nodes.',
@@ -163,12 +163,12 @@ describe("event sentences", () => {
   });
 
   it("caches the sentence by event and discards it after a fork", () => {
-    const { run } = listen(raft, { untilMs: 400 });
-    const first = stepSentence(run, 7);
-    expect(stepSentence(run, 7)).toBe(first);
-    expect(stepSentence(run, 8)).not.toBe(first);
+    const { run } = checkAllSentences(raft, { untilMs: 400 });
+    const first = describeEvent(run, 7);
+    expect(describeEvent(run, 7)).toBe(first);
+    expect(describeEvent(run, 8)).not.toBe(first);
     run.revision++;
-    expect(stepSentence(run, 7)).not.toBe(first);
-    expect(() => stepSentence(run, 1e9)).toThrow(RangeError);
+    expect(describeEvent(run, 7)).not.toBe(first);
+    expect(() => describeEvent(run, 1e9)).toThrow(RangeError);
   });
 });

@@ -2,28 +2,28 @@
  * Describes a single event for a paused or stepping run. Uses the presentation's sentence for the
  * rule that was applied, or else a generic sentence that states only what the step shows.
  */
-import type { Fact, NodeId, Phrase, Sent, Step } from '../engine/protocol';
+import type { Fact, NodeId, Phrase, SendRecord, Step } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { attemptPhrase } from './attempts';
-import { chronicleOf } from './chronicle';
-import { tellCommand } from './commandPhrase';
-import { happeningOf } from './happening';
-import { messageWord } from './messageWord';
-import { phrase, word } from './words';
-import type { Values } from './words';
+import { createAttemptPhrase } from './attempts';
+import { getRunHistory } from './chronicle';
+import { describeCommand } from './commandPhrase';
+import { summarizeFacts } from './happening';
+import { formatCaptionMessageName } from './messageWord';
+import { createNarrationPhrase, markAsTranslationKey } from './words';
+import type { PhraseValues } from './words';
 
-export function sentenceOf(step: Step, run: RunView): Phrase {
-  return faceSentence(step, run) ?? quiet(step, run) ?? general(step, run);
+export function describeStep(step: Step, run: RunView): Phrase {
+  return findRuleSentence(step, run) ?? findNoOpSentence(step, run) ?? describeGenerically(step, run);
 }
 
 /** Returns the presentation's sentence for the last applied rule that has one. */
-function faceSentence(step: Step, run: RunView): Phrase | null {
-  const { sentences } = run.algorithm.face;
+function findRuleSentence(step: Step, run: RunView): Phrase | null {
+  const { sentences } = run.algorithm.presentation;
   for (let i = step.effects.length - 1; i >= 0; i--) {
     const effect = step.effects[i];
     if (effect === undefined || effect.do !== 'rule') continue;
-    const said = sentences[effect.id]?.(step) ?? null;
-    if (said !== null) return said;
+    const result = sentences[effect.id]?.(step) ?? null;
+    if (result !== null) return result;
   }
   return null;
 }
@@ -33,35 +33,35 @@ function faceSentence(step: Step, run: RunView): Phrase | null {
  * `quiet.word.Renewed`, with `.alone` appended if the sender is the only node of its kind. Applies
  * only to events with no effect, so that no effect goes unreported.
  */
-function quiet(step: Step, run: RunView): Phrase | null {
+function findNoOpSentence(step: Step, run: RunView): Phrase | null {
   const { event, effects, node, from, message } = step;
   const isOwn = event.kind === 'deliver' && event.message === null;
   if (!['deliver', 'timer'].includes(event.kind) || isOwn || node === null) return null;
-  if (chronicleOf(run).factsIn(event.number, event.number + 1).length > 0) return null;
+  if (getRunHistory(run).factsIn(event.number, event.number + 1).length > 0) return null;
   if (effects.some((effect) => effect.do === 'send' || effect.do === 'persist')) return null;
-  const { face } = run.algorithm;
-  const spoken = message === null ? null : (face.messages[message.type]?.(message).word ?? null);
-  const said = spoken ?? face.waits[event.timer?.name ?? '']?.word ?? '';
-  const key = `quiet.${said}`;
-  const { en } = face.texts;
+  const { presentation } = run.algorithm;
+  const spoken = message === null ? null : (presentation.messages[message.type]?.(message).word ?? null);
+  const result = spoken ?? presentation.waits[event.timer?.name ?? '']?.word ?? '';
+  const key = `quiet.${result}`;
+  const { en } = presentation.texts;
   const alone = `${key}.alone`;
-  const isAlone = en[alone] !== undefined && from !== null && isOnly(step, from);
+  const isAlone = en[alone] !== undefined && from !== null && isOnlyNodeOfKind(step, from);
   const values = { node, from: from ?? '' };
   return en[key] === undefined ? null : { key: isAlone ? alone : key, values };
 }
 
-function isOnly({ world }: Step, id: NodeId): boolean {
+function isOnlyNodeOfKind({ world }: Step, id: NodeId): boolean {
   return world.ids.every((one) => one === id || world.node(one).kind !== world.node(id).kind);
 }
 
-function general(step: Step, run: RunView): Phrase {
+function describeGenerically(step: Step, run: RunView): Phrase {
   switch (step.event.kind) {
     case 'command':
-      return command(step, run);
+      return describeCommandStep(step, run);
     case 'drop':
-      return dropped(step, run);
+      return describeDrop(step, run);
     case 'arrive':
-      return arrived(step, run);
+      return describeArrival(step, run);
     case 'start':
     case 'restart':
     case 'deliver':
@@ -69,25 +69,25 @@ function general(step: Step, run: RunView): Phrase {
     case 'written':
     case 'request':
     case 'act':
-      return handled(step, run);
+      return describeHandledEvent(step, run);
   }
 }
 
 // Commands
 
-function command(step: Step, run: RunView): Phrase {
+function describeCommandStep(step: Step, run: RunView): Phrase {
   const { number } = step.event;
-  const facts = chronicleOf(run).factsIn(number, number + 1);
-  const happening = happeningOf(run, number, number + 1, facts, null);
-  if (happening.command !== null) return tellCommand(run, happening.command, happening).phrase;
+  const facts = getRunHistory(run).factsIn(number, number + 1);
+  const summary = summarizeFacts(run, number, number + 1, facts, null);
+  if (summary.command !== null) return describeCommand(run, summary.command, summary).phrase;
   // The end of a timed pause is a separate event with no command.
-  const [node] = happening.resumed;
-  return node === undefined ? phrase('nothing') : phrase('resume', { node });
+  const [node] = summary.resumed;
+  return node === undefined ? createNarrationPhrase('nothing') : createNarrationPhrase('resume', { node });
 }
 
 // Messages
 
-function sentOf(step: Step, run: RunView): Sent | null {
+function getSentRecord(step: Step, run: RunView): SendRecord | null {
   const { message } = step.event;
   return message === null ? null : run.trace.sent(message);
 }
@@ -96,12 +96,12 @@ function sentOf(step: Step, run: RunView): Sent | null {
  * Returns the message name, sender and receiver. Messages that a node sends to itself are not
  * recorded in the trace.
  */
-function post(step: Step, run: RunView): Values {
-  const to = sentOf(step, run)?.to ?? step.event.actor ?? step.node ?? '';
-  return { message: messageWord(run, step.message), from: step.from ?? '', to };
+function getMessageValues(step: Step, run: RunView): PhraseValues {
+  const to = getSentRecord(step, run)?.to ?? step.event.actor ?? step.node ?? '';
+  return { message: formatCaptionMessageName(run, step.message), from: step.from ?? '', to };
 }
 
-const DROPS: { readonly [fate: string]: string } = {
+const DROP_KEYS: { readonly [fate: string]: string } = {
   lost: 'dropLost',
   cut: 'dropCut',
   crashed: 'dropCrashed',
@@ -109,22 +109,22 @@ const DROPS: { readonly [fate: string]: string } = {
   byHand: 'dropByHand',
 };
 
-function dropped(step: Step, run: RunView): Phrase {
-  const sent = sentOf(step, run);
+function describeDrop(step: Step, run: RunView): Phrase {
+  const sent = getSentRecord(step, run);
   // A node's message to itself is dropped if the node crashed first or the message type is blocked.
   if (sent === null) {
     const isUp = step.node !== null && step.world.node(step.node).up;
-    return phrase(isUp ? 'dropOwnBlocked' : 'dropOwn', post(step, run));
+    return createNarrationPhrase(isUp ? 'dropOwnBlocked' : 'dropOwn', getMessageValues(step, run));
   }
-  return phrase(DROPS[sent.fate] ?? 'dropped', post(step, run));
+  return createNarrationPhrase(DROP_KEYS[sent.fate] ?? 'dropped', getMessageValues(step, run));
 }
 
-function arrived(step: Step, run: RunView): Phrase {
-  const values = post(step, run);
+function describeArrival(step: Step, run: RunView): Phrase {
+  const values = getMessageValues(step, run);
   const node = step.world.node(String(values['to']));
-  if (!node.up) return phrase('arriveDown', values);
-  if (node.paused) return phrase('arrivePaused', values);
-  return phrase(node.writingUntilUs === null ? 'arriveBusy' : 'arriveWriting', values);
+  if (!node.up) return createNarrationPhrase('arriveDown', values);
+  if (node.paused) return createNarrationPhrase('arrivePaused', values);
+  return createNarrationPhrase(node.writingUntilUs === null ? 'arriveBusy' : 'arriveWriting', values);
 }
 
 // Events handled by a node
@@ -132,31 +132,31 @@ function arrived(step: Step, run: RunView): Phrase {
 /** One clause of a generic sentence: its part of the template key, and its values. */
 interface Clause {
   readonly key: string;
-  readonly values: Values;
+  readonly values: PhraseValues;
 }
 
-const NOTHING: Clause = { key: '', values: {} };
+const EMPTY_CLAUSE: Clause = { key: '', values: {} };
 
 /**
  * Builds a sentence from three clauses: the cause, the state change and the messages sent. The text
  * catalog has every combination.
  */
-function handled(step: Step, run: RunView): Phrase {
+function describeHandledEvent(step: Step, run: RunView): Phrase {
   const { event } = step;
   const node = step.node ?? event.actor ?? '';
-  const facts = chronicleOf(run).factsIn(event.number, event.number + 1);
-  const cause = causeOf(step, run, node);
-  const told = [changeOf(run, node, facts), sendsOf(step, run)];
+  const facts = getRunHistory(run).factsIn(event.number, event.number + 1);
+  const cause = getCauseClause(step, run, node);
+  const clauses = [getChangeClause(run, node, facts), getSendClause(step, run)];
   // Omit the obvious: a starting node always takes a role and sets timers, and a timer is often set
   // again when it fires.
   const isStart = event.kind === 'start' || event.kind === 'restart';
-  const [change = NOTHING, sends = NOTHING] = told.map((one) =>
+  const [change = EMPTY_CLAUSE, sends = EMPTY_CLAUSE] = clauses.map((one) =>
     (isStart && ['becomes', 'waits'].includes(one.key)) ||
     (one.key === 'waits' && one.values['wait'] === cause.values['timer'])
-      ? NOTHING
+      ? EMPTY_CLAUSE
       : one,
   );
-  return phrase(`step_${cause.key}_${change.key}_${sends.key}`, {
+  return createNarrationPhrase(`step_${cause.key}_${change.key}_${sends.key}`, {
     node,
     ...cause.values,
     ...change.values,
@@ -164,10 +164,10 @@ function handled(step: Step, run: RunView): Phrase {
   });
 }
 
-function causeOf(step: Step, run: RunView, node: NodeId): Clause {
+function getCauseClause(step: Step, run: RunView, node: NodeId): Clause {
   const { kind, timer, number } = step.event;
   if (kind === 'deliver') {
-    const { message, from } = post(step, run);
+    const { message, from } = getMessageValues(step, run);
     const isOwn = step.event.message === null;
     return {
       key: isOwn ? 'own' : 'deliver',
@@ -175,10 +175,10 @@ function causeOf(step: Step, run: RunView, node: NodeId): Clause {
     };
   }
   if (kind === 'timer' && timer !== null) {
-    const wait = run.algorithm.face.waits[timer.name];
-    return { key: 'timer', values: { timer: wait === undefined ? timer.name : word(wait.word) } };
+    const wait = run.algorithm.presentation.waits[timer.name];
+    return { key: 'timer', values: { timer: wait === undefined ? timer.name : markAsTranslationKey(wait.word) } };
   }
-  if (kind === 'restart' && chronicleOf(run).node(node).wiped.after(number)) {
+  if (kind === 'restart' && getRunHistory(run).node(node).wiped.after(number)) {
     return { key: 'restartWiped', values: {} };
   }
   return { key: kind, values: {} };
@@ -187,39 +187,39 @@ function causeOf(step: Step, run: RunView, node: NodeId): Clause {
 /**
  * Returns a clause for the node's most important change. Facts are recorded only for real changes.
  */
-function changeOf(run: RunView, node: NodeId, facts: readonly Fact[]): Clause {
-  const of = <K extends Fact['fact']>(kind: K): Extract<Fact, { fact: K }> | undefined =>
+function getChangeClause(run: RunView, node: NodeId, facts: readonly Fact[]): Clause {
+  const findLastFact = <K extends Fact['fact']>(kind: K): Extract<Fact, { fact: K }> | undefined =>
     facts.findLast(
       (fact): fact is Extract<Fact, { fact: K }> =>
         fact.fact === kind && 'node' in fact && fact.node === node,
     );
-  const belief = of('belief');
+  const belief = findLastFact('belief');
   if (belief !== undefined && belief.leader !== null) {
     const isOwn = belief.leader === node;
     const key = isOwn ? 'leads' : 'follows';
-    return clause(run, key, belief.attempt, isOwn ? {} : { leader: belief.leader });
+    return createAttemptClause(run, key, belief.attempt, isOwn ? {} : { leader: belief.leader });
   }
-  const attempt = of('attempt');
-  if (attempt !== undefined) return clause(run, 'opens', attempt.key, {});
-  const role = of('role');
-  const known = role === undefined ? undefined : run.algorithm.face.roles[role.role];
-  if (known !== undefined) return { key: 'becomes', values: { role: word(known.word) } };
-  return belief === undefined ? NOTHING : { key: 'forgets', values: {} };
+  const attempt = findLastFact('attempt');
+  if (attempt !== undefined) return createAttemptClause(run, 'opens', attempt.key, {});
+  const role = findLastFact('role');
+  const roleStyle = role === undefined ? undefined : run.algorithm.presentation.roles[role.role];
+  if (roleStyle !== undefined) return { key: 'becomes', values: { role: markAsTranslationKey(roleStyle.word) } };
+  return belief === undefined ? EMPTY_CLAUSE : { key: 'forgets', values: {} };
 }
 
-function clause(run: RunView, key: string, attempt: number | null, values: Values): Clause {
-  const said = attemptPhrase(run, key, attempt, values);
-  return { key: said.key.slice(said.key.indexOf(':') + 1), values: said.values ?? {} };
+function createAttemptClause(run: RunView, key: string, attempt: number | null, values: PhraseValues): Clause {
+  const result = createAttemptPhrase(run, key, attempt, values);
+  return { key: result.key.slice(result.key.indexOf(':') + 1), values: result.values ?? {} };
 }
 
-function sendsOf(step: Step, run: RunView): Clause {
+function getSendClause(step: Step, run: RunView): Clause {
   const sends = step.effects.filter((effect) => effect.do === 'send');
   const [first] = sends;
   if (first !== undefined) {
     const targets = new Set(sends.map(({ to }) => to));
     const isOneKind = sends.every(({ message }) => message.type === first.message.type);
     if (!isOneKind) return { key: 'mixed', values: { count: sends.length } };
-    const sent = messageWord(run, first.message);
+    const sent = formatCaptionMessageName(run, first.message);
     if (targets.size > 1) return { key: 'many', values: { sent, count: targets.size } };
     const isOwn = first.to === step.node;
     return { key: isOwn ? 'self' : 'one', values: isOwn ? { sent } : { sent, to: first.to } };
@@ -228,29 +228,29 @@ function sendsOf(step: Step, run: RunView): Clause {
     return { key: 'writes', values: {} };
   }
   const timer = step.effects.find((effect) => effect.do === 'setTimer');
-  if (timer === undefined) return NOTHING;
-  const wait = run.algorithm.face.waits[timer.name];
-  return { key: 'waits', values: { wait: wait === undefined ? timer.name : word(wait.word) } };
+  if (timer === undefined) return EMPTY_CLAUSE;
+  const wait = run.algorithm.presentation.waits[timer.name];
+  return { key: 'waits', values: { wait: wait === undefined ? timer.name : markAsTranslationKey(wait.word) } };
 }
 
-interface Spoken {
+interface CachedSentence {
   readonly revision: number;
   readonly event: number;
   readonly phrase: Phrase;
 }
 
-const spoken = new WeakMap<RunView, Spoken>();
+const spoken = new WeakMap<RunView, CachedSentence>();
 
 /**
  * Returns the sentence for an event of the run. The last result is cached because it is requested
  * repeatedly.
  */
-export function stepSentence(run: RunView, event: number): Phrase {
+export function describeEvent(run: RunView, event: number): Phrase {
   const last = spoken.get(run);
   if (last !== undefined && last.event === event && last.revision === run.revision) {
     return last.phrase;
   }
-  const said = sentenceOf(run.step(event), run);
-  spoken.set(run, { revision: run.revision, event, phrase: said });
-  return said;
+  const result = describeStep(run.step(event), run);
+  spoken.set(run, { revision: run.revision, event, phrase: result });
+  return result;
 }

@@ -3,10 +3,10 @@
  * and generic steps. A generic sentence combines a cause, an optional change and an optional send,
  * under the key `step_<cause>_<change>_<send>`.
  */
-import { list } from './words';
+import { formatNameList } from './words';
 
 /** Templates for messages that are dropped, or queued on arrival. */
-const messages = {
+const messageTexts = {
   nothing: 'Nothing changes.',
   dropLost: 'The {{message}} message from {{from}} to {{to}} is lost.',
   dropCut: 'The {{message}} message from {{from}} does not reach {{to}} because the link is down.',
@@ -67,18 +67,18 @@ const SENDS = {
 } as const;
 
 /** Joins the nonempty clauses as "a, b and c". */
-function joined(clauses: readonly string[]): string {
-  return list(clauses.filter((text) => text !== ''));
+function joinClauses(clauses: readonly string[]): string {
+  return formatNameList(clauses.filter((text) => text !== ''));
 }
 
-function combined(): { readonly [key: string]: string } {
+function buildCombinations(): { readonly [key: string]: string } {
   const all: { [key: string]: string } = {};
-  for (const [cause, begins] of Object.entries(CAUSES)) {
+  for (const [cause, opening] of Object.entries(CAUSES)) {
     for (const [change, changed] of Object.entries(CHANGES)) {
       for (const [send, sent] of Object.entries(SENDS)) {
-        const did = joined([changed, sent]);
-        let text = joined([String(begins), changed, sent]);
-        if (typeof begins !== 'string') text = did === '' ? begins[1] : `${begins[0]} ${did}`;
+        const effects = joinClauses([changed, sent]);
+        let text = joinClauses([String(opening), changed, sent]);
+        if (typeof opening !== 'string') text = effects === '' ? opening[1] : `${opening[0]} ${effects}`;
         all[`step_${cause}_${change}_${send}`] = `${text}.`;
       }
     }
@@ -86,4 +86,4 @@ function combined(): { readonly [key: string]: string } {
   return all;
 }
 
-export const stepTexts: { readonly [key: string]: string } = { ...messages, ...combined() };
+export const stepTexts: { readonly [key: string]: string } = { ...messageTexts, ...buildCombinations() };

@@ -3,24 +3,24 @@
  * label and number ("term 2"). Keys ending in `Robs` name the leader that lost its majority through
  * a fault.
  */
-import { MISSED } from '../engine/missed';
+import { SKIP_REASONS } from '../engine/missed';
 import { commandTexts } from './commandTexts';
-import { endTexts } from './endTexts';
-import { rivalTexts } from './rivalTexts';
+import { deadEndTexts } from './endTexts';
+import { leaderConflictTexts } from './rivalTexts';
 import { stepTexts } from './stepTexts';
-import { turnTexts } from './turnPhrase';
+import { electionTexts } from './turnPhrase';
 
 /**
  * An expected violation states only what happened. An unexpected one, which indicates a bug, also
  * names the property.
  */
-const broken = {
+const violationTexts = {
   broken: 'Property {{id}} is violated: {{why}}.',
   brokenLesson: '{{why}}.',
 };
 
 /** Templates for the state of the cluster and of single nodes. */
-const states = {
+const stateTexts = {
   stateAllDown: 'All nodes are down.',
   stateAgreed: '{{node}} is the leader, and all nodes agree.',
   stateAgreedIn: '{{node}} is the leader for {{word}} {{attempt}}, and all nodes agree.',
@@ -154,10 +154,10 @@ const states = {
 };
 
 /** Passes through the scenario author's text for a highlight. */
-const points = { point: '{{say}}' };
+const highlightTexts = { point: '{{say}}' };
 
 /** Reasons for the current Auto playback speed. */
-const paces = {
+const speedReasonTexts = {
   paceQuiet: 'quiet',
   paceElection: 'slowed for an election',
   paceMessage: 'slowed for a message',
@@ -165,20 +165,20 @@ const paces = {
 };
 
 /** Reasons why a command had no effect. */
-const missed = Object.fromEntries(
-  Object.entries(MISSED).map(([why, { sentence }]) => [`missed.${why}`, sentence]),
+const skippedCommandTexts = Object.fromEntries(
+  Object.entries(SKIP_REASONS).map(([why, { sentence }]) => [`missed.${why}`, sentence]),
 );
 
-export const texts: { readonly [key: string]: string } = {
-  ...turnTexts,
-  ...states,
-  ...paces,
+export const narrationTexts: { readonly [key: string]: string } = {
+  ...electionTexts,
+  ...stateTexts,
+  ...speedReasonTexts,
   ...commandTexts,
-  ...missed,
+  ...skippedCommandTexts,
   refused: 'The request to {{node}} has no effect because {{why}}.',
-  ...rivalTexts,
-  ...endTexts,
-  ...broken,
+  ...leaderConflictTexts,
+  ...deadEndTexts,
+  ...violationTexts,
   ...stepTexts,
-  ...points,
+  ...highlightTexts,
 };

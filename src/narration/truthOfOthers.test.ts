@@ -3,9 +3,9 @@
  * the work.
  */
 import { describe } from 'vitest';
-import { registry } from '../algorithms/registry';
-import { eachTellsTheTruth } from './testing/tellAll';
+import { algorithmRegistry } from '../algorithms/registry';
+import { defineCaptionAccuracyTests } from './testing/tellAll';
 
 describe("captions match what happened in the run", async () => {
-  await eachTellsTheTruth(registry.filter((_, place) => place % 2 === 1));
+  await defineCaptionAccuracyTests(algorithmRegistry.filter((_, index) => index % 2 === 1));
 });

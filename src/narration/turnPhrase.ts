@@ -3,20 +3,20 @@
  * started, or a leader was elected, established or lost. Node beliefs come from recorded facts and
  * are never inferred.
  */
-import type { NodeId, Phrase, UnseatReason } from '../engine/protocol';
+import type { NodeId, Phrase, LeadershipEndReason } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { attemptPhrase } from './attempts';
-import { BEATS, told } from './beat';
-import type { Told } from './beat';
-import { chronicleOf } from './chronicle';
-import { newBelievers } from './happening';
-import type { Happening, Seating } from './happening';
-import { allVote } from './members';
-import { rivalsAfter } from './rivals';
-import { list, phrase, word } from './words';
+import { createAttemptPhrase } from './attempts';
+import { KEY_EVENT_KINDS, createKeyEventDescription } from './beat';
+import type { KeyEventDescription } from './beat';
+import { getRunHistory } from './chronicle';
+import { findNewLeaderClaims } from './happening';
+import type { FactSummary, LeadershipChange } from './happening';
+import { areAllNodesVoters } from './members';
+import { describeLeaderConflict } from './rivals';
+import { formatNameList, createNarrationPhrase, markAsTranslationKey } from './words';
 
 /** English caption templates for election events. */
-export const turnTexts = {
+export const electionTexts = {
   openedAtStart: 'The run begins with no leader.',
   opened: 'An election begins.',
   openedBy: '{{node}} has lost its leader, so an election begins.',
@@ -64,7 +64,7 @@ export const turnTexts = {
   lostByCrashIn: '{{node}} is no longer the leader for {{word}} {{attempt}} because it is down.',
 };
 
-const LOST: Readonly<Record<UnseatReason, string>> = {
+const LEADERSHIP_LOSS_KEYS: Readonly<Record<LeadershipEndReason, string>> = {
   crashed: 'lostByCrash',
   steppedDown: 'stepsDown',
   linksLost: 'lostLinks',
@@ -75,169 +75,169 @@ const LOST: Readonly<Record<UnseatReason, string>> = {
  * Describes a group of facts that has no command. Returns null if the facts do not deserve a
  * caption.
  */
-export function tellTurn(run: RunView, happening: Happening): Told | null {
+export function describeElectionEvent(run: RunView, summary: FactSummary): KeyEventDescription | null {
   return (
-    doubleBelief(run, happening) ??
-    accepted(run, happening) ??
-    unseated(run, happening) ??
-    gaveWay(happening) ??
-    decided(run, happening) ??
-    resumed(run, happening) ??
-    attempted(run, happening) ??
-    opened(happening)
+    describeSecondLeader(run, summary) ??
+    describeEstablishedLeader(run, summary) ??
+    describeLeadershipLoss(run, summary) ??
+    describeStaleLeaderStepDown(summary) ??
+    describeNewClaim(run, summary) ??
+    describeResume(run, summary) ??
+    describeAttempts(run, summary) ??
+    opened(summary)
   );
 }
 
 /** Describes a node that starts to believe it is the leader while another node still does. */
-function doubleBelief(run: RunView, happening: Happening): Told | null {
-  const { before, after, until } = happening;
-  const fresh = newBelievers(happening).filter(
+function describeSecondLeader(run: RunView, summary: FactSummary): KeyEventDescription | null {
+  const { before, after, until } = summary;
+  const newClaims = findNewLeaderClaims(summary).filter(
     ({ node }) => !before.some((old) => old.node === node),
   );
-  const [first] = fresh;
-  const said = rivalsAfter(run, until, 'takes');
-  if (first === undefined || said === null) return null;
-  const nodes = after.map((believer) => believer.node);
-  if (fresh.length > 1 || after.length > 2) return told('twoLeaders', nodes, said);
+  const [first] = newClaims;
+  const sentence = describeLeaderConflict(run, until, 'takes');
+  if (first === undefined || sentence === null) return null;
+  const nodes = after.map((claim) => claim.node);
+  if (newClaims.length > 1 || after.length > 2) return createKeyEventDescription('twoLeaders', nodes, sentence);
   const other = nodes.find((node) => node !== first.node) ?? '';
-  return told('twoLeaders', [first.node, other], said);
+  return createKeyEventDescription('twoLeaders', [first.node, other], sentence);
 }
 
-function accepted(run: RunView, happening: Happening): Told | null {
-  const seat = happening.seated.at(-1);
+function describeEstablishedLeader(run: RunView, summary: FactSummary): KeyEventDescription | null {
+  const seat = summary.seated.at(-1);
   if (seat === undefined) return null;
   const { node, attempt } = seat;
   const total = run.world.candidates.length;
-  if (total === 1) return told('accepted', [node], attemptPhrase(run, 'alone', attempt, { node }));
-  const other = happening.after.find((believer) => believer.node !== node)?.node;
+  if (total === 1) return createKeyEventDescription('accepted', [node], createAttemptPhrase(run, 'alone', attempt, { node }));
+  const other = summary.after.find((claim) => claim.node !== node)?.node;
   if (other === undefined) {
-    const { leadsBy } = run.algorithm.face;
+    const { leadsBy } = run.algorithm.presentation;
     if (leadsBy !== undefined) {
-      return told('accepted', [node], phrase('granted', { node, why: word(leadsBy) }));
+      return createKeyEventDescription('accepted', [node], createNarrationPhrase('granted', { node, why: markAsTranslationKey(leadsBy) }));
     }
     // No count here: the remaining nodes accept the leader while the caption is still shown.
-    if (run.algorithm.mandate === 'majority') {
-      const key = allVote(run) ? 'acceptedByMajority' : 'acceptedByVoters';
-      return told('accepted', [node], attemptPhrase(run, key, attempt, { node }));
+    if (run.algorithm.leadershipRule === 'majority') {
+      const key = areAllNodesVoters(run) ? 'acceptedByMajority' : 'acceptedByVoters';
+      return createKeyEventDescription('accepted', [node], createAttemptPhrase(run, key, attempt, { node }));
     }
-    const count = followersOf(run, node, happening.until);
-    return told(
+    const count = countFollowers(run, node, summary.until);
+    return createKeyEventDescription(
       'accepted',
       [node],
-      attemptPhrase(run, 'accepted', attempt, { node, count, total }),
+      createAttemptPhrase(run, 'accepted', attempt, { node, count, total }),
     );
   }
-  const said = rivalsAfter(run, happening.until);
-  if (said === null) return null;
-  return told('accepted', [node, other], said, BEATS.twoLeaders.gravity);
+  const sentence = describeLeaderConflict(run, summary.until);
+  if (sentence === null) return null;
+  return createKeyEventDescription('accepted', [node, other], sentence, KEY_EVENT_KINDS.twoLeaders.gravity);
 }
 
 /** Counts the live candidates that believe in this leader, including the leader itself. */
-export function followersOf(run: RunView, leader: NodeId, events: number): number {
-  const chronicle = chronicleOf(run);
+export function countFollowers(run: RunView, leader: NodeId, events: number): number {
+  const history = getRunHistory(run);
   return run.world.candidates.filter(
-    (id) => chronicle.node(id).belief.after(events).leader === leader,
+    (id) => history.node(id).belief.after(events).leader === leader,
   ).length;
 }
 
-function unseated(run: RunView, happening: Happening): Told | null {
-  const seat = happening.unseated.at(-1);
+function describeLeadershipLoss(run: RunView, summary: FactSummary): KeyEventDescription | null {
+  const seat = summary.unseated.at(-1);
   if (seat === undefined) return null;
   const { node, attempt } = seat;
   // A lease may expire at the same time as its holder gives it up.
-  const knows = happening.after.every((one) => one.node !== node);
+  const knows = summary.after.every((one) => one.node !== node);
   const why = seat.why === 'leaseLost' && knows ? 'steppedDown' : seat.why;
   const kind = why === 'leaseLost' ? 'leaseLost' : 'unseated';
-  const reason = why === 'steppedDown' ? reasonOf(run, happening, node) : null;
+  const reason = why === 'steppedDown' ? findStepDownReason(run, summary, node) : null;
   if (reason !== null) {
-    return told(kind, [node], attemptPhrase(run, 'stepsDownWhy', attempt, { node, why: reason }));
+    return createKeyEventDescription(kind, [node], createAttemptPhrase(run, 'stepsDownWhy', attempt, { node, why: reason }));
   }
-  if (why === 'linksLost') return told(kind, [node], lostMajority(run, happening.until, seat));
-  return told(kind, [node], attemptPhrase(run, LOST[why], attempt, { node }));
+  if (why === 'linksLost') return createKeyEventDescription(kind, [node], describeLostMajority(run, summary.until, seat));
+  return createKeyEventDescription(kind, [node], createAttemptPhrase(run, LEADERSHIP_LOSS_KEYS[why], attempt, { node }));
 }
 
 /** Describes a node that stops believing it is the leader after it has already lost leadership. */
-function gaveWay({ before, after, crashed }: Happening): Told | null {
+function describeStaleLeaderStepDown({ before, after, crashed }: FactSummary): KeyEventDescription | null {
   const gone = before.find(
     ({ node }) => !crashed.includes(node) && after.every((one) => one.node !== node),
   );
   if (gone === undefined) return null;
-  return told('unseated', [gone.node], phrase('givesWay', { node: gone.node }));
+  return createKeyEventDescription('unseated', [gone.node], createNarrationPhrase('givesWay', { node: gone.node }));
 }
 
 /** A leader that loses its majority is unaware of it, and still believes it is the leader. */
-function lostMajority(run: RunView, events: number, { node, attempt }: Seating): Phrase {
-  if (!allVote(run)) return attemptPhrase(run, 'lostVoters', attempt, { node });
+function describeLostMajority(run: RunView, events: number, { node, attempt }: LeadershipChange): Phrase {
+  if (!areAllNodesVoters(run)) return createAttemptPhrase(run, 'lostVoters', attempt, { node });
   const total = run.world.candidates.length;
-  const reached = chronicleOf(run).reach(node, events);
+  const reached = getRunHistory(run).countReachable(node, events);
   const needed = Math.floor(total / 2) + 1;
-  return attemptPhrase(run, 'lostLinks', attempt, { node, reached, total, needed });
+  return createAttemptPhrase(run, 'lostLinks', attempt, { node, reached, total, needed });
 }
 
 /**
  * Returns the presentation's reason for the node's role change, or null if it has no text for it.
  */
-function reasonOf(run: RunView, { roles }: Happening, node: NodeId): string | null {
+function findStepDownReason(run: RunView, { roles }: FactSummary, node: NodeId): string | null {
   const change = roles.findLast((role) => role.node === node);
   const key = `why.${change?.why ?? ''}`;
-  return run.algorithm.face.texts.en[key] === undefined ? null : word(key);
+  return run.algorithm.presentation.texts.en[key] === undefined ? null : markAsTranslationKey(key);
 }
 
-function decided(run: RunView, happening: Happening): Told | null {
-  const winner = newBelievers(happening).at(-1);
+function describeNewClaim(run: RunView, summary: FactSummary): KeyEventDescription | null {
+  const winner = findNewLeaderClaims(summary).at(-1);
   if (winner === undefined) return null;
   const { node, attempt } = winner;
-  const alone = followersOf(run, node, happening.until) === 1;
+  const alone = countFollowers(run, node, summary.until) === 1;
   const key = alone ? 'takesLeadUnheard' : 'takesLead';
-  return told('ballotDecided', [node], attemptPhrase(run, key, attempt, { node }));
+  return createKeyEventDescription('ballotDecided', [node], createAttemptPhrase(run, key, attempt, { node }));
 }
 
-function attempted(run: RunView, happening: Happening): Told | null {
-  const { attempts } = happening;
+function describeAttempts(run: RunView, summary: FactSummary): KeyEventDescription | null {
+  const { attempts } = summary;
   const last = attempts.at(-1);
   if (last === undefined) return null;
   const nodes = [...new Set(attempts.map(({ node }) => node))];
-  const gravity = isFirst(run, happening) ? FIRST_TRY : 0;
+  const priority = isFirstAttempt(run, summary) ? FIRST_ATTEMPT_PRIORITY : 0;
   if (nodes.length > 1) {
-    return told('attempt', nodes, phrase('attemptMany', { nodes: list(nodes) }), gravity);
+    return createKeyEventDescription('attempt', nodes, createNarrationPhrase('attemptMany', { nodes: formatNameList(nodes) }), priority);
   }
   const { node } = last;
-  const isAsking = run.algorithm.face.leadsBy !== undefined;
-  const said = isAsking
-    ? phrase('asks', { node })
-    : attemptPhrase(run, 'attempt', last.key, { node });
-  return told('attempt', nodes, said, gravity);
+  const isAsking = run.algorithm.presentation.leadsBy !== undefined;
+  const sentence = isAsking
+    ? createNarrationPhrase('asks', { node })
+    : createAttemptPhrase(run, 'attempt', last.key, { node });
+  return createKeyEventDescription('attempt', nodes, sentence, priority);
 }
 
 /**
  * The first attempt explains why the election started, so it outranks the attempts that immediately
  * follow.
  */
-const FIRST_TRY = 45;
+const FIRST_ATTEMPT_PRIORITY = 45;
 
-function isFirst(run: RunView, { event }: Happening): boolean {
+function isFirstAttempt(run: RunView, { event }: FactSummary): boolean {
   const open = run.elections.findLast(({ startEvent }) => startEvent <= event);
-  return open !== undefined && chronicleOf(run).attemptsIn(open.startEvent, event) === 0;
+  return open !== undefined && getRunHistory(run).attemptsIn(open.startEvent, event) === 0;
 }
 
-function resumed(run: RunView, { resumed: nodes, attempts }: Happening): Told | null {
+function describeResume(run: RunView, { resumed: nodes, attempts }: FactSummary): KeyEventDescription | null {
   const [node] = nodes;
   if (node === undefined) return null;
   if (nodes.length > 1) {
-    return told('resume', nodes, phrase('resumeMany', { nodes: list(nodes) }));
+    return createKeyEventDescription('resume', nodes, createNarrationPhrase('resumeMany', { nodes: formatNameList(nodes) }));
   }
   const opened = attempts.find((attempt) => attempt.node === node);
   if (opened !== undefined) {
-    return told('resume', nodes, attemptPhrase(run, 'resumeAttempt', opened.key, { node }));
+    return createKeyEventDescription('resume', nodes, createAttemptPhrase(run, 'resumeAttempt', opened.key, { node }));
   }
-  return told('resume', nodes, phrase('resume', { node }));
+  return createKeyEventDescription('resume', nodes, createNarrationPhrase('resume', { node }));
 }
 
-function opened({ election, event }: Happening): Told | null {
+function opened({ election, event }: FactSummary): KeyEventDescription | null {
   if (election === null) return null;
   const { opener } = election;
   if (opener !== null) {
-    return told('electionOpened', [opener], phrase('openedBy', { node: opener }));
+    return createKeyEventDescription('electionOpened', [opener], createNarrationPhrase('openedBy', { node: opener }));
   }
-  return told('electionOpened', [], phrase(event === 0 ? 'openedAtStart' : 'opened'));
+  return createKeyEventDescription('electionOpened', [], createNarrationPhrase(event === 0 ? 'openedAtStart' : 'opened'));
 }

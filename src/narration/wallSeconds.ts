@@ -1,7 +1,7 @@
 /** Computes how long a time range of a run takes to play at Auto speed. */
 import type { Micros } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { autoPace, eased } from './pace';
+import { computeAutoSpeed, easeSpeed } from './pace';
 
 /** Wall-clock duration of one simulated animation frame. */
 const FRAME_SECONDS = 1 / 60;
@@ -10,16 +10,16 @@ const FRAME_SECONDS = 1 / 60;
  * Returns the wall-clock seconds that Auto playback takes from `fromUs` to `toUs`, including
  * easing. Simulates frame by frame, starting at the steady speed for `fromUs`.
  */
-export function wallSeconds(run: RunView, fromUs: Micros, toUs: Micros): number {
+export function computeAutoPlaybackSeconds(run: RunView, fromUs: Micros, toUs: Micros): number {
   let us = fromUs;
   let seconds = 0;
-  let pace = autoPace(run, us).msPerSecond;
+  let speed = computeAutoSpeed(run, us).msPerSecond;
   while (us < toUs) {
-    const wanted = autoPace(run, us).msPerSecond;
-    const end = Math.min(toUs, nextEventUs(run, us));
-    const span = Math.min(FRAME_SECONDS, (end - us) / (Math.min(pace, wanted) * 1000));
-    pace = eased(pace, wanted, span);
-    const next = Math.min(end, us + pace * 1000 * span);
+    const targetSpeed = computeAutoSpeed(run, us).msPerSecond;
+    const end = Math.min(toUs, getNextEventUs(run, us));
+    const span = Math.min(FRAME_SECONDS, (end - us) / (Math.min(speed, targetSpeed) * 1000));
+    speed = easeSpeed(speed, targetSpeed, span);
+    const next = Math.min(end, us + speed * 1000 * span);
     seconds += span;
     // Snap to the event when less than a microsecond remains.
     us = end - next < 1 ? end : next;
@@ -27,7 +27,7 @@ export function wallSeconds(run: RunView, fromUs: Micros, toUs: Micros): number 
   return seconds;
 }
 
-function nextEventUs({ trace }: RunView, us: Micros): Micros {
+function getNextEventUs({ trace }: RunView, us: Micros): Micros {
   const count = trace.countAt(us);
   return count < trace.length ? trace.timeUs(count) : Infinity;
 }

@@ -5,9 +5,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { fill, plainly } from './testing/plainly';
-import { texts } from './texts';
-import { list, phrase, say, time, word } from './words';
+import { fillTemplate, createTestTranslator } from './testing/plainly';
+import { narrationTexts } from './texts';
+import { formatNameList, createNarrationPhrase, formatPhrase, formatSimulationTime, markAsTranslationKey } from './words';
 
 const here = import.meta.dirname;
 const sources = readdirSync(here)
@@ -16,21 +16,21 @@ const sources = readdirSync(here)
   .join('\n');
 
 /** Returns the template keys that the source code passes as literals to matching calls. */
-function named(call: RegExp): string[] {
+function findKeysInSource(call: RegExp): string[] {
   return [...sources.matchAll(call)].map(([, key = '']) => key);
 }
 
 describe("formatPhrase", () => {
   it("translates marked values and fills in the placeholders", () => {
-    const t = plainly({ 'badge.term': 'term' });
-    const said = phrase('attemptIn', { node: 'n3', word: word('badge.term'), attempt: 2 });
-    expect(say(said, t)).toBe('n3 starts an election for term 2.');
+    const t = createTestTranslator({ 'badge.term': 'term' });
+    const sentence = createNarrationPhrase('attemptIn', { node: 'n3', word: markAsTranslationKey('badge.term'), attempt: 2 });
+    expect(formatPhrase(sentence, t)).toBe('n3 starts an election for term 2.');
   });
 
   it("leaves a missing value or an unknown key visible in the output", () => {
-    expect(fill('{{a}} and {{ b }}', { b: 0 })).toBe('{{a}} and 0');
-    expect(say({ key: 'no.such' }, plainly({}))).toBe('no.such');
-    expect(say(phrase('no.such'), plainly({ 'no.such': 'wrong catalogue' }))).toBe(
+    expect(fillTemplate('{{a}} and {{ b }}', { b: 0 })).toBe('{{a}} and 0');
+    expect(formatPhrase({ key: 'no.such' }, createTestTranslator({}))).toBe('no.such');
+    expect(formatPhrase(createNarrationPhrase('no.such'), createTestTranslator({ 'no.such': 'wrong catalogue' }))).toBe(
       'narration:no.such',
     );
   });
@@ -38,7 +38,7 @@ describe("formatPhrase", () => {
 
 describe("formatSimulationTime and formatNameList", () => {
   it("formats times and name lists for reading", () => {
-    expect([0, 7_460, 9_999, 212_345, 999_499, 1_250_000].map(time)).toEqual([
+    expect([0, 7_460, 9_999, 212_345, 999_499, 1_250_000].map(formatSimulationTime)).toEqual([
       '0 ms',
       '7.5 ms',
       '10 ms',
@@ -46,32 +46,32 @@ describe("formatSimulationTime and formatNameList", () => {
       '999 ms',
       '1.250 s',
     ]);
-    expect(list(['n1'])).toBe('n1');
-    expect(list(['n1', 'n2', 'n3'])).toBe('n1, n2 and n3');
+    expect(formatNameList(['n1'])).toBe('n1');
+    expect(formatNameList(['n1', 'n2', 'n3'])).toBe('n1, n2 and n3');
   });
 });
 
 describe("the narration text catalog", () => {
   it("has every key used in the source, with its attempt and lost-majority variants", () => {
-    const plain = named(/(?<![\w])phrase\(\s*'(\w+)'/g).concat(named(/tell\(\s*'(\w+)'/g));
-    const tried = named(/attemptPhrase\(\s*run,\s*'(\w+)'/g).concat(named(/tell\('(\w+)'/g));
-    const robbed = ['crash', 'crashMany', 'wipe', 'wipeMany'];
-    robbed.push('partition', 'cut', 'cutOneWay', 'cutSome');
-    const grouped = named(/several\(\s*'(\w+)'/g);
+    const plain = findKeysInSource(/(?<![\w])phrase\(\s*'(\w+)'/g).concat(findKeysInSource(/tell\(\s*'(\w+)'/g));
+    const attemptKeys = findKeysInSource(/attemptPhrase\(\s*run,\s*'(\w+)'/g).concat(findKeysInSource(/tell\('(\w+)'/g));
+    const lostMajorityKeys = ['crash', 'crashMany', 'wipe', 'wipeMany'];
+    lostMajorityKeys.push('partition', 'cut', 'cutOneWay', 'cutSome');
+    const grouped = findKeysInSource(/several\(\s*'(\w+)'/g);
     const wanted = [
       ...plain,
-      ...tried.flatMap((key) => [key, `${key}In`]),
-      ...robbed.map((key) => `${key}Robs`),
+      ...attemptKeys.flatMap((key) => [key, `${key}In`]),
+      ...lostMajorityKeys.map((key) => `${key}Robs`),
       ...grouped.flatMap((key) => [key, `${key}Many`]),
-      ...named(
+      ...findKeysInSource(
         /'(stateAgreed\w*|state(?:One|Some)\w+|takesLead\w*|dropped|drop[A-Z]\w+|arrive\w+|pace[A-Z]\w+)'/g,
       ),
     ];
     expect(plain.length).toBeGreaterThan(40);
-    expect(tried.length).toBeGreaterThan(10);
-    const isThere = (key: string): boolean =>
-      texts[key] !== undefined || (`${key}_one` in texts && `${key}_other` in texts);
-    expect(wanted.filter((key) => !isThere(key))).toEqual([]);
+    expect(attemptKeys.length).toBeGreaterThan(10);
+    const hasTemplate = (key: string): boolean =>
+      narrationTexts[key] !== undefined || (`${key}_one` in narrationTexts && `${key}_other` in narrationTexts);
+    expect(wanted.filter((key) => !hasTemplate(key))).toEqual([]);
   });
 
   it("has a sentence for every reason that a run or a leadership can end", () => {
@@ -97,16 +97,16 @@ describe("the narration text catalog", () => {
           })[why] ?? '',
       ),
     ];
-    expect(wanted.filter((key) => texts[key] === undefined)).toEqual([]);
+    expect(wanted.filter((key) => narrationTexts[key] === undefined)).toEqual([]);
   });
 
   it("has only complete sentences with valid placeholders and no exclamation marks", () => {
-    const all = Object.entries(texts);
+    const all = Object.entries(narrationTexts);
     expect(all.filter(([, text]) => text.includes('!'))).toEqual([]);
     expect(all.filter(([, text]) => text.replaceAll(/\{\{\w+\}\}/g, '').match(/[{}]/))).toEqual([]);
     const sentences = all.filter(([key]) => !/^(node|pace|why)[A-Z]/.test(key));
     expect(sentences.filter(([, text]) => !/(\.|\}\})$/.test(text))).toEqual([]);
-    const tries = all.filter(([key]) => key.endsWith('In') && key !== 'In');
-    expect(tries.filter(([, text]) => !text.includes('{{word}} {{attempt}}'))).toEqual([]);
+    const attemptTemplates = all.filter(([key]) => key.endsWith('In') && key !== 'In');
+    expect(attemptTemplates.filter(([, text]) => !text.includes('{{word}} {{attempt}}'))).toEqual([]);
   });
 });

@@ -5,63 +5,63 @@
 import type { Phrase, Micros } from '../engine/protocol';
 
 /** The i18next namespace under which the narration templates are registered. */
-export const NAMESPACE = 'narration';
+export const NARRATION_NAMESPACE = 'narration';
 
 /** Values for the placeholders of a text template. */
-export type Values = { readonly [name: string]: string | number };
+export type PhraseValues = { readonly [name: string]: string | number };
 
 /**
  * Turns a template key and its values into text: i18next's `t`, or a minimal substitute in tests.
  */
-export type Translate = (key: string, values: Values) => string;
+export type Translate = (key: string, values: PhraseValues) => string;
 
 /** Creates a phrase whose key is in the narration namespace. */
-export function phrase(key: string, values: Values = {}): Phrase {
-  return { key: `${NAMESPACE}:${key}`, values };
+export function createNarrationPhrase(key: string, values: PhraseValues = {}): Phrase {
+  return { key: `${NARRATION_NAMESPACE}:${key}`, values };
 }
 
 /**
  * A control character that scenario text may not contain, so user text is never mistaken for a
  * translation key.
  */
-const WORD_MARK = '\u0001';
+const TRANSLATION_KEY_PREFIX = '\u0001';
 
 /**
  * Marks a phrase value as a key into the presentation's texts, such as the label of a term, role or
  * message. `formatPhrase` translates it before inserting it into the sentence.
  */
-export function word(key: string): string {
-  return WORD_MARK + key;
+export function markAsTranslationKey(key: string): string {
+  return TRANSLATION_KEY_PREFIX + key;
 }
 
 /** Formats a phrase as text, first translating any values created by `markAsTranslationKey`. */
-export function say(spoken: Phrase, translate: Translate): string {
+export function formatPhrase(source: Phrase, translate: Translate): string {
   const values: { [name: string]: string | number } = {};
-  for (const [name, value] of Object.entries(spoken.values ?? {})) {
-    const isWord = typeof value === 'string' && value.startsWith(WORD_MARK);
-    values[name] = isWord ? translate(value.slice(1), {}) : value;
+  for (const [name, value] of Object.entries(source.values ?? {})) {
+    const isKey = typeof value === 'string' && value.startsWith(TRANSLATION_KEY_PREFIX);
+    values[name] = isKey ? translate(value.slice(1), {}) : value;
   }
-  return translate(spoken.key, values);
+  return translate(source.key, values);
 }
 
 /** Formats a time or duration given in microseconds: "7.5 ms", "212 ms", "1.250 s". */
-export function time(us: Micros): string {
+export function formatSimulationTime(us: Micros): string {
   if (us >= 1_000_000) return `${(us / 1_000_000).toFixed(3)} s`;
   if (us >= 10_000) return `${String(Math.round(us / 1000))} ms`;
   return `${String(Math.round(us / 100) / 10)} ms`;
 }
 
 /** Longer lists are shortened to the first three names, the last name and the count. */
-const NAMES_MAX = 7;
+const MAX_LISTED_NAMES = 7;
 
 /** Formats names as "n1, n2 and n3". Long lists are shortened to "n1, n2, n3 … n9 (9)". */
-export function list(names: readonly string[]): string {
-  if (names.length < 2 || names.length > NAMES_MAX) return listWithCommas(names);
+export function formatNameList(names: readonly string[]): string {
+  if (names.length < 2 || names.length > MAX_LISTED_NAMES) return formatCommaList(names);
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1) ?? ''}`;
 }
 
 /** Like `formatNameList`, but without the "and". */
-export function listWithCommas(names: readonly string[]): string {
-  if (names.length <= NAMES_MAX) return names.join(', ');
+export function formatCommaList(names: readonly string[]): string {
+  if (names.length <= MAX_LISTED_NAMES) return names.join(', ');
   return `${names.slice(0, 3).join(', ')} … ${names.at(-1) ?? ''} (${names.length})`;
 }

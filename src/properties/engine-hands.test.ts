@@ -10,13 +10,13 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Step } from '../engine/protocol';
 import type { RunSpec } from '../engine/spec';
-import { toy } from '../engine/testing/toy';
+import { toyAlgorithm } from '../engine/testing/toy';
 import { Trace } from '../engine/trace';
-import { assemble, assembleCommand } from '../scenario/assemble';
-import type { Command, Deed, Scenario } from '../scenario/types';
-import { runFactsOf } from '../session/recorder';
+import { buildRunSpec, buildCommandSpec } from '../scenario/assemble';
+import type { Command, CommandAction, Scenario } from '../scenario/types';
+import { buildRunFacts } from '../session/recorder';
 import { properties } from './engine';
-import type { Breach, Checker, RunFacts } from './types';
+import type { Violation, Checker, RunInfo } from './types';
 
 type Tamper = (step: Step) => Step;
 
@@ -27,20 +27,20 @@ const link = fc
   .filter(([a, b]) => a !== b);
 
 /** A user action on a pending event, chosen by its index in the list of pending events. */
-interface Hand {
+interface ManualAction {
   readonly atMs: number;
   readonly place: number;
   readonly does: 'drop' | 'duplicate' | 'deliver' | 'delay' | 'choose';
 }
 
-const hand: fc.Arbitrary<Hand> = fc.record({
+const manualAction: fc.Arbitrary<ManualAction> = fc.record({
   atMs: fc.integer({ min: 1, max: 1500 }),
   place: fc.nat({ max: 20 }),
   does: fc.constantFrom('drop', 'duplicate', 'deliver', 'delay', 'choose', 'choose'),
 });
 
 /** Returns the command for a manual action, or null if no event is pending. */
-function given(kernel: Kernel, { place, does }: Hand): Deed | null {
+function toCommand(kernel: Kernel, { place, does }: ManualAction): CommandAction | null {
   const all = does === 'choose' ? kernel.pending() : kernel.flights();
   const one = all[place % Math.max(1, all.length)];
   if (one === undefined) return null;
@@ -54,7 +54,7 @@ function given(kernel: Kernel, { place, does }: Hand): Deed | null {
   return { do: 'choose', node: one.node, timer: one.timer.name, key: one.timer.key };
 }
 
-function deedOf(): fc.Arbitrary<object> {
+function createCommandArbitrary(): fc.Arbitrary<object> {
   const rules = fc.record(
     {
       delayMs: fc.constantFrom(1, [2, 40], [0.001, 80]),
@@ -96,16 +96,16 @@ function deedOf(): fc.Arbitrary<object> {
   );
 }
 
-const hands = fc.array(hand, { maxLength: 20 });
+const manualActions = fc.array(manualAction, { maxLength: 20 });
 
 const script: fc.Arbitrary<readonly Command[]> = fc.array(
   fc
-    .tuple(fc.integer({ min: 1, max: 1500 }), deedOf())
-    .map(([atMs, deed]) => ({ atMs, ...deed }) as Command),
+    .tuple(fc.integer({ min: 1, max: 1500 }), createCommandArbitrary())
+    .map(([atMs, command]) => ({ atMs, ...command }) as Command),
   { minLength: 5, maxLength: 30 },
 );
 
-function specOf(algorithm: Algorithm, commands: readonly Command[], seed = 's'): RunSpec {
+function createRunSpec(algorithm: Algorithm, commands: readonly Command[], seed = 's'): RunSpec {
   const scenario: Scenario = {
     v: 2,
     algorithm: algorithm.id,
@@ -115,42 +115,42 @@ function specOf(algorithm: Algorithm, commands: readonly Command[], seed = 's'):
     disk: { writeMs: [0, 6] },
     commands,
   };
-  return assemble(scenario, algorithm);
+  return buildRunSpec(scenario, algorithm);
 }
 
-interface Played {
-  readonly found: readonly (Breach | null)[];
+interface RunResult {
+  readonly found: readonly (Violation | null)[];
   /** The commands that took effect, in order. */
   readonly done: readonly string[];
 }
 
-type Start = (facts: RunFacts) => readonly Checker[];
+type CheckerFactory = (facts: RunInfo) => readonly Checker[];
 
 /** Runs for 2 s, passing each step through `tamper` before the checkers see it. */
 function run(
   spec: RunSpec,
-  start: Start,
+  start: CheckerFactory,
   tamper: Tamper = (step) => step,
-  hands: readonly Hand[] = [],
-): Played {
+  manualActions: readonly ManualAction[] = [],
+): RunResult {
   const kernel = new Kernel(spec);
   const facts: Fact[] = [];
   let commands = spec.commands;
-  const checkers = start(runFactsOf(spec));
-  const found: (Breach | null)[] = checkers.map(() => null);
+  const checkers = start(buildRunFacts(spec));
+  const found: (Violation | null)[] = checkers.map(() => null);
   const done: string[] = [];
-  let told = 0;
+  let reported = 0;
   const judge = (): void => {
-    const ledger = {} as Parameters<NonNullable<Checker['judge']>>[1];
-    checkers.forEach((checker, i) => (found[i] ??= checker.judge?.(kernel.view, ledger) ?? null));
+    const faultStats = {} as Parameters<NonNullable<Checker['judge']>>[1];
+    checkers.forEach((checker, i) => (found[i] ??= checker.judge?.(kernel.view, faultStats) ?? null));
   };
   kernel.observe({
     trace: new Trace(spec.actors.map((actor) => actor.id)),
     facts,
     onStep: (step) => {
       const seen = tamper(step);
-      const fresh = facts.slice(told);
-      told = facts.length;
+      const fresh = facts.slice(reported);
+      reported = facts.length;
       for (const fact of fresh) {
         if (fact.fact !== 'command' || fact.effect === 'missed') continue;
         done.push(commands[fact.index]?.command.do ?? '');
@@ -161,11 +161,11 @@ function run(
   const to = (us: number): void => {
     while ((kernel.nextUs() ?? Infinity) <= us && kernel.step()) judge();
   };
-  for (const one of hands.toSorted((a, b) => a.atMs - b.atMs)) {
+  for (const one of manualActions.toSorted((a, b) => a.atMs - b.atMs)) {
     to(one.atMs * 1000 - 1);
-    const deed = given(kernel, one);
-    if (deed === null) continue;
-    commands = [...commands, assembleCommand({ atMs: one.atMs, ...deed }, commands.length)];
+    const command = toCommand(kernel, one);
+    if (command === null) continue;
+    commands = [...commands, buildCommandSpec({ atMs: one.atMs, ...command }, commands.length)];
     kernel.setCommands(commands);
   }
   to(2_000_000);
@@ -173,10 +173,10 @@ function run(
   return { found, done };
 }
 
-const all: Start = (facts) => properties.map((one) => one.start(facts));
+const all: CheckerFactory = (facts) => properties.map((one) => one.start(facts));
 
 /** Starts only the checker of one property. */
-function only(id: string): Start {
+function startChecker(id: string): CheckerFactory {
   const property = properties.find((one) => one.id === id);
   if (property === undefined) throw new Error(`no property ${id}`);
   return (facts) => [property.start(facts)];
@@ -185,36 +185,36 @@ function only(id: string): Start {
 /**
  * Starts one checker and maps each fact before the checker sees it. Returning null hides the fact.
  */
-function misled(id: string, told: (fact: Fact) => Fact | null): Start {
+function startWithAlteredFacts(id: string, reported: (fact: Fact) => Fact | null): CheckerFactory {
   return (run) =>
-    only(id)(run).map((checker) => ({
+    startChecker(id)(run).map((checker) => ({
       ...checker,
       see: (step, facts) =>
         checker.see(
           step,
-          facts.map(told).filter((fact) => fact !== null),
+          facts.map(reported).filter((fact) => fact !== null),
         ),
     }));
 }
 
 /** Returns the reason for one checker's violation, or null if it finds none. */
-function foundBy(id: string, spec: RunSpec, tamper?: Tamper): string | null {
-  return run(spec, only(id), tamper).found[0]?.why ?? null;
+function findViolation(id: string, spec: RunSpec, tamper?: Tamper): string | null {
+  return run(spec, startChecker(id), tamper).found[0]?.why ?? null;
 }
 
 describe("engine self-checks pass under random user commands", () => {
   it.each([
     ['raft', raft],
     ['bully', bully],
-    ['toy', toy],
+    ['toy', toyAlgorithm],
   ] as const)('%s', (_, algorithm) => {
     const done = new Set<string>();
     fc.assert(
-      fc.property(script, hands, fc.integer({ min: 1, max: 9 }), (commands, list, seed) => {
-        const spec = specOf(algorithm, commands, String(seed));
-        const played = run(spec, all, undefined, list);
-        for (const deed of played.done) done.add(deed);
-        expect(played.found.map((breach) => breach?.why ?? null)).toEqual(
+      fc.property(script, manualActions, fc.integer({ min: 1, max: 9 }), (commands, list, seed) => {
+        const spec = createRunSpec(algorithm, commands, String(seed));
+        const result = run(spec, all, undefined, list);
+        for (const command of result.done) done.add(command);
+        expect(result.found.map((breach) => breach?.why ?? null)).toEqual(
           properties.map(() => null),
         );
       }),
@@ -233,20 +233,20 @@ const HELD: readonly Command[] = [
 
 describe("engine self-checks detect faults involving user commands", () => {
   it("E12 detects an event that occurs while on hold", () => {
-    const spec = specOf(raft, HELD);
-    expect(foundBy('E12', spec)).toBeNull();
+    const spec = createRunSpec(raft, HELD);
+    expect(findViolation('E12', spec)).toBeNull();
     // Hide the release from the checker, so that the following events appear to occur during the
     // hold.
-    const deaf: Start = (facts) =>
-      only('E12')(facts).map((checker) => ({
+    const uninformed: CheckerFactory = (facts) =>
+      startChecker('E12')(facts).map((checker) => ({
         ...checker,
-        see: (step, news) =>
+        see: (step, newFacts) =>
           checker.see(
             { ...step, byHand: false },
-            news.filter((fact) => fact.fact !== 'holding' || fact.kinds.length > 0),
+            newFacts.filter((fact) => fact.fact !== 'holding' || fact.kinds.length > 0),
           ),
       }));
-    const { found } = run(spec, deaf);
+    const { found } = run(spec, uninformed);
     expect(found[0]?.why).toMatch(
       /^(message \d+|timer \w+) was processed on n\d while \w+ were on hold/,
     );
@@ -257,12 +257,12 @@ describe("engine self-checks detect faults involving user commands", () => {
       { atMs: 1, do: 'hold', kinds: ['timers'] },
       { atMs: 2, do: 'choose', node: 'n3', timer: 'election' },
     ];
-    const spec = specOf(raft, chosen);
-    expect(foundBy('E12', spec)).toBeNull();
-    const rings = (step: Step): boolean => step.event.kind === 'timer' && step.node === 'n3';
-    const hasty: Tamper = (step) =>
-      rings(step) ? { ...step, event: { ...step.event, us: 2001 } } : step;
-    expect(foundBy('E12', spec, hasty)).toMatch(/was released and processed \d+(\.\d+)? ms before/);
+    const spec = createRunSpec(raft, chosen);
+    expect(findViolation('E12', spec)).toBeNull();
+    const isTimerOnN3 = (step: Step): boolean => step.event.kind === 'timer' && step.node === 'n3';
+    const firesEarly: Tamper = (step) =>
+      isTimerOnN3(step) ? { ...step, event: { ...step.event, us: 2001 } } : step;
+    expect(findViolation('E12', spec, firesEarly)).toMatch(/was released and processed \d+(\.\d+)? ms before/);
 
     // The released timer never fires: its event is hidden, and the node still has it set.
     const armed = { part: 'raft', name: 'election', key: '', setUs: 0, dueUs: 150_000 };
@@ -276,31 +276,31 @@ describe("engine self-checks detect faults involving user commands", () => {
         },
       }) as Step['world'];
       const event = { ...step.event, kind: 'act', timer: null } as const;
-      return rings(step) ? { ...step, event, effects: [], world } : { ...step, world };
+      return isTimerOnN3(step) ? { ...step, event, effects: [], world } : { ...step, world };
     };
-    expect(foundBy('E12', spec, forgetful)).toMatch(/did not fire when it was due/);
+    expect(findViolation('E12', spec, forgetful)).toMatch(/did not fire when it was due/);
   });
 
   it("E11 detects a resumed node that handles its inbox in the wrong order", () => {
     const pause = (resumeFirst: 'timers' | 'messages'): RunSpec =>
-      specOf(raft, [
+      createRunSpec(raft, [
         { atMs: 600, do: 'pause', node: 'n1', forMs: 400, resumeFirst },
         { atMs: 600, do: 'pause', node: 'n2', forMs: 400, resumeFirst },
         { atMs: 600, do: 'pause', node: 'n3', forMs: 400, resumeFirst },
       ]);
-    for (const [asked, told] of [
+    for (const [asked, reported] of [
       ['timers', 'messages'],
       ['messages', 'timers'],
     ] as const) {
       const spec = pause(asked);
-      expect(foundBy('E11', spec)).toBeNull();
-      const liar = misled('E11', (fact) =>
+      expect(findViolation('E11', spec)).toBeNull();
+      const misinformed = startWithAlteredFacts('E11', (fact) =>
         fact.fact === 'command' && fact.deed.do === 'pause'
-          ? { ...fact, deed: { ...fact.deed, resumeFirst: told } }
+          ? { ...fact, deed: { ...fact.deed, resumeFirst: reported } }
           : fact,
       );
-      expect(run(spec, liar).found[0]?.why).toMatch(
-        told === 'timers'
+      expect(run(spec, misinformed).found[0]?.why).toMatch(
+        reported === 'timers'
           ? /handled a message before its election timer/
           : /handled its election timer before \d+ waiting messages/,
       );
@@ -308,62 +308,62 @@ describe("engine self-checks detect faults involving user commands", () => {
   });
 
   it("E5 detects state that survives a disk wipe", () => {
-    const spec = specOf(raft, [
+    const spec = createRunSpec(raft, [
       { atMs: 900, do: 'wipe', node: 'n1' },
       { atMs: 1000, do: 'restart', node: 'n1' },
     ]);
-    expect(foundBy('E5', spec)).toBeNull();
+    expect(findViolation('E5', spec)).toBeNull();
     const kept: Tamper = (step) => {
       if (step.event.kind !== 'restart' || step.before === null) return step;
       const stable = { ...step.before.stable, currentTerm: 1 };
       return { ...step, before: { ...step.before, stable } };
     };
-    expect(foundBy('E5', spec, kept)).toMatch(/from before its disk was wiped/);
+    expect(findViolation('E5', spec, kept)).toMatch(/from before its disk was wiped/);
   });
 
   it("E5 does not excuse an unset timer after a command other than timeout", () => {
-    const spec = specOf(raft, [{ atMs: 700, do: 'clock', node: ['n1', 'n2', 'n3'], ppm: 1000 }]);
+    const spec = createRunSpec(raft, [{ atMs: 700, do: 'clock', node: ['n1', 'n2', 'n3'], ppm: 1000 }]);
     let armed = true;
     const unarmed: Tamper = (step) => {
       armed &&= step.event.us < 650_000;
       const effects = step.effects.filter((effect) => effect.do !== 'setTimer');
       return armed ? step : { ...step, effects };
     };
-    expect(foundBy('E5', spec, unarmed)).toMatch(/had not been set/);
+    expect(findViolation('E5', spec, unarmed)).toMatch(/had not been set/);
   });
 
   it("E2 checks delays against the current network settings", () => {
     const slow = { atMs: 500, do: 'set', network: { delayMs: 60 } } as const;
-    const spec = specOf(raft, [slow]);
-    expect(foundBy('E2', spec)).toBeNull();
-    const deaf = misled('E2', (fact) => (fact.fact === 'rules' ? null : fact));
-    expect(run(spec, deaf).found[0]?.why).toMatch(
+    const spec = createRunSpec(raft, [slow]);
+    expect(findViolation('E2', spec)).toBeNull();
+    const uninformed = startWithAlteredFacts('E2', (fact) => (fact.fact === 'rules' ? null : fact));
+    expect(run(spec, uninformed).found[0]?.why).toMatch(
       /took 60000 µs, but the link delay is 5000 to 15000/,
     );
   });
 
   it("E2 and E3 excuse only the messages that were delayed manually", () => {
-    const spec = specOf(raft, [
+    const spec = createRunSpec(raft, [
       { atMs: 500, do: 'hold', kinds: ['messages'], nodes: 'n2' },
       { atMs: 900, do: 'unhold' },
     ]);
-    const blame: Tamper = (step) => ({ ...step, byHand: false });
-    expect(foundBy('E2', spec)).toBeNull();
-    expect(foundBy('E2', spec, blame)).toMatch(/the link delay is/);
-    expect(foundBy('E3', spec)).toBeNull();
+    const hideManualFlag: Tamper = (step) => ({ ...step, byHand: false });
+    expect(findViolation('E2', spec)).toBeNull();
+    expect(findViolation('E2', spec, hideManualFlag)).toMatch(/the link delay is/);
+    expect(findViolation('E3', spec)).toBeNull();
   });
 
   it("E6 enforces order from the time a link becomes FIFO", () => {
-    const ordered = specOf(raft, [
+    const ordered = createRunSpec(raft, [
       { atMs: 300, do: 'set', network: { delayMs: [1, 80] } },
       { atMs: 900, do: 'set', network: { fifo: true } },
     ]);
-    expect(foundBy('E6', ordered)).toBeNull();
+    expect(findViolation('E6', ordered)).toBeNull();
     // Make the checker believe that links have been FIFO since the first of the two commands.
-    const told = misled('E6', (fact) =>
+    const reported = startWithAlteredFacts('E6', (fact) =>
       fact.fact === 'rules' ? { ...fact, rules: { fifo: true } } : fact,
     );
-    expect(run(ordered, told).found[0]?.why).toMatch(
+    expect(run(ordered, reported).found[0]?.why).toMatch(
       /^message \d+ was delivered after .* on the link n\d>n\d/,
     );
   });

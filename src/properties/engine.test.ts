@@ -4,17 +4,17 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
-import { runFacts } from '../algorithms/bully/tests/runs';
+import { createRunFacts } from '../algorithms/bully/tests/runs';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, NodeView, Step, WorldView } from '../engine/protocol';
 import type { RunSpec } from '../engine/spec';
-import { toy } from '../engine/testing/toy';
+import { toyAlgorithm } from '../engine/testing/toy';
 import { Trace } from '../engine/trace';
-import { assemble } from '../scenario/assemble';
+import { buildRunSpec } from '../scenario/assemble';
 import type { Command, Scenario } from '../scenario/types';
 import { properties } from './engine';
-import type { Breach, Checker, RunFacts } from './types';
+import type { Violation, Checker, RunInfo } from './types';
 
 const commands: readonly Command[] = [
   { atMs: 300, do: 'request', node: 'any', op: { put: ['x', '1'] } },
@@ -31,8 +31,8 @@ const commands: readonly Command[] = [
   { atMs: 3200, do: 'join', from: 'n1', to: 'n3', oneWay: true },
 ];
 
-function chaos(algorithm: Algorithm, more: Partial<Scenario> = {}): RunSpec {
-  return assemble(
+function createChaosSpec(algorithm: Algorithm, more: Partial<Scenario> = {}): RunSpec {
+  return buildRunSpec(
     {
       v: 2,
       algorithm: algorithm.id,
@@ -53,10 +53,10 @@ function chaos(algorithm: Algorithm, more: Partial<Scenario> = {}): RunSpec {
   );
 }
 
-function factsOf(spec: RunSpec): RunFacts {
+function createRunInfo(spec: RunSpec): RunInfo {
   const keepsOrder = (from: string, to: string): boolean =>
     (spec.links.get(`${from}>${to}`) ?? spec.link).fifo;
-  return { ...runFacts(spec), keepsOrder };
+  return { ...createRunFacts(spec), keepsOrder };
 }
 
 /** Transforms each step before the checkers see it. */
@@ -66,45 +66,45 @@ type Tamper = (step: Step) => Step;
 function run(spec: RunSpec, checkers: readonly Checker[], tamper: Tamper) {
   const kernel = new Kernel(spec);
   const facts: Fact[] = [];
-  const found: (Breach | null)[] = checkers.map(() => null);
-  let told = 0;
+  const found: (Violation | null)[] = checkers.map(() => null);
+  let reported = 0;
   kernel.observe({
     trace: new Trace(spec.actors.map((actor) => actor.id)),
     facts,
     onStep: (step) => {
       const seen = tamper(step);
-      const fresh = facts.slice(told);
-      told = facts.length;
+      const fresh = facts.slice(reported);
+      reported = facts.length;
       checkers.forEach((checker, i) => {
         found[i] ??= checker.see(seen, fresh);
       });
     },
   });
   while ((kernel.nextUs() ?? Infinity) <= 5_000_000) kernel.step();
-  const ledger = {} as Parameters<NonNullable<Checker['judge']>>[1];
+  const faultStats = {} as Parameters<NonNullable<Checker['judge']>>[1];
   checkers.forEach((checker, i) => {
-    found[i] ??= checker.judge?.(kernel.view, ledger) ?? null;
+    found[i] ??= checker.judge?.(kernel.view, faultStats) ?? null;
   });
   return { found, kernel };
 }
 
 /** Returns the reason for one checker's violation on tampered steps, or null if it finds none. */
-function foundBy(id: string, tamper: Tamper): string | null {
-  const spec = chaos(raft);
+function findViolation(id: string, tamper: Tamper): string | null {
+  const spec = createChaosSpec(raft);
   const property = properties.find((one) => one.id === id);
   if (property === undefined) throw new Error(`no property ${id}`);
-  return run(spec, [property.start(factsOf(spec))], tamper).found[0]?.why ?? null;
+  return run(spec, [property.start(createRunInfo(spec))], tamper).found[0]?.why ?? null;
 }
 
 /**
  * Returns a factory for a tamper function that changes only the first matching step. Each run needs
  * a fresh one.
  */
-function once(fits: (step: Step) => boolean, change: (step: Step) => Step): () => Tamper {
+function tamperOnce(matches: (step: Step) => boolean, change: (step: Step) => Step): () => Tamper {
   return () => {
     let done = false;
     return (step) => {
-      if (done || !fits(step)) return step;
+      if (done || !matches(step)) return step;
       done = true;
       return change(step);
     };
@@ -115,16 +115,16 @@ function withEvent(step: Step, event: Partial<Step['event']>): Step {
   return { ...step, event: { ...step.event, ...event } };
 }
 
-function shownAs<T extends object>(real: T, change: object): T {
-  const shown = Object.fromEntries(
+function withOverrides<T extends object>(real: T, change: object): T {
+  const descriptors = Object.fromEntries(
     Object.entries(change).map(([name, value]) => [name, { value: value as unknown }]),
   );
-  return Object.create(real, shown) as T;
+  return Object.create(real, descriptors) as T;
 }
 
 /** Returns the step with parts of its world view overridden. */
 function withWorld(step: Step, change: Partial<Pick<WorldView, 'node' | 'linked'>>): Step {
-  return { ...step, world: shownAs(step.world, change) };
+  return { ...step, world: withOverrides(step.world, change) };
 }
 
 /** Returns the step with the view of its own node overridden. */
@@ -132,20 +132,20 @@ function withNode(step: Step, change: Partial<NodeView>): Step {
   return withWorld(step, {
     node: (id) => {
       const real = step.world.node(id);
-      return id === step.node ? shownAs(real, change) : real;
+      return id === step.node ? withOverrides(real, change) : real;
     },
   });
 }
 
 const is = (kind: Step['event']['kind']) => (step: Step) => step.event.kind === kind;
-const after = (us: number, fits: (step: Step) => boolean) => (step: Step) =>
-  step.event.us > us && fits(step);
+const after = (us: number, matches: (step: Step) => boolean) => (step: Step) =>
+  step.event.us > us && matches(step);
 
 describe("engine self-checks pass on correct runs", () => {
   it.each<[string, Algorithm, Partial<Scenario>]>([
     ['raft under everything', raft, {}],
     ['bully under everything', bully, {}],
-    ['toy under everything', toy, {}],
+    ['toy under everything', toyAlgorithm, {}],
     ['raft with inboxes kept', raft, { network: { crashedInbox: 'kept', delayMs: [1, 60] } }],
     ['bully on ordered links', bully, { network: { fifo: true, delayMs: [1, 60] } }],
     ['raft with all delays equal', raft, { network: { delayMs: 10 }, disk: { writeMs: 0 } }],
@@ -156,8 +156,8 @@ describe("engine self-checks pass on correct runs", () => {
     ],
   ])('%s', (_, algorithm, more) => {
     for (const seed of ['1', '2', '3']) {
-      const spec = chaos(algorithm, { ...more, seed });
-      const checkers = properties.map((one) => one.start(factsOf(spec)));
+      const spec = createChaosSpec(algorithm, { ...more, seed });
+      const checkers = properties.map((one) => one.start(createRunInfo(spec)));
       const { found, kernel } = run(spec, checkers, (step) => step);
       expect(found.map((breach) => breach?.why ?? null)).toEqual(properties.map(() => null));
       expect(kernel.events).toBeGreaterThan(100);
@@ -170,49 +170,49 @@ describe("engine self-checks detect tampered steps", () => {
     [
       'E1 time goes back',
       'E1',
-      once(after(100_000, is('deliver')), (step) => withEvent(step, { us: 5 })),
+      tamperOnce(after(100_000, is('deliver')), (step) => withEvent(step, { us: 5 })),
       /time moved backward/,
     ],
     [
       'E1 an event is missing',
       'E1',
-      once(after(100_000, is('timer')), (step) => withEvent(step, { number: 1_000_000 })),
+      tamperOnce(after(100_000, is('timer')), (step) => withEvent(step, { number: 1_000_000 })),
       /occurred when event \d+ was expected/,
     ],
     [
       'E2 a message nobody sent',
       'E2',
-      once(is('deliver'), (step) => withEvent(step, { message: 1_000_000 })),
+      tamperOnce(is('deliver'), (step) => withEvent(step, { message: 1_000_000 })),
       /was never sent/,
     ],
     [
       'E2 another message under its number',
       'E2',
-      once(is('deliver'), (step) => ({ ...step, from: step.node })),
+      tamperOnce(is('deliver'), (step) => ({ ...step, from: step.node })),
       /differs from the message that was sent/,
     ],
     [
       'E2 it was too fast',
       'E2',
-      once(is('deliver'), (step) => withEvent(step, { us: step.event.us - 50_000 })),
+      tamperOnce(is('deliver'), (step) => withEvent(step, { us: step.event.us - 50_000 })),
       /the link delay is 1000 to 40000 µs/,
     ],
     [
       'E2 it was too slow',
       'E2',
-      once(is('deliver'), (step) => withEvent(step, { us: step.event.us + 40_000 })),
+      tamperOnce(is('deliver'), (step) => withEvent(step, { us: step.event.us + 40_000 })),
       /the link delay is/,
     ],
     [
       'E3 a delivery is never told: the message vanishes',
       'E3',
-      once(is('deliver'), (step) => withEvent(step, { kind: 'timer', message: null })),
+      tamperOnce(is('deliver'), (step) => withEvent(step, { kind: 'timer', message: null })),
       /is unaccounted for/,
     ],
     [
       'E3 a send is not shown',
       'E3',
-      once(
+      tamperOnce(
         (step) => step.effects.some((effect) => effect.do === 'send'),
         (step) => ({ ...step, effects: step.effects.filter((effect) => effect.do !== 'send') }),
       ),
@@ -221,19 +221,19 @@ describe("engine self-checks detect tampered steps", () => {
     [
       'E4 across a cut',
       'E4',
-      once(is('deliver'), (step) => withWorld(step, { linked: () => false })),
+      tamperOnce(is('deliver'), (step) => withWorld(step, { linked: () => false })),
       /crossed the link .* while it was down/,
     ],
     [
       'E4 to a node that is down',
       'E4',
-      once(is('deliver'), (step) => withNode(step, { up: false })),
+      tamperOnce(is('deliver'), (step) => withNode(step, { up: false })),
       /handled a message while it was down/,
     ],
     [
       'E4 to a node that is paused',
       'E4',
-      once(is('deliver'), (step) => withNode(step, { paused: true })),
+      tamperOnce(is('deliver'), (step) => withNode(step, { paused: true })),
       /handled a .* while it was paused/,
     ],
     [
@@ -249,7 +249,7 @@ describe("engine self-checks detect tampered steps", () => {
     [
       'E5 the disk forgets',
       'E5',
-      once(is('restart'), (step) => ({
+      tamperOnce(is('restart'), (step) => ({
         ...step,
         before: { ...step.before, stable: { ...step.before?.stable, currentTerm: 99 } },
       })),
@@ -258,7 +258,7 @@ describe("engine self-checks detect tampered steps", () => {
     [
       'E5 memory survives',
       'E5',
-      once(is('restart'), (step) => {
+      tamperOnce(is('restart'), (step) => {
         const before = { ...step.before, commitIndex: 1, stable: step.before?.stable ?? {} };
         return { ...step, before };
       }),
@@ -267,7 +267,7 @@ describe("engine self-checks detect tampered steps", () => {
     [
       'E5 the disk changes by itself',
       'E5',
-      once(
+      tamperOnce(
         after(
           50_000,
           (step) => is('deliver')(step) && step.effects.every((effect) => effect.do !== 'persist'),
@@ -277,12 +277,12 @@ describe("engine self-checks detect tampered steps", () => {
       /although no write had completed/,
     ],
   ])('%s', (_, id, tamper, why) => {
-    expect(foundBy(id, (step) => step)).toBeNull();
-    expect(foundBy(id, tamper())).toMatch(why);
+    expect(findViolation(id, (step) => step)).toBeNull();
+    expect(findViolation(id, tamper())).toMatch(why);
   });
 
   it("E1 detects simultaneous messages handled out of scheduling order", () => {
-    const spec = chaos(raft, { network: { delayMs: 10 }, disk: { writeMs: 0 }, commands: [] });
+    const spec = createChaosSpec(raft, { network: { delayMs: 10 }, disk: { writeMs: 0 }, commands: [] });
     const steps: Step[] = [];
     run(spec, [], (step) => {
       steps.push(step);
@@ -297,7 +297,7 @@ describe("engine self-checks detect tampered steps", () => {
     swapped[first] = withEvent(b, { number: a.event.number });
     swapped[first + 1] = withEvent(a, { number: b.event.number });
     const check = (order: readonly Step[]): (string | undefined)[] => {
-      const checker = properties.find((one) => one.id === 'E1')?.start(factsOf(spec));
+      const checker = properties.find((one) => one.id === 'E1')?.start(createRunInfo(spec));
       return order.map((step) => checker?.see(step, [])?.why).filter((why) => why !== undefined);
     };
 
@@ -306,9 +306,9 @@ describe("engine self-checks detect tampered steps", () => {
   });
 
   it("E6 detects out-of-order delivery on a FIFO link", () => {
-    const spec = chaos(raft, { network: { delayMs: [1, 80] } });
+    const spec = createChaosSpec(raft, { network: { delayMs: [1, 80] } });
     const property = properties.find((one) => one.id === 'E6');
-    const claimsOrder = { ...factsOf(spec), keepsOrder: () => true };
+    const claimsOrder = { ...createRunInfo(spec), keepsOrder: () => true };
     const { found } = run(spec, [property?.start(claimsOrder) as Checker], (step) => step);
 
     expect(found[0]?.why).toMatch(
@@ -319,8 +319,8 @@ describe("engine self-checks detect tampered steps", () => {
   it("E11 detects a paused node that handles an event or loses messages", () => {
     const isPaused = (step: Step): boolean =>
       step.node !== null && step.world.node(step.node).paused;
-    const works = once(isPaused, (step) => ({ ...step, before: { stable: {} } }));
-    expect(foundBy('E11', works())).toMatch(/handled a .* while it was paused/);
+    const works = tamperOnce(isPaused, (step) => ({ ...step, before: { stable: {} } }));
+    expect(findViolation('E11', works())).toMatch(/handled a .* while it was paused/);
 
     let arrivals = 0;
     const loses = (step: Step): Step => {
@@ -328,16 +328,16 @@ describe("engine self-checks detect tampered steps", () => {
       arrivals += 1;
       return arrivals < 2 ? step : withNode(step, { inbox: 0 });
     };
-    expect(foundBy('E11', loses)).toMatch(
+    expect(findViolation('E11', loses)).toMatch(
       /the inbox of n\d shrank from \d+ to 0 while the node was paused/,
     );
-    expect(foundBy('E11', (step) => step)).toBeNull();
+    expect(findViolation('E11', (step) => step)).toBeNull();
   });
 });
 
 describe('mark and rewind', () => {
   it("restores every checker to its marked state", () => {
-    const spec = chaos(bully);
+    const spec = createChaosSpec(bully);
     const steps: Step[] = [];
     const facts: Fact[] = [];
     const kernel = new Kernel(spec);
@@ -355,7 +355,7 @@ describe('mark and rewind', () => {
         return checkers.map((checker) => checker.see(step, fresh)?.why ?? '');
       });
     for (const stop of [0, 30, 90, 160]) {
-      const checkers = properties.map((one) => one.start(factsOf(spec)));
+      const checkers = properties.map((one) => one.start(createRunInfo(spec)));
       feed(checkers, 0, stop);
       const marks = checkers.map((checker) => checker.mark());
       const first = feed(checkers, stop, steps.length);

@@ -4,19 +4,19 @@
  * (E8), equal hashes (E9) and rule conditions (E10).
  */
 import { cleanRestart } from './engine/crashes';
-import { closedDoors, conservation, oneSend } from './engine/mail';
-import { heldBack } from './engine/holds';
-import { keptOrder, orderedTime } from './engine/order';
-import { heldBreath } from './engine/pauses';
+import { noDeliveryWhenUnreachable, messageConservation, deliveryMatchesSend } from './engine/mail';
+import { holdsRespected } from './engine/holds';
+import { fifoOrder, monotonicTime } from './engine/order';
+import { pausedNodeIsIdle } from './engine/pauses';
 import type { Property } from './types';
 
 export const properties: readonly Property[] = [
-  orderedTime,
-  oneSend,
-  conservation,
-  closedDoors,
+  monotonicTime,
+  deliveryMatchesSend,
+  messageConservation,
+  noDeliveryWhenUnreachable,
   cleanRestart,
-  keptOrder,
-  heldBreath,
-  heldBack,
+  fifoOrder,
+  pausedNodeIsIdle,
+  holdsRespected,
 ];

@@ -1,14 +1,14 @@
 /** Compares the rewindable map, value and list with naive full copies taken at each mark. */
 import { describe, expect, it } from 'vitest';
-import { Stream } from '../lib/random';
-import { cell, history, journal } from './history';
+import { RandomStream } from '../lib/random';
+import { createRewindableValue, createRewindableMap, createRewindableList } from './history';
 
 describe("rewindable containers", () => {
   it("return to their marked state across 3,000 random operations", () => {
-    const draws = new Stream('history');
-    const map = history<number, number>();
-    const list = journal<number>();
-    const value = cell(-1);
+    const draws = new RandomStream('history');
+    const map = createRewindableMap<number, number>();
+    const list = createRewindableList<number>();
+    const value = createRewindableValue(-1);
     let naiveValue = -1;
     let naiveMap = new Map<number, number>();
     let naiveList: number[] = [];
@@ -58,14 +58,14 @@ describe("rewindable containers", () => {
   });
 
   it("return to the initial value when rewound before any mark", () => {
-    const value = cell('first');
+    const value = createRewindableValue('first');
     value.now = 'second';
     value.rewind(0);
     expect(value.now).toBe('first');
   });
 
   it("keep one undo entry per mark and key, however often the key changes", () => {
-    const map = history<string, number>();
+    const map = createRewindableMap<string, number>();
     for (let event = 1; event <= 1000; event++) map.set('us', event);
     expect(map.mark()).toBe(1);
     for (let event = 1; event <= 1000; event++) map.set('us', event);

@@ -3,7 +3,7 @@
  * undoing it, costs O(1).
  */
 import type { Fact, Step } from '../engine/protocol';
-import type { Breach, Checker } from './types';
+import type { Violation, Checker } from './types';
 
 /**
  * State that can be restored to an earlier mark. A mark is valid only for the object that made it,
@@ -15,7 +15,7 @@ export interface Rewindable {
 }
 
 /** A rewindable that stores its own history, so a mark is just an index into it. */
-export interface Undoing extends Rewindable {
+export interface IndexedRewindable extends Rewindable {
   mark(): number;
   rewind(mark: number): void;
 }
@@ -25,13 +25,13 @@ export interface Undoing extends Rewindable {
  * only if it differs at the second mark. A value that changes at every event therefore costs one
  * entry per mark, and a temporary key costs nothing.
  */
-export interface History<K, V> extends Undoing {
+export interface RewindableMap<K, V> extends IndexedRewindable {
   get(key: K): V | undefined;
   set(key: K, value: V): void;
   delete(key: K): void;
 }
 
-class UndoMap<K, V> implements History<K, V> {
+class UndoMap<K, V> implements RewindableMap<K, V> {
   private readonly now = new Map<K, V>();
   /** The undo log: each key that changed between two marks, with its value at the earlier mark. */
   private readonly keys: K[] = [];
@@ -99,16 +99,16 @@ class UndoMap<K, V> implements History<K, V> {
   }
 }
 
-export function history<K, V>(): History<K, V> {
+export function createRewindableMap<K, V>(): RewindableMap<K, V> {
   return new UndoMap();
 }
 
 /** A single value that can be restored to its marks. Cheaper than a map with one key. */
-export interface Cell<T> extends Undoing {
+export interface RewindableValue<T> extends IndexedRewindable {
   now: T;
 }
 
-class KeptCell<T> implements Cell<T> {
+class UndoValue<T> implements RewindableValue<T> {
   /** The values at the marks, without consecutive duplicates. */
   private readonly kept: T[];
 
@@ -128,17 +128,17 @@ class KeptCell<T> implements Cell<T> {
   }
 }
 
-export function cell<T>(first: T): Cell<T> {
-  return new KeptCell(first);
+export function createRewindableValue<T>(first: T): RewindableValue<T> {
+  return new UndoValue(first);
 }
 
 /** An append-only list that can be truncated to a mark. */
-export interface Journal<T> extends Undoing {
+export interface RewindableList<T> extends IndexedRewindable {
   readonly items: readonly T[];
   push(item: T): void;
 }
 
-export function journal<T>(): Journal<T> {
+export function createRewindableList<T>(): RewindableList<T> {
   const items: T[] = [];
   return {
     items,
@@ -150,12 +150,12 @@ export function journal<T>(): Journal<T> {
   };
 }
 
-type Checking = Omit<Checker, 'mark' | 'rewind'>;
+type CheckerMethods = Omit<Checker, 'mark' | 'rewind'>;
 
 /** Creates a checker whose `mark` and `rewind` cover `memory`, which must hold all of its state. */
-export function remembering(memory: readonly Rewindable[], checking: Checking): Checker {
+export function createStatefulChecker(memory: readonly Rewindable[], methods: CheckerMethods): Checker {
   return {
-    ...checking,
+    ...methods,
     mark: () => memory.map((one) => one.mark()),
     rewind: (mark) => {
       const marks = mark as readonly unknown[];
@@ -165,11 +165,11 @@ export function remembering(memory: readonly Rewindable[], checking: Checking): 
 }
 
 /** Creates a checker that examines each step in isolation. */
-export function stateless(see: (step: Step, facts: readonly Fact[]) => Breach | null): Checker {
+export function createStatelessChecker(see: (step: Step, facts: readonly Fact[]) => Violation | null): Checker {
   return { see, mark: () => null, rewind: () => undefined };
 }
 
 /** Creates a violation at the step's event. */
-export function breach(step: Step, why: string, nodes: readonly string[]): Breach {
+export function createViolation(step: Step, why: string, nodes: readonly string[]): Violation {
   return { event: step.event.number, us: step.event.us, why, nodes };
 }

@@ -1,5 +1,5 @@
 /** Properties that apply only to some runs, such as those of one variant. */
-import type { Checker, Property, RunFacts } from './types';
+import type { Checker, Property, RunInfo } from './types';
 
 /** Finds nothing and is not listed. The monitor does not call it. */
 export const INACTIVE: Checker = {
@@ -9,6 +9,6 @@ export const INACTIVE: Checker = {
   rewind: () => undefined,
 };
 
-export function checkOnlyIf(appliesTo: (run: RunFacts) => boolean, property: Property): Property {
+export function checkOnlyIf(appliesTo: (run: RunInfo) => boolean, property: Property): Property {
   return { ...property, start: (run) => (appliesTo(run) ? property.start(run) : INACTIVE) };
 }

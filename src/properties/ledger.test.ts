@@ -5,27 +5,27 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Fact, Step } from '../engine/protocol';
-import { commands, spec } from '../engine/testing/runs';
+import { createTimedCommands, createFaultyToySpec } from '../engine/testing/runs';
 import type { RunSpec } from '../engine/spec';
 import { Trace } from '../engine/trace';
-import { LedgerKeeper } from './ledger';
+import { FaultStatsTracker } from './ledger';
 
-interface Kept {
+interface TrackedRun {
   readonly kernel: Kernel;
   readonly trace: Trace;
   readonly facts: readonly Fact[];
-  readonly keeper: LedgerKeeper;
+  readonly keeper: FaultStatsTracker;
 }
 
 /**
  * Tracks a run up to `us`, calling `onStep` for each step. Every 50 events the tracker is rewound
  * and replayed, to check that it gives the same result.
  */
-function keep(runSpec: RunSpec, us = Infinity, look: (step: Step) => void = () => undefined): Kept {
+function trackRun(runSpec: RunSpec, us = Infinity, onStep: (step: Step) => void = () => undefined): TrackedRun {
   const kernel = new Kernel(runSpec);
   const trace = new Trace(runSpec.actors.map(({ id }) => id));
   const facts: Fact[] = [];
-  const keeper = new LedgerKeeper([...runSpec.clocks.values()].map(({ ppm }) => ppm));
+  const keeper = new FaultStatsTracker([...runSpec.clocks.values()].map(({ ppm }) => ppm));
   let known = 0;
   const since: { readonly step: Step; readonly facts: readonly Fact[] }[] = [];
   let mark = keeper.mark();
@@ -37,7 +37,7 @@ function keep(runSpec: RunSpec, us = Infinity, look: (step: Step) => void = () =
       const fresh = facts.slice(known);
       known = facts.length;
       take(step, fresh);
-      look(step);
+      onStep(step);
       since.push({ step, facts: fresh });
     },
   });
@@ -60,15 +60,15 @@ function keep(runSpec: RunSpec, us = Infinity, look: (step: Step) => void = () =
 
 describe("fault statistics", () => {
   it("match a naive count over the whole run", () => {
-    const { kernel, trace, facts, keeper } = keep(spec());
-    const ledger = keeper.at(kernel.us);
+    const { kernel, trace, facts, keeper } = trackRun(createFaultyToySpec());
+    const faultStats = keeper.at(kernel.us);
     const sends = Array.from({ length: trace.sends }, (_, index) => trace.sent(index));
     const ended = (fate: string): number => sends.filter((sent) => sent.fate === fate).length;
     const delays = sends
       .filter((sent) => sent.fate === 'delivered')
       .map((sent) => sent.endedUs - sent.sentUs);
     const done = facts.filter((fact) => fact.fact === 'command' && fact.effect === 'done');
-    expect(ledger).toMatchObject({
+    expect(faultStats).toMatchObject({
       delayUsMax: Math.max(...delays),
       lost: ended('lost'),
       cut: ended('cut'),
@@ -81,17 +81,17 @@ describe("fault statistics", () => {
       pauseUsMax: 150_000,
       timersForced: 0,
     });
-    expect(ledger.lost).toBeGreaterThan(5);
-    expect(ledger.duplicated).toBeGreaterThan(5);
-    expect(ledger.reordered).toBeGreaterThan(0);
+    expect(faultStats.lost).toBeGreaterThan(5);
+    expect(faultStats.duplicated).toBeGreaterThan(5);
+    expect(faultStats.reordered).toBeGreaterThan(0);
     expect(done).toHaveLength(5);
     // The automatic end of the pause is the last fault in this run.
-    expect(ledger.lastFaultUs).toBe(1_350_000);
+    expect(faultStats.lastFaultUs).toBe(1_350_000);
   });
 
   it("include an ongoing pause and a message still in flight", () => {
-    const paused = spec({ commands: commands([{ atMs: 500, do: 'pause', node: 'n3' }]) });
-    const { kernel, keeper } = keep(paused, 900_000);
+    const paused = createFaultyToySpec({ commands: createTimedCommands([{ atMs: 500, do: 'pause', node: 'n3' }]) });
+    const { kernel, keeper } = trackRun(paused, 900_000);
     expect(keeper.at(900_000).pauseUsMax).toBe(400_000);
     expect(keeper.at(1_000_000).pauseUsMax).toBe(500_000);
     const oldest = kernel.oldestFlightUs();
@@ -101,22 +101,22 @@ describe("fault statistics", () => {
   });
 
   it("count a forced timeout as a fault, but not a client request", () => {
-    const asked = spec({
-      commands: commands([
+    const asked = createFaultyToySpec({
+      commands: createTimedCommands([
         { atMs: 300, do: 'timeout', node: 'n1' },
         { atMs: 600, do: 'request', node: 'n1', op: { get: 'k' } },
         { atMs: 700, do: 'restart', node: 'n1' },
       ]),
     });
-    const ledger = keep(asked).keeper.at(2_000_000);
-    expect(ledger.timersForced).toBe(1);
+    const faultStats = trackRun(asked).keeper.at(2_000_000);
+    expect(faultStats.timersForced).toBe(1);
     // The restart had no effect, so it is not a fault either.
-    expect(ledger.lastFaultUs).toBe(300_000);
+    expect(faultStats.lastFaultUs).toBe(300_000);
   });
 
   it("track clock changes and disk wipes", () => {
-    const set = spec({
-      commands: commands([
+    const set = createFaultyToySpec({
+      commands: createTimedCommands([
         { atMs: 200, do: 'clock', node: 'n1', ppm: 300_000 },
         { atMs: 300, do: 'clock', node: ['n1', 'n2'], ppm: -700, jumpMs: -40 },
         { atMs: 400, do: 'clock', node: 'n3', jumpMs: 15 },
@@ -124,7 +124,7 @@ describe("fault statistics", () => {
         { atMs: 600, do: 'wipe', node: 'n4' },
       ]),
     });
-    const { keeper } = keep(set);
+    const { keeper } = trackRun(set);
     expect(keeper.at(2_000_000)).toMatchObject({
       fastestPpm: 1_300_000,
       slowestPpm: 999_300,
@@ -136,29 +136,29 @@ describe("fault statistics", () => {
   });
 
   it("count each manually scheduled event once", () => {
-    const held = spec({
-      commands: commands([
+    const held = createFaultyToySpec({
+      commands: createTimedCommands([
         { atMs: 300, do: 'hold', kinds: ['messages'], nodes: 'n2' },
         { atMs: 500, do: 'unhold' },
         { atMs: 900, do: 'timeout', node: 'n3' },
       ]),
     });
     const steps: Step[] = [];
-    const { keeper, kernel } = keep(held, Infinity, (step) => steps.push(step));
+    const { keeper, kernel } = trackRun(held, Infinity, (step) => steps.push(step));
     const ended = steps.filter(
       ({ byHand, event }) => byHand && (event.kind === 'deliver' || event.kind === 'drop'),
     );
     expect(ended.length).toBeGreaterThan(3);
-    const ledger = keeper.at(kernel.us);
+    const faultStats = keeper.at(kernel.us);
     // The timer fired by the command counts as forced, not as manually scheduled.
-    expect(ledger).toMatchObject({ byHand: ended.length, timersForced: 1, lastFaultUs: 900_000 });
-    expect(ledger.delayUsMax).toBeGreaterThan(180_000);
+    expect(faultStats).toMatchObject({ byHand: ended.length, timersForced: 1, lastFaultUs: 900_000 });
+    expect(faultStats.delayUsMax).toBeGreaterThan(180_000);
   });
 
   it("count messages that were manually dropped, delayed, delivered or duplicated", () => {
-    const { trace } = keep(spec({ commands: [] }), 1_000_000);
+    const { trace } = trackRun(createFaultyToySpec({ commands: [] }), 1_000_000);
     const sends = Array.from({ length: trace.sends }, (_, index) => trace.sent(index));
-    const onTheWay = (atMs: number): readonly string[] =>
+    const listInFlight = (atMs: number): readonly string[] =>
       sends
         .filter(({ sentUs, dueUs, fate }) => {
           return fate === 'delivered' && sentUs < atMs * 1000 && dueUs > atMs * 1000 + 2000;
@@ -167,11 +167,11 @@ describe("fault statistics", () => {
         .filter((name) => !name.endsWith('b'));
     const atMs = sends.map(({ sentUs }) => Math.ceil(sentUs / 1000)).find(busy) ?? 0;
     function busy(ms: number): boolean {
-      return onTheWay(ms).length >= 4;
+      return listInFlight(ms).length >= 4;
     }
-    const [first = '', second = '', third = '', fourth = ''] = onTheWay(atMs);
-    const hands = spec({
-      commands: commands([
+    const [first = '', second = '', third = '', fourth = ''] = listInFlight(atMs);
+    const manualSpec = createFaultyToySpec({
+      commands: createTimedCommands([
         { atMs, do: 'drop', message: first },
         { atMs, do: 'delay', message: second, byMs: 100 },
         { atMs, do: 'deliver', message: third },
@@ -179,18 +179,18 @@ describe("fault statistics", () => {
         { atMs: atMs + 1, do: 'drop', message: first },
       ]),
     });
-    const { keeper, facts, kernel } = keep(hands, atMs * 1000 + 300_000);
+    const { keeper, facts, kernel } = trackRun(manualSpec, atMs * 1000 + 300_000);
     const effects = facts.flatMap((fact) => (fact.fact === 'command' ? [fact.effect] : []));
     expect(effects).toEqual(['done', 'done', 'done', 'done', 'missed']);
     expect(keeper.at(kernel.us).byHand).toBe(4);
   });
 
   it("include initial clock rates and disk write times", () => {
-    const slow = spec({
+    const slow = createFaultyToySpec({
       clocks: new Map([['n1', { ppm: -500, offsetUs: 0 }]]),
       disk: { loUs: 2000, hiUs: 2000 },
     });
-    expect(keep(slow).keeper.at(2_000_000)).toMatchObject({
+    expect(trackRun(slow).keeper.at(2_000_000)).toMatchObject({
       slowestPpm: 999_500,
       fastestPpm: 1_000_000,
       writeUsMax: 2000,

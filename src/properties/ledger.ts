@@ -3,11 +3,11 @@
  * events rather than settings. Verdicts use these statistics to decide whether assumptions held.
  */
 import type { Fact, NodeId, Step, Micros } from '../engine/protocol';
-import type { Deed } from '../scenario/types';
-import type { Ledger } from './types';
+import type { CommandAction } from '../scenario/types';
+import type { FaultStats } from './types';
 
 /** The part of the packed trace that the tracker reads. */
-export interface SendBook {
+export interface SendLookup {
   sentUsOf(sent: number): Micros;
   fateOf(sent: number): string;
   isCopy(sent: number): boolean;
@@ -15,18 +15,18 @@ export interface SendBook {
 }
 
 /** Commands that do not count as faults. */
-const HARMLESS: readonly Deed['do'][] = ['request'];
+const NON_FAULT_COMMANDS: readonly CommandAction['do'][] = ['request'];
 
 /** True for an action whose arguments tell the node to skip a safeguard. */
-function isCareless(deed: Deed): boolean {
-  if (deed.do !== 'act' || typeof deed.args !== 'object' || deed.args === null) return false;
-  return 'careless' in deed.args && deed.args.careless === true;
+function isCareless(command: CommandAction): boolean {
+  if (command.do !== 'act' || typeof command.args !== 'object' || command.args === null) return false;
+  return 'careless' in command.args && command.args.careless === true;
 }
 
-type Open = { -readonly [K in keyof Ledger]: Ledger[K] };
+type MutableFaultStats = { -readonly [K in keyof FaultStats]: FaultStats[K] };
 
-interface Mark {
-  readonly book: Open;
+interface FaultStatsMark {
+  readonly stats: MutableFaultStats;
   /** Alternating link and send indexes, packed because every keyframe stores a copy. */
   readonly lastOnLink: Int32Array;
   readonly pausedSince: readonly (readonly [NodeId, Micros])[];
@@ -34,10 +34,10 @@ interface Mark {
 }
 
 /** A stuck disk is tracked as a pause, under this key. */
-const stuckDisk = (node: NodeId): string => `disk of ${node}`;
+const getStuckDiskKey = (node: NodeId): string => `disk of ${node}`;
 
-export class LedgerKeeper {
-  private book: Open;
+export class FaultStatsTracker {
+  private stats: MutableFaultStats;
   /**
    * The latest send delivered on each link. An earlier send delivered after it counts as reordered.
    */
@@ -50,7 +50,7 @@ export class LedgerKeeper {
   private forced = new Set<NodeId>();
 
   constructor(clockPpm: readonly number[]) {
-    this.book = {
+    this.stats = {
       delayUsMax: 0,
       lost: 0,
       duplicated: 0,
@@ -79,64 +79,64 @@ export class LedgerKeeper {
    * message in flight (sent at `oldestUs`; null if none), because a message can be late before it
    * arrives.
    */
-  at(us: Micros, oldestUs: Micros | null = null): Ledger {
-    let { pauseUsMax, delayUsMax } = this.book;
+  at(us: Micros, oldestUs: Micros | null = null): FaultStats {
+    let { pauseUsMax, delayUsMax } = this.stats;
     for (const since of this.pausedSince.values()) pauseUsMax = Math.max(pauseUsMax, us - since);
     if (oldestUs !== null) delayUsMax = Math.max(delayUsMax, us - oldestUs);
-    return { ...this.book, pauseUsMax, delayUsMax };
+    return { ...this.stats, pauseUsMax, delayUsMax };
   }
 
   /** Records one step and the facts that it emitted. */
-  see(step: Step, facts: readonly Fact[], sends: SendBook): void {
+  see(step: Step, facts: readonly Fact[], sends: SendLookup): void {
     const { event } = step;
-    if (event.kind === 'deliver') this.delivered(event.message, event.us, sends);
-    if (event.kind === 'drop') this.dropped(event.message, sends);
-    if (step.byHand && event.kind !== 'arrive') this.decided(step);
+    if (event.kind === 'deliver') this.recordDelivery(event.message, event.us, sends);
+    if (event.kind === 'drop') this.recordDrop(event.message, sends);
+    if (step.byHand && event.kind !== 'arrive') this.recordManualEvent(step);
     for (const effect of step.effects) {
       if (effect.do === 'persist') {
-        this.book.writeUsMax = Math.max(this.book.writeUsMax, effect.writeUs);
+        this.stats.writeUsMax = Math.max(this.stats.writeUsMax, effect.writeUs);
       }
       if (effect.do === 'send' && effect.sent >= 0 && sends.isCopy(effect.sent)) {
-        this.book.duplicated += 1;
+        this.stats.duplicated += 1;
       }
     }
-    for (const fact of facts) this.fact(fact, step);
+    for (const fact of facts) this.recordFact(fact, step);
   }
 
   /** Records an event whose timing was decided by the user or by the release of a hold. */
-  private decided({ event, node }: Step): void {
-    this.book.lastFaultUs = event.us;
+  private recordManualEvent({ event, node }: Step): void {
+    this.stats.lastFaultUs = event.us;
     if (event.kind === 'timer' && node !== null && this.forced.delete(node)) return;
-    this.book.byHand += 1;
+    this.stats.byHand += 1;
   }
 
-  private delivered(sent: number | null, us: Micros, sends: SendBook): void {
+  private recordDelivery(sent: number | null, us: Micros, sends: SendLookup): void {
     if (sent === null || sent < 0) return;
-    this.book.delayUsMax = Math.max(this.book.delayUsMax, us - sends.sentUsOf(sent));
+    this.stats.delayUsMax = Math.max(this.stats.delayUsMax, us - sends.sentUsOf(sent));
     const link = sends.linkOf(sent);
     const last = this.lastOnLink.get(link) ?? -1;
-    if (sent < last) this.book.reordered += 1;
+    if (sent < last) this.stats.reordered += 1;
     else this.lastOnLink.set(link, sent);
   }
 
-  private dropped(sent: number | null, sends: SendBook): void {
+  private recordDrop(sent: number | null, sends: SendLookup): void {
     if (sent === null || sent < 0) return;
     const fate = sends.fateOf(sent);
-    if (fate === 'lost') this.book.lost += 1;
-    if (fate === 'cut') this.book.cut += 1;
-    if (fate === 'blocked') this.book.blocked += 1;
+    if (fate === 'lost') this.stats.lost += 1;
+    if (fate === 'cut') this.stats.cut += 1;
+    if (fate === 'blocked') this.stats.blocked += 1;
   }
 
-  private fact(fact: Fact, step: Step): void {
-    const { book } = this;
+  private recordFact(fact: Fact, step: Step): void {
+    const { stats } = this;
     switch (fact.fact) {
       case 'crashed':
-        book.crashes += 1;
+        stats.crashes += 1;
         this.forced.delete(fact.node);
         this.endPause(fact.node, fact.us);
         break;
       case 'up':
-        book.restarts += 1;
+        stats.restarts += 1;
         break;
       case 'paused':
         this.pausedSince.set(fact.node, fact.us);
@@ -145,35 +145,35 @@ export class LedgerKeeper {
         this.endPause(fact.node, fact.us);
         break;
       case 'clock':
-        book.slowestPpm = Math.min(book.slowestPpm, 1_000_000 + fact.ppm);
-        book.fastestPpm = Math.max(book.fastestPpm, 1_000_000 + fact.ppm);
-        if (fact.readsWall) book.jumpUsMax = Math.max(book.jumpUsMax, Math.abs(fact.jumpUs));
+        stats.slowestPpm = Math.min(stats.slowestPpm, 1_000_000 + fact.ppm);
+        stats.fastestPpm = Math.max(stats.fastestPpm, 1_000_000 + fact.ppm);
+        if (fact.readsWall) stats.jumpUsMax = Math.max(stats.jumpUsMax, Math.abs(fact.jumpUs));
         break;
       case 'disk':
         // A node that must write to a stuck disk blocks, as if it were paused.
-        if (!fact.stuck) this.endPause(stuckDisk(fact.node), fact.us);
-        else if (!this.pausedSince.has(stuckDisk(fact.node))) {
-          this.pausedSince.set(stuckDisk(fact.node), fact.us);
+        if (!fact.stuck) this.endPause(getStuckDiskKey(fact.node), fact.us);
+        else if (!this.pausedSince.has(getStuckDiskKey(fact.node))) {
+          this.pausedSince.set(getStuckDiskKey(fact.node), fact.us);
         }
         break;
       case 'wiped':
-        book.wiped += 1;
+        stats.wiped += 1;
         break;
       case 'links': {
         const { ids, linked } = step.world;
-        book.cutNow = ids.some((a) => ids.some((b) => !linked(a, b)));
-        if (book.cutNow) book.partitions += 1;
+        stats.cutNow = ids.some((a) => ids.some((b) => !linked(a, b)));
+        if (stats.cutNow) stats.partitions += 1;
         break;
       }
       case 'command': {
         if (fact.effect === 'missed') break;
-        const { do: deed } = fact.deed;
-        if (deed === 'timeout') {
-          book.timersForced += 1;
+        const { do: command } = fact.deed;
+        if (command === 'timeout') {
+          stats.timersForced += 1;
           for (const node of fact.targets) this.forced.add(node);
         }
-        if (isCareless(fact.deed)) book.careless += 1;
-        if (!HARMLESS.includes(deed)) book.lastFaultUs = fact.us;
+        if (isCareless(fact.deed)) stats.careless += 1;
+        if (!NON_FAULT_COMMANDS.includes(command)) stats.lastFaultUs = fact.us;
         break;
       }
       default:
@@ -184,12 +184,12 @@ export class LedgerKeeper {
   private endPause(node: NodeId, us: Micros): void {
     const since = this.pausedSince.get(node);
     if (since === undefined) return;
-    this.book.pauseUsMax = Math.max(this.book.pauseUsMax, us - since);
-    this.book.lastFaultUs = us;
+    this.stats.pauseUsMax = Math.max(this.stats.pauseUsMax, us - since);
+    this.stats.lastFaultUs = us;
     this.pausedSince.delete(node);
   }
 
-  mark(): Mark {
+  mark(): FaultStatsMark {
     const lastOnLink = new Int32Array(2 * this.lastOnLink.size);
     let at = 0;
     for (const [link, sent] of this.lastOnLink) {
@@ -197,15 +197,15 @@ export class LedgerKeeper {
       lastOnLink[at++] = sent;
     }
     return {
-      book: { ...this.book },
+      stats: { ...this.stats },
       lastOnLink,
       pausedSince: [...this.pausedSince],
       forced: [...this.forced],
     };
   }
 
-  rewind(mark: Mark): void {
-    this.book = { ...mark.book };
+  rewind(mark: FaultStatsMark): void {
+    this.stats = { ...mark.stats };
     this.lastOnLink = new Map();
     for (let at = 0; at < mark.lastOnLink.length; at += 2) {
       this.lastOnLink.set(mark.lastOnLink[at] as number, mark.lastOnLink[at + 1] as number);

@@ -4,26 +4,26 @@
  */
 import type { Fact, Step, Micros, WorldView } from '../engine/protocol';
 import { INACTIVE } from './inactive';
-import { LedgerKeeper } from './ledger';
-import type { SendBook } from './ledger';
+import { FaultStatsTracker } from './ledger';
+import type { SendLookup } from './ledger';
 import type {
-  Assumed,
-  Breach,
+  AssumptionStatus,
+  Violation,
   Checker,
-  Finding,
+  PropertyResult,
   Property,
   PropertyKind,
-  RunFacts,
+  RunInfo,
   StepFilter,
 } from './types';
-import { verdictOf } from './verdict';
+import { getVerdict } from './verdict';
 
-interface Running {
+interface RunningChecker {
   readonly property: Property;
   readonly checker: Checker;
   /** The checker's `see`. Checkers differ in shape, which makes looking it up at every event slow. */
   readonly see: Checker['see'];
-  breach: Breach | null;
+  breach: Violation | null;
   /** The excluded fault that had occurred by the time of the violation; empty if none. */
   excuse: string;
 }
@@ -31,42 +31,42 @@ interface Running {
 /** The checkers that share a filter. */
 interface Subscription {
   readonly filter: StepFilter | undefined;
-  readonly subscribers: readonly Running[];
+  readonly subscribers: readonly RunningChecker[];
 }
 
 /** A snapshot of all checkers that `rewind` can restore. */
-export interface MonitorMark {
+export interface PropertyMonitorMark {
   readonly checkers: readonly unknown[];
-  readonly breaches: readonly (Breach | null)[];
+  readonly breaches: readonly (Violation | null)[];
   readonly excuses: readonly string[];
-  readonly ledger: ReturnType<LedgerKeeper['mark']>;
+  readonly ledger: ReturnType<FaultStatsTracker['mark']>;
   readonly facts: number;
 }
 
 /** Property kinds that a single run can decide. The others need many seeds. */
-const PER_RUN: readonly PropertyKind[] = ['MUST', 'IF', 'COUNT'];
+const PER_RUN_KINDS: readonly PropertyKind[] = ['MUST', 'IF', 'COUNT'];
 
-export function isJudgedPerRun({ kind }: Property): boolean {
-  return PER_RUN.includes(kind);
+export function isCheckedPerRun({ kind }: Property): boolean {
+  return PER_RUN_KINDS.includes(kind);
 }
 
 /** Shared by the many events that emit no facts. */
-const NOTHING: readonly Fact[] = [];
+const NO_FACTS: readonly Fact[] = [];
 
-export class Monitor {
-  private readonly running: readonly Running[];
+export class PropertyMonitor {
+  private readonly running: readonly RunningChecker[];
   private readonly subscriptions: readonly Subscription[];
-  private readonly keeper: LedgerKeeper;
+  private readonly faultTracker: FaultStatsTracker;
   private facts = 0;
 
   constructor(
-    run: RunFacts,
+    run: RunInfo,
     clockPpm: readonly number[],
     properties: readonly Property[],
-    private readonly sends: SendBook,
+    private readonly sends: SendLookup,
   ) {
-    this.keeper = new LedgerKeeper(clockPpm);
-    this.running = properties.filter(isJudgedPerRun).map((property) => {
+    this.faultTracker = new FaultStatsTracker(clockPpm);
+    this.running = properties.filter(isCheckedPerRun).map((property) => {
       const checker = property.start(run);
       return { property, checker, see: checker.see, breach: null, excuse: '' };
     });
@@ -80,29 +80,29 @@ export class Monitor {
 
   /** Checks one step. `facts` holds all facts of the run so far. */
   see(step: Step, facts: readonly Fact[]): void {
-    const fresh = facts.length === this.facts ? NOTHING : facts.slice(this.facts);
+    const newFacts = facts.length === this.facts ? NO_FACTS : facts.slice(this.facts);
     this.facts = facts.length;
-    this.keeper.see(step, fresh, this.sends);
+    this.faultTracker.see(step, newFacts, this.sends);
     for (const { filter, subscribers } of this.subscriptions) {
-      if (filter === undefined || filter(step, fresh)) this.check(subscribers, step, fresh);
+      if (filter === undefined || filter(step, newFacts)) this.check(subscribers, step, newFacts);
     }
   }
 
-  private check(subscribers: readonly Running[], step: Step, fresh: readonly Fact[]): void {
+  private check(subscribers: readonly RunningChecker[], step: Step, newFacts: readonly Fact[]): void {
     for (const one of subscribers) {
       // Only the first violation is kept, so skip a checker that has found one.
       if (one.breach !== null) continue;
-      const found = one.see(step, fresh);
+      const found = one.see(step, newFacts);
       if (found === null) continue;
-      one.breach = begun(found, step.world);
+      one.breach = capitalizeReason(found, step.world);
       // Only faults that occurred before the violation can excuse it.
-      one.excuse = this.ruledOut(one.property, step.event.us);
+      one.excuse = this.findUnmetAssumption(one.property, step.event.us);
     }
   }
 
   /** Returns the violations so far, in event order. */
-  breaches(): readonly { readonly property: Property; readonly breach: Breach }[] {
-    const found: { property: Property; breach: Breach }[] = [];
+  breaches(): readonly { readonly property: Property; readonly breach: Violation }[] {
+    const found: { property: Property; breach: Violation }[] = [];
     for (const { property, breach } of this.running)
       if (breach !== null) found.push({ property, breach });
     return found.sort((a, b) => a.breach.event - b.breach.event);
@@ -112,63 +112,63 @@ export class Monitor {
    * Evaluates every applicable property at time `us`. `oldestUs` is the send time of the oldest
    * message in flight, or null if there is none.
    */
-  findings(world: WorldView, us: Micros, oldestUs: Micros | null): readonly Finding[] {
-    const ledger = this.keeper.at(us, oldestUs);
-    const findings: Finding[] = [];
-    for (const { property, checker, breach: seen, excuse } of this.running) {
-      const breach = seen ?? begun(checker.judge?.(world, ledger, us) ?? null, world);
+  findings(world: WorldView, us: Micros, oldestUs: Micros | null): readonly PropertyResult[] {
+    const faultStats = this.faultTracker.at(us, oldestUs);
+    const results: PropertyResult[] = [];
+    for (const { property, checker, breach: recorded, excuse } of this.running) {
+      const breach = recorded ?? capitalizeReason(checker.judge?.(world, faultStats, us) ?? null, world);
       if (breach === null && checker.occurred?.() === false) continue;
       const assumed =
         property.kind === 'MUST'
-          ? excused(seen === null ? this.ruledOut(property, us) : excuse)
-          : (checker.assumed?.(ledger, world, us) ?? excused(''));
-      const remark = checker.remark?.(world, ledger, us) ?? '';
-      findings.push({
+          ? toAssumptionStatus(recorded === null ? this.findUnmetAssumption(property, us) : excuse)
+          : (checker.assumed?.(faultStats, world, us) ?? toAssumptionStatus(''));
+      const remark = checker.remark?.(world, faultStats, us) ?? '';
+      results.push({
         id: property.id,
         kind: property.kind,
-        verdict: verdictOf(property, breach, assumed),
+        verdict: getVerdict(property, breach, assumed),
         assumed: assumed.held,
         claim: property.claim,
         assumes: property.assumes,
         breach,
-        ...(seen === null && breach !== null && { isOfNow: true as const }),
+        ...(recorded === null && breach !== null && { isOfNow: true as const }),
         unmet: assumed.why,
-        why: whyOf(breach, assumed, remark),
+        why: formatVerdictReason(breach, assumed, remark),
       });
     }
-    return findings;
+    return results;
   }
 
   /**
    * Describes a fault up to `us` that the property's source excludes; returns '' if there was none.
    */
-  private ruledOut({ unless }: Property, us: Micros): string {
-    return unless === undefined ? '' : unless(this.keeper.at(us));
+  private findUnmetAssumption({ unless }: Property, us: Micros): string {
+    return unless === undefined ? '' : unless(this.faultTracker.at(us));
   }
 
-  mark(): MonitorMark {
+  mark(): PropertyMonitorMark {
     return {
       checkers: this.running.map((one) => one.checker.mark()),
       breaches: this.running.map((one) => one.breach),
       excuses: this.running.map((one) => one.excuse),
-      ledger: this.keeper.mark(),
+      ledger: this.faultTracker.mark(),
       facts: this.facts,
     };
   }
 
-  rewind(mark: MonitorMark): void {
+  rewind(mark: PropertyMonitorMark): void {
     this.running.forEach((one, index) => {
       one.checker.rewind(mark.checkers[index]);
       one.breach = mark.breaches[index] ?? null;
       one.excuse = mark.excuses[index] ?? '';
     });
-    this.keeper.rewind(mark.ledger);
+    this.faultTracker.rewind(mark.ledger);
     this.facts = mark.facts;
   }
 }
 
 /** Capitalizes the violation's reason, unless it begins with a node name. */
-function begun(breach: Breach | null, { ids }: WorldView): Breach | null {
+function capitalizeReason(breach: Violation | null, { ids }: WorldView): Violation | null {
   if (breach === null) return null;
   const [first = ''] = /^[^ ,:’]+/.exec(breach.why) ?? [];
   if (ids.includes(first)) return breach;
@@ -176,7 +176,7 @@ function begun(breach: Breach | null, { ids }: WorldView): Breach | null {
 }
 
 /** An empty reason means that the assumptions held. */
-function excused(why: string): Assumed {
+function toAssumptionStatus(why: string): AssumptionStatus {
   return { held: why === '', why };
 }
 
@@ -184,7 +184,7 @@ function excused(why: string): Assumed {
  * Formats the reason for a verdict: the violation, the unmet assumption, or why the property holds
  * trivially.
  */
-function whyOf(breach: Breach | null, assumed: Assumed, remark: string): string {
+function formatVerdictReason(breach: Violation | null, assumed: AssumptionStatus, remark: string): string {
   if (breach === null) return assumed.held ? remark : assumed.why;
   return assumed.held || assumed.why === '' ? breach.why : `${breach.why}; ${assumed.why}`;
 }

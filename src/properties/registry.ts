@@ -4,7 +4,7 @@ import { findInFolder } from '../lib/findInFolder';
 import type { Property } from './types';
 
 /** The exports of an algorithm's or a workload's properties folder. */
-interface Stated {
+interface PropertiesModule {
   readonly properties: readonly Property[];
   /** A workload's message types, which are hidden from the algorithm's checkers. */
   readonly messages?: readonly string[];
@@ -15,8 +15,8 @@ interface Stated {
  * such folder. The glob is inside the function because only Vite supports it, and the browser tests
  * import this file without Vite.
  */
-async function stated(id: string): Promise<Stated> {
-  const folders = import.meta.glob<Stated>('../{algorithms,workloads}/*/properties/index.ts');
+async function loadPropertiesModule(id: string): Promise<PropertiesModule> {
+  const folders = import.meta.glob<PropertiesModule>('../{algorithms,workloads}/*/properties/index.ts');
   return (await findInFolder(folders, id)?.()) ?? { properties: [] };
 }
 
@@ -27,46 +27,46 @@ async function loadGeneric(id: string): Promise<readonly Property[]> {
   return (await import('./election/index')).createElectionProperties(algorithm);
 }
 
-const loaded = new Map<string, readonly Property[]>();
+const cache = new Map<string, readonly Property[]>();
 
 /**
  * Loads a workload's properties, and a function that hides the workload from the algorithm's
  * checkers.
  */
-async function onTop(kind: string) {
-  const [{ withoutWorkload }, { properties, messages = [] }] = await Promise.all([
+async function loadWorkloadProperties(kind: string) {
+  const [{ hideWorkloadFromProperties }, { properties, messages = [] }] = await Promise.all([
     import('./withoutWorkload'),
-    stated(kind),
+    loadPropertiesModule(kind),
   ]);
   return {
     above: properties,
-    beneath: (ours: readonly Property[]) => withoutWorkload(ours, messages),
+    beneath: (algorithmProperties: readonly Property[]) => hideWorkloadFromProperties(algorithmProperties, messages),
   };
 }
 
-const keyOf = (id: string, workload = ''): string => `${id} ${workload}`;
+const getCacheKey = (id: string, workload = ''): string => `${id} ${workload}`;
 
 /** Loads and caches the properties of an algorithm, its workload and the engine. */
 export async function loadProperties(id: string, workload?: string): Promise<readonly Property[]> {
-  const key = keyOf(id, workload);
-  const known = loaded.get(key);
+  const key = getCacheKey(id, workload);
+  const known = cache.get(key);
   if (known !== undefined) return known;
-  const [engine, own, generic, on] = await Promise.all([
+  const [engine, own, generic, workloadProperties] = await Promise.all([
     import('./engine'),
-    stated(id),
+    loadPropertiesModule(id),
     loadGeneric(id),
-    workload === undefined ? undefined : onTop(workload),
+    workload === undefined ? undefined : loadWorkloadProperties(workload),
   ]);
   const selected = [...own.properties, ...generic];
-  const ours = on?.beneath(selected) ?? selected;
-  const all = [...(on?.above ?? []), ...ours, ...engine.properties];
-  loaded.set(key, all);
+  const algorithmProperties = workloadProperties?.beneath(selected) ?? selected;
+  const all = [...(workloadProperties?.above ?? []), ...algorithmProperties, ...engine.properties];
+  cache.set(key, all);
   return all;
 }
 
 /** Returns an algorithm's cached properties. Throws if `loadProperties` was not awaited. */
-export function propertiesOf(id: string, workload?: string): readonly Property[] {
-  const known = loaded.get(keyOf(id, workload));
+export function getLoadedProperties(id: string, workload?: string): readonly Property[] {
+  const known = cache.get(getCacheKey(id, workload));
   if (known === undefined) throw new Error(`The properties of ${id} have not been loaded`);
   return known;
 }

@@ -3,16 +3,16 @@
  * ARCHITECTURE.md). The records grow incrementally and are rebuilt when a fork truncates the facts.
  * The leader bar, captions and summary all rely on them.
  */
-import type { Attempt, Fact, LinkName, NodeId, UnseatReason, Micros } from '../engine/protocol';
+import type { Attempt, Fact, LinkName, NodeId, LeadershipEndReason, Micros } from '../engine/protocol';
 
-export interface ReignRecord {
+export interface LeadershipPeriodRecord {
   readonly leader: NodeId;
   readonly attempt: Attempt;
   readonly fromEvent: number;
   readonly fromUs: Micros;
   toEvent: number | null;
   toUs: Micros | null;
-  why: UnseatReason | null;
+  why: LeadershipEndReason | null;
 }
 
 /**
@@ -45,29 +45,29 @@ export interface SelfBeliefRecord {
 }
 
 /** A candidate's status as of the facts processed so far. */
-interface Known {
+interface CandidateStatus {
   up: boolean;
   leader: NodeId | null;
 }
 
 /** The loss of `leader` by one node, or by all nodes (`node` is null) when its leadership ends. */
-interface Loss {
+interface LeaderLoss {
   readonly node: NodeId | null;
   readonly leader: NodeId;
 }
 
-export class History {
-  readonly reigns: ReignRecord[] = [];
+export class LeadershipHistory {
+  readonly reigns: LeadershipPeriodRecord[] = [];
   readonly elections: ElectionRecord[] = [];
   readonly selfBeliefs: SelfBeliefRecord[] = [];
-  private walked = 0;
+  private factsProcessed = 0;
   private revision = 0;
-  private readonly known = new Map<NodeId, Known>();
-  private readonly seats = new Map<NodeId, ReignRecord>();
-  private readonly selves = new Map<NodeId, SelfBeliefRecord>();
+  private readonly known = new Map<NodeId, CandidateStatus>();
+  private readonly openPeriods = new Map<NodeId, LeadershipPeriodRecord>();
+  private readonly openSelfBeliefs = new Map<NodeId, SelfBeliefRecord>();
   private cuts: ReadonlySet<LinkName> = new Set();
   private readonly rounds = new Set<Attempt>();
-  private losses: Loss[] = [];
+  private losses: LeaderLoss[] = [];
   /** Tracks the start of a run until its initial leader is established or lost; null afterwards. */
   private startup: { readonly starting: Set<NodeId>; isDisturbed: boolean } | null = null;
 
@@ -86,10 +86,10 @@ export class History {
     this.reigns.length = 0;
     this.elections.length = 0;
     this.selfBeliefs.length = 0;
-    this.walked = 0;
+    this.factsProcessed = 0;
     this.cuts = new Set();
-    this.seats.clear();
-    this.selves.clear();
+    this.openPeriods.clear();
+    this.openSelfBeliefs.clear();
     this.rounds.clear();
     this.losses = [];
     for (const id of this.candidates) this.known.set(id, { up: true, leader: null });
@@ -103,9 +103,9 @@ export class History {
    * Processes the facts added since the last call, or all facts if a fork has changed the revision.
    */
   upTo(facts: readonly Fact[], revision: number): this {
-    if (revision !== this.revision || facts.length < this.walked) this.reset();
+    if (revision !== this.revision || facts.length < this.factsProcessed) this.reset();
     this.revision = revision;
-    while (this.walked < facts.length) this.takeEvent(facts);
+    while (this.factsProcessed < facts.length) this.processEvent(facts);
     return this;
   }
 
@@ -113,21 +113,21 @@ export class History {
    * Processes all facts of one event together, so that leadership lost and won in one step leaves
    * no gap.
    */
-  private takeEvent(facts: readonly Fact[]): void {
-    const { event, us } = facts[this.walked] as Fact;
+  private processEvent(facts: readonly Fact[]): void {
+    const { event, us } = facts[this.factsProcessed] as Fact;
     this.losses = [];
-    for (let next = facts[this.walked]; next?.event === event; next = facts[this.walked]) {
-      this.take(next);
+    for (let next = facts[this.factsProcessed]; next?.event === event; next = facts[this.factsProcessed]) {
+      this.processFact(next);
       this.trackStartup(next);
-      this.walked++;
+      this.factsProcessed++;
     }
     this.closeIfReturned(event, us);
     if (this.startup?.isDisturbed === true && this.startup.starting.size === 0) {
       this.startup = null;
       this.openAfter(facts, null);
     }
-    if (this.losses.length === 0 || this.openElection() !== null) return;
-    const losses = this.losses.filter((loss) => !this.isMadeGood(loss));
+    if (this.losses.length === 0 || this.getOpenElection() !== null) return;
+    const losses = this.losses.filter((loss) => !this.isLossCovered(loss));
     const first = losses[0];
     if (first === undefined) return;
     this.openAfter(facts, losses.some(({ node }) => node === null) ? null : first.node);
@@ -148,19 +148,19 @@ export class History {
 
   /** Starts an election at the event whose facts were just processed. */
   private openAfter(facts: readonly Fact[], opener: NodeId | null): void {
-    const { event, us } = facts[this.walked - 1] as Fact;
+    const { event, us } = facts[this.factsProcessed - 1] as Fact;
     this.open(event, us, opener);
     // The attempt with which a node abandons its leader counts toward the election that it starts.
-    for (let i = this.walked - 1; facts[i]?.us === us; i--) {
+    for (let i = this.factsProcessed - 1; facts[i]?.us === us; i--) {
       const fact = facts[i];
       if (fact?.fact === 'attempt') this.countRound(fact.key);
     }
   }
 
-  private take(fact: Fact): void {
+  private processFact(fact: Fact): void {
     switch (fact.fact) {
       case 'belief':
-        return this.believes(fact.node, fact.leader, fact.attempt, fact.us);
+        return this.onBelief(fact.node, fact.leader, fact.attempt, fact.us);
       case 'crashed':
         this.endSelfBelief(fact.node, fact.us);
         this.known.set(fact.node, { up: false, leader: null });
@@ -172,9 +172,9 @@ export class History {
         if ((this.elections.at(-1)?.endUs ?? fact.us) === fact.us) this.countRound(fact.key);
         return;
       case 'seated':
-        return this.seated(fact.node, fact.attempt, fact.event, fact.us);
+        return this.onLeaderEstablished(fact.node, fact.attempt, fact.event, fact.us);
       case 'unseated':
-        return this.unseated(fact.node, fact.event, fact.us, fact.why);
+        return this.onLeadershipEnded(fact.node, fact.event, fact.us, fact.why);
       case 'links':
         return this.linksChanged(fact);
       default:
@@ -184,7 +184,7 @@ export class History {
 
   // Beliefs
 
-  private believes(node: NodeId, leader: NodeId | null, attempt: Attempt | null, us: Micros): void {
+  private onBelief(node: NodeId, leader: NodeId | null, attempt: Attempt | null, us: Micros): void {
     const known = this.known.get(node);
     if (known === undefined) return;
     const before = known.leader;
@@ -193,24 +193,24 @@ export class History {
     if (leader === node) {
       const span: SelfBeliefRecord = { node, attempt: attempt ?? 0, fromUs: us, toUs: null };
       this.selfBeliefs.push(span);
-      this.selves.set(node, span);
+      this.openSelfBeliefs.set(node, span);
     }
-    if (before !== null && before !== leader && this.seats.has(before)) {
+    if (before !== null && before !== leader && this.openPeriods.has(before)) {
       this.losses.push({ node, leader: before });
     }
   }
 
   private endSelfBelief(node: NodeId, us: Micros): void {
-    const span = this.selves.get(node);
+    const span = this.openSelfBeliefs.get(node);
     if (span === undefined) return;
     span.toUs = us;
-    this.selves.delete(node);
+    this.openSelfBeliefs.delete(node);
   }
 
   // Leadership
 
-  private seated(leader: NodeId, attempt: Attempt, event: number, us: Micros): void {
-    const reign: ReignRecord = {
+  private onLeaderEstablished(leader: NodeId, attempt: Attempt, event: number, us: Micros): void {
+    const period: LeadershipPeriodRecord = {
       leader,
       attempt,
       fromEvent: event,
@@ -219,14 +219,14 @@ export class History {
       toUs: null,
       why: null,
     };
-    this.reigns.push(reign);
-    this.seats.set(leader, reign);
-    const election = this.openElection();
+    this.reigns.push(period);
+    this.openPeriods.set(leader, period);
+    const election = this.getOpenElection();
     if (election === null) return;
     const { opener } = election;
     // If the node that started the election is down, any leader ends the election.
     const isDown = opener !== null && this.known.get(opener)?.up !== true;
-    if (opener !== null && !isDown && !this.bothWays(leader, opener)) return;
+    if (opener !== null && !isDown && !this.isConnected(leader, opener)) return;
     this.close(election, leader, event, us);
   }
 
@@ -234,7 +234,7 @@ export class History {
     election.endEvent = event;
     election.endUs = us;
     election.winner = winner;
-    election.electedUs = Math.max(election.startUs, this.selves.get(winner)?.fromUs ?? us);
+    election.electedUs = Math.max(election.startUs, this.openSelfBeliefs.get(winner)?.fromUs ?? us);
   }
 
   /**
@@ -242,40 +242,40 @@ export class History {
    * ends the election, with the old leader as the winner.
    */
   private closeIfReturned(event: number, us: Micros): void {
-    const election = this.openElection();
+    const election = this.getOpenElection();
     const opener = election?.opener ?? null;
     if (election === null || opener === null) return;
     const leader = this.known.get(opener)?.leader ?? null;
-    if (leader === null || leader === opener || !this.seats.has(leader)) return;
-    if (this.bothWays(leader, opener)) this.close(election, leader, event, us);
+    if (leader === null || leader === opener || !this.openPeriods.has(leader)) return;
+    if (this.isConnected(leader, opener)) this.close(election, leader, event, us);
   }
 
-  private unseated(leader: NodeId, event: number, us: Micros, why: UnseatReason): void {
-    const reign = this.seats.get(leader);
-    if (reign === undefined) return;
-    reign.toEvent = event;
-    reign.toUs = us;
-    reign.why = why;
-    this.seats.delete(leader);
+  private onLeadershipEnded(leader: NodeId, event: number, us: Micros, why: LeadershipEndReason): void {
+    const period = this.openPeriods.get(leader);
+    if (period === undefined) return;
+    period.toEvent = event;
+    period.toUs = us;
+    period.why = why;
+    this.openPeriods.delete(leader);
     this.losses.push({ node: null, leader });
   }
 
   /** True if the link between the two nodes is up in both directions. */
-  private bothWays(a: NodeId, b: NodeId): boolean {
+  private isConnected(a: NodeId, b: NodeId): boolean {
     return !this.cuts.has(`${a}>${b}`) && !this.cuts.has(`${b}>${a}`);
   }
 
   /** Records a loss for each live node that a link change cut off from its established leader. */
   private linksChanged(fact: Fact & { readonly fact: 'links' }): void {
-    const near = (id: NodeId): boolean => {
-      const { up, leader } = this.known.get(id) as Known;
-      return up && leader !== null && leader !== id && this.bothWays(id, leader);
+    const canReachLeader = (id: NodeId): boolean => {
+      const { up, leader } = this.known.get(id) as CandidateStatus;
+      return up && leader !== null && leader !== id && this.isConnected(id, leader);
     };
-    const before = this.candidates.filter(near);
+    const before = this.candidates.filter(canReachLeader);
     this.cuts = fact.cuts;
     for (const node of before) {
       const leader = this.known.get(node)?.leader ?? null;
-      if (leader !== null && this.seats.has(leader) && !near(node)) {
+      if (leader !== null && this.openPeriods.has(leader) && !canReachLeader(node)) {
         this.losses.push({ node, leader });
       }
     }
@@ -283,32 +283,32 @@ export class History {
 
   // Elections
 
-  private openElection(): ElectionRecord | null {
+  private getOpenElection(): ElectionRecord | null {
     const last = this.elections.at(-1);
     return last === undefined || last.endEvent !== null ? null : last;
   }
 
   /** True if every node that lost the leader still has, or already has, an established leader. */
-  private isMadeGood({ node, leader }: Loss): boolean {
-    if (node !== null) return this.isServed(node, leader);
-    if (this.seats.size === 0) return false;
-    const concerned = this.candidates.filter((id) => {
-      const { up, leader: believed } = this.known.get(id) as Known;
+  private isLossCovered({ node, leader }: LeaderLoss): boolean {
+    if (node !== null) return this.hasReachableLeader(node, leader);
+    if (this.openPeriods.size === 0) return false;
+    const affected = this.candidates.filter((id) => {
+      const { up, leader: believed } = this.known.get(id) as CandidateStatus;
       return up && (id === leader || believed === leader);
     });
-    return concerned.every((id) => this.isServed(id, leader));
+    return affected.every((id) => this.hasReachableLeader(id, leader));
   }
 
   /**
    * True if the node is down or can reach an established leader: the one it follows, or any other
    * than `lost`.
    */
-  private isServed(node: NodeId, lost: NodeId): boolean {
+  private hasReachableLeader(node: NodeId, lost: NodeId): boolean {
     if (this.known.get(node)?.up !== true) return true;
     const believed = this.known.get(node)?.leader ?? null;
-    for (const seated of this.seats.keys()) {
-      if (seated !== lost && this.bothWays(seated, node)) return true;
-      if (seated === believed && this.bothWays(seated, node)) return true;
+    for (const seated of this.openPeriods.keys()) {
+      if (seated !== lost && this.isConnected(seated, node)) return true;
+      if (seated === believed && this.isConnected(seated, node)) return true;
     }
     return false;
   }

@@ -2,20 +2,20 @@
 import type { NodeId, Step } from '../engine/protocol';
 
 /** A node's state before and after a step. */
-export interface Stepped<S> {
+export interface NodeTransition<S> {
   readonly node: NodeId;
   readonly before: S;
   readonly after: S;
 }
 
 /** Returns null if no node took part in the step. */
-export function readStep<S>({ node, before, after }: Step): Stepped<S> | null {
+export function readStep<S>({ node, before, after }: Step): NodeTransition<S> | null {
   if (node === null || before === null || after === null) return null;
   return { node, before: before as S, after: after as S };
 }
 
 /** The node that stepped if it is of this kind, otherwise null. */
-export function readStepOfKind<S>(step: Step, kind: string): Stepped<S> | null {
+export function readStepOfKind<S>(step: Step, kind: string): NodeTransition<S> | null {
   const isOfKind = step.node !== null && step.world.node(step.node).kind === kind;
   return isOfKind ? readStep<S>(step) : null;
 }
@@ -50,6 +50,6 @@ export function findSends<Message>(step: Step, type: string): readonly Send<Mess
   return found ?? NO_SENDS;
 }
 
-export function majorityOf(nodes: readonly NodeId[]): number {
+export function getMajoritySize(nodes: readonly NodeId[]): number {
   return Math.floor(nodes.length / 2) + 1;
 }

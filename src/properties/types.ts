@@ -12,7 +12,7 @@ import type { Fact, NodeId, Step, Micros, WorldView } from '../engine/protocol';
 export type PropertyKind = 'MUST' | 'IF' | 'COUNT' | 'TEACH' | 'REACH';
 
 /** A property violation at a specific event. */
-export interface Breach {
+export interface Violation {
   readonly event: number;
   readonly us: Micros;
   /**
@@ -23,14 +23,14 @@ export interface Breach {
 }
 
 /** Whether a property's assumptions held in this run, based on what actually happened. */
-export interface Assumed {
+export interface AssumptionStatus {
   readonly held: boolean;
   /** The first assumption that failed; empty if all held. */
   readonly why: string;
 }
 
 /** The run configuration that a checker receives when it starts. */
-export interface RunFacts {
+export interface RunInfo {
   readonly algorithm: string;
   readonly candidates: readonly NodeId[];
   readonly params: object;
@@ -43,7 +43,7 @@ export interface RunFacts {
 }
 
 /** Faults and timing extremes observed so far in a run, used to decide whether assumptions held. */
-export interface Ledger {
+export interface FaultStats {
   /**
    * The longest time from sending to handling, including time in an inbox. A message in flight
    * counts with its age.
@@ -95,21 +95,21 @@ export type StepFilter = (step: Step, facts: readonly Fact[]) => boolean;
  * subscribes to.
  */
 export interface Checker {
-  readonly see: (this: void, step: Step, facts: readonly Fact[]) => Breach | null;
+  readonly see: (this: void, step: Step, facts: readonly Fact[]) => Violation | null;
   /**
    * Evaluates the property at the end of the run (COUNT and liveness). May be called more than
    * once, and `us` may be later than the last event.
    */
-  judge?(world: WorldView, ledger: Ledger, us?: Micros): Breach | null;
+  judge?(world: WorldView, faultStats: FaultStats, us?: Micros): Violation | null;
   /** Reports whether the assumptions have held so far. Absent if the property makes none. */
-  assumed?(ledger: Ledger, world: WorldView, us?: Micros): Assumed;
+  assumed?(faultStats: FaultStats, world: WorldView, us?: Micros): AssumptionStatus;
   /**
    * Returns false until the situation that a COUNT property measures has occurred. Until then the
    * property is not listed.
    */
   occurred?(): boolean;
   /** Explains why the property holds trivially ("no majority was alive"); returns '' otherwise. */
-  remark?(world: WorldView, ledger: Ledger, us?: Micros): string;
+  remark?(world: WorldView, faultStats: FaultStats, us?: Micros): string;
   /** Returns a small snapshot from which `rewind` restores the checker's current state. */
   mark(): unknown;
   rewind(mark: unknown): void;
@@ -133,7 +133,7 @@ export interface Property {
    * was wiped"); returns '' if none did. With such a fault a violation is expected; without one it
    * is a bug.
    */
-  readonly unless?: (ledger: Ledger) => string;
+  readonly unless?: (faultStats: FaultStats) => string;
   /**
    * The time after the last fault at which the property begins to apply. The fuzzer runs at least
    * that long.
@@ -146,7 +146,7 @@ export interface Property {
    * Properties that share a filter function share one call to it per step.
    */
   readonly subscribesTo?: StepFilter;
-  start(run: RunFacts): Checker;
+  start(run: RunInfo): Checker;
 }
 
 /**
@@ -156,7 +156,7 @@ export interface Property {
 export type Verdict = 'holds' | 'lesson' | 'bug' | 'stalled';
 
 /** The result of evaluating one property on a run. */
-export interface Finding {
+export interface PropertyResult {
   readonly id: string;
   readonly kind: PropertyKind;
   readonly verdict: Verdict;
@@ -164,7 +164,7 @@ export interface Finding {
   readonly assumed: boolean;
   readonly claim: string;
   readonly assumes: string;
-  readonly breach: Breach | null;
+  readonly breach: Violation | null;
   /**
    * True if the violation describes the state at evaluation time ("still knows no leader") rather
    * than an event.

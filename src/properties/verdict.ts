@@ -2,15 +2,15 @@
  * Distinguishes bugs from expected violations, based on the kind of property and whether its
  * assumptions held.
  */
-import type { Assumed, Breach, Property, Verdict } from './types';
+import type { AssumptionStatus, Violation, Property, Verdict } from './types';
 
 /**
  * A violation is expected (`lesson`) if an assumption failed. Otherwise it is `stalled` for a
  * liveness property and `bug` for any other. A MUST property assumes at most that no fault excluded
  * by its source occurred.
  */
-export function verdictOf(property: Property, breach: Breach | null, assumed: Assumed): Verdict {
-  if (breach === null) return 'holds';
+export function getVerdict(property: Property, violation: Violation | null, assumed: AssumptionStatus): Verdict {
+  if (violation === null) return 'holds';
   if (!assumed.held) return 'lesson';
   return property.liveness === true ? 'stalled' : 'bug';
 }

@@ -4,36 +4,36 @@
  * step with no node.
  */
 import type { Effect, NodeId, Step } from '../engine/protocol';
-import { history, remembering } from './history';
+import { createRewindableMap, createStatefulChecker } from './history';
 import { INACTIVE } from './inactive';
 import type { Property } from './types';
 
 /**
  * The name of the workload's protocol layer. It is the outermost layer only in workload-only nodes.
  */
-const APP = 'app';
+const WORKLOAD_LAYER = 'app';
 
-const NOBODY = { node: null, before: null, after: null, message: null, from: null } as const;
+const NO_NODE = { node: null, before: null, after: null, message: null, from: null } as const;
 
 /**
  * Wraps properties so that their checkers do not see the workload. `messages` lists the workload's
  * message types.
  */
-export function withoutWorkload(
+export function hideWorkloadFromProperties(
   properties: readonly Property[],
   messages: readonly string[],
 ): readonly Property[] {
   const types = new Set(messages);
-  const isOwn = (effect: Effect): boolean => {
+  const isWorkloadEffect = (effect: Effect): boolean => {
     if (effect.do === 'send') return types.has(effect.message.type);
-    return effect.do === 'rule' && effect.part === APP;
+    return effect.do === 'rule' && effect.part === WORKLOAD_LAYER;
   };
-  const isApps = ({ part, message, event }: Step): boolean =>
-    part === APP || event.timer?.part === APP || (message !== null && types.has(message.type));
-  const stripped = cacheLast((step) => {
+  const isWorkloadStep = ({ part, message, event }: Step): boolean =>
+    part === WORKLOAD_LAYER || event.timer?.part === WORKLOAD_LAYER || (message !== null && types.has(message.type));
+  const stripWorkloadEffects = cacheLast((step) => {
     const { effects } = step;
-    if (!effects.some(isOwn)) return step;
-    return { ...step, effects: effects.filter((effect) => !isOwn(effect)) };
+    if (!effects.some(isWorkloadEffect)) return step;
+    return { ...step, effects: effects.filter((effect) => !isWorkloadEffect(effect)) };
   });
   // A filter would get the steps before the workload is removed from them, so these checkers get every step.
   return properties.map(({ subscribesTo: _subscribesTo, ...property }) => ({
@@ -42,26 +42,26 @@ export function withoutWorkload(
       const checker = property.start(run);
       if (checker === INACTIVE) return checker;
       /** Nodes with a workload disk write in progress. */
-      const writing = history<NodeId, true>();
-      const seen = (step: Step): Step => {
+      const writing = createRewindableMap<NodeId, true>();
+      const filterStep = (step: Step): Step => {
         const { node, event } = step;
-        if (node === null) return isApps(step) ? hidden(step) : stripped(step);
-        const isEnd = event.kind === 'written' && writing.get(node) === true;
-        if (isEnd || event.kind === 'restart') writing.delete(node);
-        if (isEnd) return hidden(step);
-        if (!isApps(step)) return stripped(step);
-        if (step.effects.some(isSlow)) writing.set(node, true);
-        return hidden(step);
+        if (node === null) return isWorkloadStep(step) ? hideStep(step) : stripWorkloadEffects(step);
+        const isWorkloadWriteEnd = event.kind === 'written' && writing.get(node) === true;
+        if (isWorkloadWriteEnd || event.kind === 'restart') writing.delete(node);
+        if (isWorkloadWriteEnd) return hideStep(step);
+        if (!isWorkloadStep(step)) return stripWorkloadEffects(step);
+        if (step.effects.some(isSlowWrite)) writing.set(node, true);
+        return hideStep(step);
       };
-      return remembering([checker, writing], {
+      return createStatefulChecker([checker, writing], {
         ...checker,
-        see: (step, facts) => checker.see(seen(step), facts),
+        see: (step, facts) => checker.see(filterStep(step), facts),
       });
     },
   }));
 }
 
-const isSlow = (effect: Effect): boolean => effect.do === 'persist' && effect.writeUs > 0;
+const isSlowWrite = (effect: Effect): boolean => effect.do === 'persist' && effect.writeUs > 0;
 
 /** Every checker asks for the same step, so only the first one pays for the copy. */
 function cacheLast(transform: (step: Step) => Step): (step: Step) => Step {
@@ -72,7 +72,7 @@ function cacheLast(transform: (step: Step) => Step): (step: Step) => Step {
   };
 }
 
-const hidden = cacheLast((step) => {
+const hideStep = cacheLast((step) => {
   const { within: _within, ...rest } = step;
-  return { ...rest, ...NOBODY, effects: [] };
+  return { ...rest, ...NO_NODE, effects: [] };
 });

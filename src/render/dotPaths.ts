@@ -4,32 +4,32 @@
  */
 import type { MessageShape } from '../engine/protocol';
 import type { MessageMark, Point } from '../scene/types';
-import { tenth } from './elements';
+import { roundToTenth } from './elements';
 
-const n = tenth;
+const n = roundToTenth;
 
 /**
  * Outlines relative to their center, cached by style, size and angle. The same few angles recur in
  * every frame.
  */
-const known = new Map<string, Map<number, Map<number, string>>>();
+const pathCache = new Map<string, Map<number, Map<number, string>>>();
 /** Cache limit per style and size. */
-const ANGLES_MOST = 4000;
+const MAX_CACHED_ANGLES = 4000;
 
-function remembered<L extends string>(
-  look: L,
+function getCachedPath<L extends string>(
+  style: L,
   size: number,
   angle: number,
-  make: (look: L, angle: number, size: number) => string,
+  make: (style: L, angle: number, size: number) => string,
 ): string {
-  let sizes = known.get(look);
-  if (sizes === undefined) known.set(look, (sizes = new Map()));
+  let sizes = pathCache.get(style);
+  if (sizes === undefined) pathCache.set(style, (sizes = new Map()));
   let angles = sizes.get(size);
   if (angles === undefined) sizes.set(size, (angles = new Map()));
   let d = angles.get(angle);
   if (d === undefined) {
-    if (angles.size > ANGLES_MOST) angles.clear();
-    angles.set(angle, (d = make(look, angle, size)));
+    if (angles.size > MAX_CACHED_ANGLES) angles.clear();
+    angles.set(angle, (d = make(style, angle, size)));
   }
   return d;
 }
@@ -38,7 +38,7 @@ function remembered<L extends string>(
  * Vertices of each dot as [along, across] the direction of travel, in fractions of the dot's size.
  * Null ends a subpath.
  */
-const DOTS: { readonly [S in MessageShape]: readonly (readonly [number, number] | null)[] } = {
+const DOT_VERTICES: { readonly [S in MessageShape]: readonly (readonly [number, number] | null)[] } = {
   request: [
     [0.62, 0],
     [-0.48, 0.48],
@@ -77,71 +77,71 @@ const DOTS: { readonly [S in MessageShape]: readonly (readonly [number, number] 
   ],
 };
 
-function drawn(shape: MessageShape, angle: number, size: number): string {
+function buildRelativeDotPath(shape: MessageShape, angle: number, size: number): string {
   const c = Math.cos(angle) * size;
   const s = Math.sin(angle) * size;
   let d = '';
   let fromX = 0;
   let fromY = 0;
-  let lift = true;
-  for (const corner of DOTS[shape]) {
+  let startsSubpath = true;
+  for (const corner of DOT_VERTICES[shape]) {
     if (corner === null) {
-      lift = true;
+      startsSubpath = true;
       continue;
     }
     const x = n(corner[0] * c - corner[1] * s);
     const y = n(corner[0] * s + corner[1] * c);
-    d += `${lift ? 'm' : 'l'}${n(x - fromX)} ${n(y - fromY)}`;
+    d += `${startsSubpath ? 'm' : 'l'}${n(x - fromX)} ${n(y - fromY)}`;
     fromX = x;
     fromY = y;
-    lift = false;
+    startsSubpath = false;
   }
-  return lift ? d : `${d}z`;
+  return startsSubpath ? d : `${d}z`;
 }
 
 /** Dot size in legends and lists, in px. */
-const KEY_SIZE = 11;
+const LEGEND_DOT_SIZE = 11;
 
 /**
  * Builds the small shape that replaces a message pill when no label fits. The shape points in the
  * direction of travel.
  */
-export function dotOutline(
+export function buildMessageDotPath(
   shape: MessageShape,
   x: number,
   y: number,
   angle: number,
-  size = KEY_SIZE,
+  size = LEGEND_DOT_SIZE,
 ): string {
-  return `M${n(x)} ${n(y)}${remembered(shape, size, angle, drawn)}`;
+  return `M${n(x)} ${n(y)}${getCachedPath(shape, size, angle, buildRelativeDotPath)}`;
 }
 
 /**
  * Builds the short stroke that represents a routine request, aligned with its direction of travel.
  */
-export function tickStroke(x: number, y: number, angle: number, length: number): string {
-  return `M${n(x)} ${n(y)}${remembered('tick', length, angle, stroke)}`;
+export function buildMessageTickPath(x: number, y: number, angle: number, length: number): string {
+  return `M${n(x)} ${n(y)}${getCachedPath('tick', length, angle, buildRelativeTickPath)}`;
 }
 
-function stroke(_: string, angle: number, length: number): string {
+function buildRelativeTickPath(_: string, angle: number, length: number): string {
   const c = Math.cos(angle) * length;
   const s = Math.sin(angle) * length;
   return `m${n(-c / 2)} ${n(-s / 2)}l${n(c)} ${n(s)}`;
 }
 
-function line(from: Point, x: number, y: number): string {
+function buildLinePath(from: Point, x: number, y: number): string {
   return `M${n(from.x)} ${n(from.y)}L${n(x)} ${n(y)}`;
 }
 
 /** Builds the line behind a message, `px` long. Pass Infinity to reach back to the sender. */
-export function tailStroke({ leaves, lineX, lineY, angle }: MessageMark, px: number): string {
-  if (px === Infinity) return line(leaves, lineX, lineY);
+export function buildMessageTrailPath({ leaves, lineX, lineY, angle }: MessageMark, px: number): string {
+  if (px === Infinity) return buildLinePath(leaves, lineX, lineY);
   const x = lineX - Math.cos(angle) * px;
   const y = lineY - Math.sin(angle) * px;
-  return line({ x, y }, lineX, lineY);
+  return buildLinePath({ x, y }, lineX, lineY);
 }
 
 /** Builds the line ahead of a message, up to the receiver or to the partition that blocks it. */
-export function aheadStroke({ aim, lineX, lineY }: MessageMark): string {
-  return line(aim, lineX, lineY);
+export function buildRemainingRoutePath({ aim, lineX, lineY }: MessageMark): string {
+  return buildLinePath(aim, lineX, lineY);
 }

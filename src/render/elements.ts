@@ -3,17 +3,17 @@
  * Elements come from an injected factory, so tests and text export need no DOM.
  */
 
-export type Maker = (tag: string) => SVGElement;
+export type SvgElementFactory = (tag: string) => SVGElement;
 
 /** An SVG element that skips writes of unchanged attributes and text. */
-export class Painted {
+export class CachedSvgElement {
   private readonly values = new Map<string, string | number>();
 
   constructor(readonly element: SVGElement) {}
 
   /** Sets an attribute if its value changed. Numbers are rounded to one decimal place. */
   set(name: string, value: string | number): this {
-    const next = typeof value === 'number' ? tenth(value) : value;
+    const next = typeof value === 'number' ? roundToTenth(value) : value;
     if (this.values.get(name) === next) return this;
     this.values.set(name, next);
     this.element.setAttribute(name, String(next));
@@ -35,22 +35,22 @@ export class Painted {
 }
 
 /** Rounds a coordinate to 0.1 px. More precision is invisible and makes the markup longer. */
-export function tenth(value: number): number {
+export function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-export function child(make: Maker, parent: Painted, tag: string, className = ''): Painted {
-  const painted = new Painted(make(tag));
-  if (className !== '') painted.set('class', className);
-  parent.element.appendChild(painted.element);
-  return painted;
+export function appendSvgChild(make: SvgElementFactory, parent: CachedSvgElement, tag: string, className = ''): CachedSvgElement {
+  const wrapper = new CachedSvgElement(make(tag));
+  if (className !== '') wrapper.set('class', className);
+  parent.element.appendChild(wrapper.element);
+  return wrapper;
 }
 
 /**
  * A pool of reusable elements. Elements are created on demand, and hidden rather than removed when
  * unused.
  */
-export class Pool<T extends { readonly root: Painted }> {
+export class SvgElementPool<T extends { readonly root: CachedSvgElement }> {
   private readonly items: T[] = [];
   private used = 0;
 

@@ -3,123 +3,123 @@
  * tool's stroke. All links in one state share a path, which is rewritten only when the links
  * change.
  */
-import { pathSide } from '../scene/flightPaths';
+import { getLaneNormal } from '../scene/flightPaths';
 import type { LinkMark, NodeMark, Point, Scene } from '../scene/types';
-import type { Maker, Painted } from './elements';
-import { Pool, child, tenth } from './elements';
-import { polyline, tearOutline } from './paths';
+import type { SvgElementFactory, CachedSvgElement } from './elements';
+import { SvgElementPool, appendSvgChild, roundToTenth } from './elements';
+import { buildPolylinePath, buildPartitionGapPaths } from './paths';
 
-const n = tenth;
+const n = roundToTenth;
 
-interface Ground {
-  readonly root: Painted;
+interface TintElement {
+  readonly root: CachedSvgElement;
 }
 
 /** Half the width of the gap in a cut link, in px. */
-const GAP = 9;
-const STUB = 34;
+const CUT_HALF_GAP = 9;
+const STUB_LENGTH = 34;
 /** Idle links are drawn fainter when there are more links than this. */
-const MANY = 15;
+const FADE_LINKS_ABOVE = 15;
 
-function along(from: Point, to: Point, share: number): Point {
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+function interpolate(from: Point, to: Point, fraction: number): Point {
+  return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
 }
 
-function segment(a: Point, b: Point): string {
+function buildSegmentPath(a: Point, b: Point): string {
   return `M${n(a.x)} ${n(a.y)}L${n(b.x)} ${n(b.y)}`;
 }
 
 /** Draws a cut link as two segments with a gap, each ending in a short crossbar. */
-function broken(link: LinkMark): string {
+function buildCutLinkPath(link: LinkMark): string {
   const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
-  const half = GAP / length;
-  const p = along(link.from, link.to, Math.max(0.03, link.tearAt - half));
-  const q = along(link.from, link.to, Math.min(0.97, link.tearEnd + half));
+  const half = CUT_HALF_GAP / length;
+  const p = interpolate(link.from, link.to, Math.max(0.03, link.tearAt - half));
+  const q = interpolate(link.from, link.to, Math.min(0.97, link.tearEnd + half));
   const nx = (-(link.to.y - link.from.y) / length) * 5;
   const ny = ((link.to.x - link.from.x) / length) * 5;
   const bar = (at: Point): string =>
-    segment({ x: at.x - nx, y: at.y - ny }, { x: at.x + nx, y: at.y + ny });
-  return segment(link.from, p) + bar(p) + segment(q, link.to) + bar(q);
+    buildSegmentPath({ x: at.x - nx, y: at.y - ny }, { x: at.x + nx, y: at.y + ny });
+  return buildSegmentPath(link.from, p) + bar(p) + buildSegmentPath(q, link.to) + bar(q);
 }
 
 /**
  * Draws a link that crosses a partition as a short stub at each node. The partition gap already
  * shows the break.
  */
-function stubs(link: LinkMark): string {
+function buildStubPaths(link: LinkMark): string {
   const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
-  const stub = STUB / length;
+  const stub = STUB_LENGTH / length;
   return (
-    segment(link.from, along(link.from, link.to, Math.min(stub, link.tearAt * 0.7))) +
-    segment(along(link.from, link.to, Math.max(1 - stub, 1 - (1 - link.tearEnd) * 0.7)), link.to)
+    buildSegmentPath(link.from, interpolate(link.from, link.to, Math.min(stub, link.tearAt * 0.7))) +
+    buildSegmentPath(interpolate(link.from, link.to, Math.max(1 - stub, 1 - (1 - link.tearEnd) * 0.7)), link.to)
   );
 }
 
 /** Distance of each direction of a one-way link from the link's center line, in px. */
-const ASIDE = 5;
+const LANE_OFFSET = 5;
 
 /** Shifts one direction of a link sideways onto its own lane. */
-function onLane(link: LinkMark, from: Point, to: Point): LinkMark {
+function offsetToLane(link: LinkMark, from: Point, to: Point): LinkMark {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-  const out = pathSide((to.x - from.x) / length, (to.y - from.y) / length);
-  const move = (p: Point): Point => ({ x: p.x + out.x * ASIDE, y: p.y + out.y * ASIDE });
+  const out = getLaneNormal((to.x - from.x) / length, (to.y - from.y) / length);
+  const move = (p: Point): Point => ({ x: p.x + out.x * LANE_OFFSET, y: p.y + out.y * LANE_OFFSET });
   return { ...link, from: move(from), to: move(to) };
 }
 
 /** Draws the working direction of a one-way link as a line with arrowheads. */
-function oneWay(link: LinkMark): string {
-  const { from, to } = onLane(link, link.from, link.to);
+function buildOpenDirectionPath(link: LinkMark): string {
+  const { from, to } = offsetToLane(link, link.from, link.to);
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const ux = (to.x - from.x) / length;
   const uy = (to.y - from.y) / length;
-  let d = segment(from, to);
-  for (const share of [0.3, 0.56, 0.82]) {
-    const tip = along(from, to, share);
+  let d = buildSegmentPath(from, to);
+  for (const fraction of [0.3, 0.56, 0.82]) {
+    const tip = interpolate(from, to, fraction);
     const wing = (side: number): Point => ({
       x: tip.x - ux * 10 - uy * 6 * side,
       y: tip.y - uy * 10 + ux * 6 * side,
     });
-    d += polyline([wing(1), tip, wing(-1)]);
+    d += buildPolylinePath([wing(1), tip, wing(-1)]);
   }
   return d;
 }
 
 /** Draws the cut direction of a one-way link as a broken line on the opposite lane. */
-function closed(link: LinkMark): string {
-  const back = onLane(link, link.to, link.from);
-  return broken({ ...link, from: back.to, to: back.from });
+function buildCutDirectionPath(link: LinkMark): string {
+  const back = offsetToLane(link, link.to, link.from);
+  return buildCutLinkPath({ ...link, from: back.to, to: back.from });
 }
 
-export class GroundPainter {
-  private readonly table: Painted;
-  private readonly tints: Pool<Ground>;
-  private readonly tearArea: Painted;
-  private readonly tearEdges: Painted;
-  private readonly idle: Painted;
-  private readonly altered: Painted;
-  private readonly picked: Painted;
-  private readonly cut: Painted;
-  private readonly stubs: Painted;
-  private readonly open: Painted;
-  private readonly crossed: Painted;
-  private readonly stroke: Painted;
+export class NetworkPainter {
+  private readonly table: CachedSvgElement;
+  private readonly tints: SvgElementPool<TintElement>;
+  private readonly tearArea: CachedSvgElement;
+  private readonly tearEdges: CachedSvgElement;
+  private readonly idle: CachedSvgElement;
+  private readonly altered: CachedSvgElement;
+  private readonly picked: CachedSvgElement;
+  private readonly cut: CachedSvgElement;
+  private readonly stubs: CachedSvgElement;
+  private readonly open: CachedSvgElement;
+  private readonly crossed: CachedSvgElement;
+  private readonly stroke: CachedSvgElement;
   private links: readonly LinkMark[] | null = null;
   private tearKey = '';
 
-  constructor(make: Maker, under: Painted, over: Painted) {
-    this.table = child(make, under, 'ellipse', 'stage-table');
-    const tints = child(make, under, 'g');
-    this.tints = new Pool(() => ({ root: child(make, tints, 'circle') }));
-    this.idle = child(make, under, 'path', 'stage-link');
-    this.altered = child(make, under, 'path', 'stage-link stage-link--altered');
-    this.picked = child(make, under, 'path', 'stage-link stage-link--picked');
-    this.cut = child(make, under, 'path', 'stage-link stage-link--cut');
-    this.stubs = child(make, under, 'path', 'stage-link stage-link--stub');
-    this.open = child(make, under, 'path', 'stage-link stage-link--open');
-    this.tearArea = child(make, under, 'path', 'stage-tear');
-    this.tearEdges = child(make, under, 'path', 'stage-tear-edge');
-    this.crossed = child(make, under, 'path', 'stage-crossed');
-    this.stroke = child(make, over, 'path', 'stage-stroke');
+  constructor(make: SvgElementFactory, under: CachedSvgElement, over: CachedSvgElement) {
+    this.table = appendSvgChild(make, under, 'ellipse', 'stage-table');
+    const tints = appendSvgChild(make, under, 'g');
+    this.tints = new SvgElementPool(() => ({ root: appendSvgChild(make, tints, 'circle') }));
+    this.idle = appendSvgChild(make, under, 'path', 'stage-link');
+    this.altered = appendSvgChild(make, under, 'path', 'stage-link stage-link--altered');
+    this.picked = appendSvgChild(make, under, 'path', 'stage-link stage-link--picked');
+    this.cut = appendSvgChild(make, under, 'path', 'stage-link stage-link--cut');
+    this.stubs = appendSvgChild(make, under, 'path', 'stage-link stage-link--stub');
+    this.open = appendSvgChild(make, under, 'path', 'stage-link stage-link--open');
+    this.tearArea = appendSvgChild(make, under, 'path', 'stage-tear');
+    this.tearEdges = appendSvgChild(make, under, 'path', 'stage-tear-edge');
+    this.crossed = appendSvgChild(make, under, 'path', 'stage-crossed');
+    this.stroke = appendSvgChild(make, over, 'path', 'stage-stroke');
   }
 
   paint(scene: Scene): void {
@@ -164,7 +164,7 @@ export class GroundPainter {
         : tear.lines.map(([a, b]) => `${n(a.x)},${n(a.y)},${n(b.x)},${n(b.y)}`).join(' ');
     if (key === this.tearKey) return;
     this.tearKey = key;
-    const outline = tear === null ? { area: '', edges: '' } : tearOutline(tear);
+    const outline = tear === null ? { area: '', edges: '' } : buildPartitionGapPaths(tear);
     this.tearArea.set('d', outline.area);
     this.tearEdges.set('d', outline.edges);
   }
@@ -177,17 +177,17 @@ export class GroundPainter {
     let altered = '';
     let picked = '';
     for (const link of scene.links) {
-      if (link.picked) picked += segment(link.from, link.to);
-      if (link.state === 'whole' && link.altered) altered += segment(link.from, link.to);
-      else if (link.state === 'whole') idle += segment(link.from, link.to);
-      else if (link.state === 'cut' && link.torn) stub += stubs(link);
-      else if (link.state === 'cut') cut += broken(link);
+      if (link.picked) picked += buildSegmentPath(link.from, link.to);
+      if (link.state === 'whole' && link.altered) altered += buildSegmentPath(link.from, link.to);
+      else if (link.state === 'whole') idle += buildSegmentPath(link.from, link.to);
+      else if (link.state === 'cut' && link.torn) stub += buildStubPaths(link);
+      else if (link.state === 'cut') cut += buildCutLinkPath(link);
       else {
-        open += oneWay(link);
-        cut += closed(link);
+        open += buildOpenDirectionPath(link);
+        cut += buildCutDirectionPath(link);
       }
     }
-    const many = scene.links.length > MANY ? ' stage-link--many' : '';
+    const many = scene.links.length > FADE_LINKS_ABOVE ? ' stage-link--many' : '';
     this.idle.set('d', idle).set('class', `stage-link${many}`);
     this.altered.set('d', altered);
     this.picked.set('d', picked);
@@ -208,9 +208,9 @@ export class GroundPainter {
     for (const [a, b] of mark.pairs) {
       const from = byId.get(a);
       const to = byId.get(b);
-      if (from !== undefined && to !== undefined) d += segment(from, to);
+      if (from !== undefined && to !== undefined) d += buildSegmentPath(from, to);
     }
     this.crossed.set('d', d);
-    this.stroke.set('d', polyline(mark.points));
+    this.stroke.set('d', buildPolylinePath(mark.points));
   }
 }

@@ -5,69 +5,69 @@
  */
 import {
   BADGE_FONT_PX,
-  CELL,
-  CELL_FONT_PX,
-  FLAG_PAD,
-  flagText,
-  labelBoxes,
+  LOG_CELL_SIZE,
+  LOG_CELL_FONT_PX,
+  LEADER_FLAG_PADDING,
+  formatLeaderFlag,
+  getNodeLabelBoxes,
 } from '../scene/geometryOf';
-import type { Placed } from '../scene/geometryOf';
-import type { CellsMark, ChipMark, NodeMark, Scene } from '../scene/types';
-import type { Maker, Painted } from './elements';
-import { Pool, child, tenth } from './elements';
+import type { SceneElementBox } from '../scene/geometryOf';
+import type { LogCellsMark, LabelChipMark, NodeMark, Scene } from '../scene/types';
+import type { SvgElementFactory, CachedSvgElement } from './elements';
+import { SvgElementPool, appendSvgChild, roundToTenth } from './elements';
 
-const n = tenth;
+const n = roundToTenth;
 
-interface Cell {
-  readonly root: Painted;
-  readonly box: Painted;
-  readonly term: Painted;
+interface LogCellElements {
+  readonly root: CachedSvgElement;
+  readonly box: CachedSvgElement;
+  readonly term: CachedSvgElement;
 }
 
 /** A small box with a counter, a node name, or a rejected number (struck through). */
-interface Chip {
-  readonly root: Painted;
-  readonly box: Painted;
-  readonly word: Painted;
-  readonly strike: Painted;
+interface ChipElements {
+  readonly root: CachedSvgElement;
+  readonly box: CachedSvgElement;
+  readonly word: CachedSvgElement;
+  readonly strike: CachedSvgElement;
 }
 
-interface LabelParts {
-  readonly root: Painted;
-  readonly name: Painted;
-  readonly badge: Painted;
-  readonly pennant: Painted;
-  readonly flag: Painted;
-  readonly tallyBox: Painted;
-  readonly tally: Painted;
-  readonly cells: Pool<Cell>;
-  readonly chips: Pool<Chip>;
+interface LabelElements {
+  readonly root: CachedSvgElement;
+  readonly name: CachedSvgElement;
+  readonly badge: CachedSvgElement;
+  readonly pennant: CachedSvgElement;
+  readonly flag: CachedSvgElement;
+  readonly tallyBox: CachedSvgElement;
+  readonly tally: CachedSvgElement;
+  readonly cells: SvgElementPool<LogCellElements>;
+  readonly chips: SvgElementPool<ChipElements>;
   key: string;
 }
 
 /** Builds the outline of a swallow-tailed flag. */
-function pennant(box: Placed): string {
+function buildPennantPath(box: SceneElementBox): string {
   const y = box.y + 1;
   const h = box.h - 3;
   const right = box.x + box.w;
   return `M${n(box.x)} ${n(y)}H${n(right)}L${n(right - 4)} ${n(y + h / 2)}L${n(right)} ${n(y + h)}H${n(box.x)}Z`;
 }
 
-function chipKey({ what, text, alarm }: ChipMark): string {
+function getChipKey({ what, text, alarm }: LabelChipMark): string {
   return `${what}${text}${alarm}`;
 }
 
-function nameClass({ up, label }: NodeMark): string {
+function getNameClass({ up, label }: NodeMark): string {
   const small = label?.form === 'small' ? ' is-small' : '';
   return up ? `label-name${small}` : `label-name is-down${small}`;
 }
 
-export class LabelPainter {
-  private readonly parts = new Map<string, LabelParts>();
+export class NodeLabelPainter {
+  private readonly parts = new Map<string, LabelElements>();
 
   constructor(
-    private readonly make: Maker,
-    private readonly layer: Painted,
+    private readonly make: SvgElementFactory,
+    private readonly layer: CachedSvgElement,
   ) {}
 
   paint(scene: Scene): void {
@@ -81,16 +81,16 @@ export class LabelPainter {
     }
   }
 
-  private partsOf(id: string): LabelParts {
-    const known = this.parts.get(id);
-    if (known !== undefined) return known;
-    const root = child(this.make, this.layer, 'g', 'label')
+  private getElements(id: string): LabelElements {
+    const existing = this.parts.get(id);
+    if (existing !== undefined) return existing;
+    const root = appendSvgChild(this.make, this.layer, 'g', 'label')
       .set('data-mark', 'label')
       .set('data-label', id);
-    const cells = child(this.make, root, 'g');
-    const chips = child(this.make, root, 'g');
-    const part = (tag: string, name: string): Painted => child(this.make, root, tag, name);
-    const made: LabelParts = {
+    const cells = appendSvgChild(this.make, root, 'g');
+    const chips = appendSvgChild(this.make, root, 'g');
+    const part = (tag: string, name: string): CachedSvgElement => appendSvgChild(this.make, root, tag, name);
+    const created: LabelElements = {
       root,
       name: part('text', 'label-name'),
       badge: part('text', 'label-badge'),
@@ -98,48 +98,48 @@ export class LabelPainter {
       flag: part('text', 'flag-word'),
       tallyBox: part('rect', 'tally'),
       tally: part('text', 'tally-word'),
-      cells: new Pool(() => {
-        const cell = child(this.make, cells, 'g');
+      cells: new SvgElementPool(() => {
+        const cell = appendSvgChild(this.make, cells, 'g');
         return {
           root: cell,
-          box: child(this.make, cell, 'rect')
-            .set('width', CELL - 1)
-            .set('height', CELL),
-          term: child(this.make, cell, 'text', 'cell-term').set(
+          box: appendSvgChild(this.make, cell, 'rect')
+            .set('width', LOG_CELL_SIZE - 1)
+            .set('height', LOG_CELL_SIZE),
+          term: appendSvgChild(this.make, cell, 'text', 'cell-term').set(
             'y',
-            CELL / 2 + CELL_FONT_PX * 0.36,
+            LOG_CELL_SIZE / 2 + LOG_CELL_FONT_PX * 0.36,
           ),
         };
       }),
-      chips: new Pool(() => {
-        const chip = child(this.make, chips, 'g');
+      chips: new SvgElementPool(() => {
+        const chip = appendSvgChild(this.make, chips, 'g');
         return {
           root: chip,
-          box: child(this.make, chip, 'rect', 'chip-box'),
-          word: child(this.make, chip, 'text', 'chip-word'),
-          strike: child(this.make, chip, 'path', 'chip-strike'),
+          box: appendSvgChild(this.make, chip, 'rect', 'chip-box'),
+          word: appendSvgChild(this.make, chip, 'text', 'chip-word'),
+          strike: appendSvgChild(this.make, chip, 'path', 'chip-strike'),
         };
       }),
       key: '',
     };
-    this.parts.set(id, made);
-    return made;
+    this.parts.set(id, created);
+    return created;
   }
 
   private paintLabel(node: NodeMark): void {
     const label = node.label;
-    const parts = this.partsOf(node.id);
+    const parts = this.getElements(node.id);
     parts.root.show(label !== null);
     if (label === null) return;
-    const key = `${label.stageWidth} ${n(label.box.x)} ${n(label.box.y)} ${label.align} ${label.badge} ${label.tally} ${label.flag?.leader} ${label.flag?.differs} ${label.cells?.terms.join()} ${label.cells?.committed} ${label.cells?.before} ${node.up} ${label.form} ${label.chips.map(chipKey).join()}`;
+    const key = `${label.stageWidth} ${n(label.box.x)} ${n(label.box.y)} ${label.align} ${label.badge} ${label.tally} ${label.flag?.leader} ${label.flag?.differs} ${label.cells?.terms.join()} ${label.cells?.committed} ${label.cells?.before} ${node.up} ${label.form} ${label.chips.map(getChipKey).join()}`;
     if (key === parts.key) return;
     parts.key = key;
-    const boxes = labelBoxes(node);
-    const of = (what: Placed['what']): Placed | undefined => boxes.find((box) => box.what === what);
-    this.paintWords(parts, node, of);
-    this.paintFlag(parts, node, of('flag'));
-    this.paintTally(parts, label.tally, of('tally'));
-    this.paintCells(parts, label.cells, of('cells'));
+    const boxes = getNodeLabelBoxes(node);
+    const findBox = (what: SceneElementBox['what']): SceneElementBox | undefined => boxes.find((box) => box.what === what);
+    this.paintNameAndBadge(parts, node, findBox);
+    this.paintFlag(parts, node, findBox('flag'));
+    this.paintTally(parts, label.tally, findBox('tally'));
+    this.paintCells(parts, label.cells, findBox('cells'));
     this.paintChips(
       parts,
       label.chips,
@@ -148,9 +148,9 @@ export class LabelPainter {
   }
 
   private paintChips(
-    parts: LabelParts,
-    chips: readonly ChipMark[],
-    boxes: readonly Placed[],
+    parts: LabelElements,
+    chips: readonly LabelChipMark[],
+    boxes: readonly SceneElementBox[],
   ): void {
     parts.chips.begin();
     boxes.forEach((box, index) => {
@@ -179,20 +179,20 @@ export class LabelPainter {
     parts.chips.end();
   }
 
-  private paintWords(
-    parts: LabelParts,
+  private paintNameAndBadge(
+    parts: LabelElements,
     node: NodeMark,
-    of: (what: Placed['what']) => Placed | undefined,
+    findBox: (what: SceneElementBox['what']) => SceneElementBox | undefined,
   ): void {
-    const name = of('name');
+    const name = findBox('name');
     if (name !== undefined) {
       parts.name
-        .set('class', nameClass(node))
+        .set('class', getNameClass(node))
         .set('x', name.x)
         .set('y', name.y + name.h / 2 + name.fontPx * 0.34)
         .text(node.id);
     }
-    const badge = of('badge');
+    const badge = findBox('badge');
     parts.badge.show(badge !== undefined);
     if (badge === undefined) return;
     parts.badge
@@ -201,21 +201,21 @@ export class LabelPainter {
       .text(node.label?.badge ?? '');
   }
 
-  private paintFlag(parts: LabelParts, node: NodeMark, box: Placed | undefined): void {
+  private paintFlag(parts: LabelElements, node: NodeMark, box: SceneElementBox | undefined): void {
     const flag = node.label?.flag ?? null;
     parts.pennant.show(box !== undefined);
     parts.flag.show(box !== undefined);
     if (box === undefined || flag === null) return;
-    const look = flag.leader === null ? ' is-unknown' : flag.differs ? ' is-full' : '';
-    parts.pennant.set('class', `flag${look}`).set('d', pennant(box));
+    const modifier = flag.leader === null ? ' is-unknown' : flag.differs ? ' is-full' : '';
+    parts.pennant.set('class', `flag${modifier}`).set('d', buildPennantPath(box));
     parts.flag
-      .set('class', `flag-word${look}`)
-      .set('x', box.x + FLAG_PAD - 2)
+      .set('class', `flag-word${modifier}`)
+      .set('x', box.x + LEADER_FLAG_PADDING - 2)
       .set('y', box.y + box.h / 2 + BADGE_FONT_PX * 0.3)
-      .text(flagText(flag.leader));
+      .text(formatLeaderFlag(flag.leader));
   }
 
-  private paintTally(parts: LabelParts, tally: string, box: Placed | undefined): void {
+  private paintTally(parts: LabelElements, tally: string, box: SceneElementBox | undefined): void {
     parts.tallyBox.show(box !== undefined);
     parts.tally.show(box !== undefined);
     if (box === undefined) return;
@@ -230,18 +230,18 @@ export class LabelPainter {
       .text(tally);
   }
 
-  private paintCells(parts: LabelParts, cells: CellsMark | null, box: Placed | undefined): void {
+  private paintCells(parts: LabelElements, cells: LogCellsMark | null, box: SceneElementBox | undefined): void {
     parts.cells.begin();
     if (cells !== null && box !== undefined) {
       cells.terms.forEach((term, index) => {
         const cell = parts.cells.next();
-        cell.root.set('transform', `translate(${n(box.x + index * CELL)} ${n(box.y + 2)})`);
+        cell.root.set('transform', `translate(${n(box.x + index * LOG_CELL_SIZE)} ${n(box.y + 2)})`);
         const kind = index < cells.committed ? 'cell is-committed' : 'cell';
         cell.root.set('class', kind);
         cell.box.set('class', 'cell-box');
         // An ellipsis in the first cell shows that earlier log entries are omitted.
         const text = index === 0 && cells.before > 0 ? '…' : String(term ?? '');
-        cell.term.set('x', (CELL - 1) / 2).text(text);
+        cell.term.set('x', (LOG_CELL_SIZE - 1) / 2).text(text);
       });
     }
     parts.cells.end();

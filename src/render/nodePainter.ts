@@ -2,94 +2,94 @@
  * Paints nodes: disc, glyph, number and status badges. Timer rings and vote rings have their own
  * painters. Each node is a button whose accessible name is supplied by the caller.
  */
-import { PLATE_BELOW, showsPlate } from '../scene/ornaments';
+import { MIN_RADIUS_FOR_GLYPH_AND_PLATE, isNumberPlateVisible } from '../scene/ornaments';
 import type { NodeMark, Scene } from '../scene/types';
-import type { Maker, Painted } from './elements';
-import { child, tenth } from './elements';
-import { KIND_GLYPHS } from './nodePaths';
-import { GLYPHS, PAUSE_BARS, SIGNS } from './paths';
-import { RingPainter } from './ringPainter';
-import { VotesPainter, bandOf } from './votesPainter';
+import type { SvgElementFactory, CachedSvgElement } from './elements';
+import { appendSvgChild, roundToTenth } from './elements';
+import { NODE_KIND_ICON_PATHS } from './nodePaths';
+import { ROLE_ICON_PATHS, PAUSE_ICON_PATH, STATUS_ICON_PATHS } from './paths';
+import { TimerRingPainter } from './ringPainter';
+import { VoteRingPainter, getVoteRingWidth } from './votesPainter';
 
-const n = tenth;
+const n = roundToTenth;
 /** Discs with a smaller radius (px) omit the generic server glyph. */
-const SERVER_FROM = 17;
+const MIN_RADIUS_FOR_SERVER_GLYPH = 17;
 const PLATE_FONT_PX = 14;
 /** Discs with at least this radius (px) show their number in the large font. */
-const LARGE_PLATE_FROM = 27;
+const MIN_RADIUS_FOR_LARGE_PLATE = 27;
 const LARGE_PLATE_PX = 18;
 /** Glyph size relative to the node's disc. The crown is slightly larger. */
-const GLYPH_SHARE = 0.68;
-const CROWN_SHARE = 0.7;
-const KIND_SHARE = 0.58;
+const GLYPH_SCALE = 0.68;
+const CROWN_SCALE = 0.7;
+const KIND_GLYPH_SCALE = 0.58;
 
 /**
  * The heartbeat pulse fades only to this opacity before it disappears, so it is visible whenever
  * the legend lists it.
  */
-const PALEST_PULSE = 0.3;
+const MIN_PULSE_OPACITY = 0.3;
 
 /** Returns the screen reader description of a node. */
-export type Describe = (node: NodeMark) => string;
+export type NodeAriaLabelFormatter = (node: NodeMark) => string;
 
 /** A small disc with a symbol, drawn on a node's rim. */
-interface Sign {
-  readonly root: Painted;
-  readonly path: Painted;
+interface StatusBadge {
+  readonly root: CachedSvgElement;
+  readonly path: CachedSvgElement;
 }
 
-interface NodeParts {
-  readonly root: Painted;
-  readonly hit: Painted;
-  readonly pulse: Painted;
-  readonly halo: Painted;
-  readonly shade: Painted;
-  readonly disc: Painted;
-  readonly glyph: Painted;
-  readonly plate: Painted;
-  readonly ring: RingPainter;
-  readonly votes: VotesPainter;
-  readonly badge: Painted;
-  readonly bars: Painted;
+interface NodeElements {
+  readonly root: CachedSvgElement;
+  readonly hit: CachedSvgElement;
+  readonly pulse: CachedSvgElement;
+  readonly halo: CachedSvgElement;
+  readonly shade: CachedSvgElement;
+  readonly disc: CachedSvgElement;
+  readonly glyph: CachedSvgElement;
+  readonly plate: CachedSvgElement;
+  readonly ring: TimerRingPainter;
+  readonly votes: VoteRingPainter;
+  readonly badge: CachedSvgElement;
+  readonly bars: CachedSvgElement;
   /** Badge for clock drift or a disk fault. */
-  readonly corner: Sign;
+  readonly corner: StatusBadge;
   /** Badge for a held timer, placed where the timer's arc ends. */
-  readonly held: Sign;
-  readonly place: Painted;
-  readonly placeWord: Painted;
+  readonly held: StatusBadge;
+  readonly place: CachedSvgElement;
+  readonly placeWord: CachedSvgElement;
   /**
    * The previously painted mark, used to skip everything but the ring when nothing else changed.
    */
   last: NodeMark | null;
-  spoken: string;
+  ariaKey: string;
 }
 
 export class NodePainter {
-  private readonly parts = new Map<string, NodeParts>();
+  private readonly parts = new Map<string, NodeElements>();
 
   constructor(
-    private readonly make: Maker,
-    private readonly layer: Painted,
-    private readonly describe: Describe,
+    private readonly make: SvgElementFactory,
+    private readonly layer: CachedSvgElement,
+    private readonly describe: NodeAriaLabelFormatter,
   ) {}
 
   paint(scene: Scene): void {
-    for (const node of scene.nodes) this.paintNode(this.partsOf(node.id), node);
+    for (const node of scene.nodes) this.paintNode(this.getElements(node.id), node);
     if (this.parts.size > scene.nodes.length)
-      this.drop(new Set(scene.nodes.map((node) => node.id)));
-    this.arrange(scene.nodes);
+      this.removeExcept(new Set(scene.nodes.map((node) => node.id)));
+    this.reorder(scene.nodes);
   }
 
   /**
    * Keeps the DOM order equal to the node order, which keyboard navigation and screen readers
    * follow. A new run may insert nodes between existing ones.
    */
-  private arrange(nodes: readonly NodeMark[]): void {
+  private reorder(nodes: readonly NodeMark[]): void {
     let at = 0;
     for (const known of this.parts.keys()) {
       if (known === nodes[at++]?.id) continue;
       for (const { id } of nodes) {
-        const parts = this.partsOf(id);
+        const parts = this.getElements(id);
         this.parts.delete(id);
         this.parts.set(id, parts);
         this.layer.element.appendChild(parts.root.element);
@@ -103,7 +103,7 @@ export class NodePainter {
     return this.parts.get(id)?.root.element ?? null;
   }
 
-  private drop(kept: ReadonlySet<string>): void {
+  private removeExcept(kept: ReadonlySet<string>): void {
     for (const [id, parts] of this.parts) {
       if (kept.has(id)) continue;
       parts.root.element.remove();
@@ -111,13 +111,13 @@ export class NodePainter {
     }
   }
 
-  private partsOf(id: string): NodeParts {
+  private getElements(id: string): NodeElements {
     const known = this.parts.get(id);
     if (known !== undefined) return known;
-    const root = child(this.make, this.layer, 'g', 'node');
+    const root = appendSvgChild(this.make, this.layer, 'g', 'node');
     root.set('role', 'button').set('data-node', id).set('tabindex', '-1');
-    const part = (tag: string, name: string): Painted => child(this.make, root, tag, name);
-    const made: NodeParts = {
+    const part = (tag: string, name: string): CachedSvgElement => appendSvgChild(this.make, root, tag, name);
+    const created: NodeElements = {
       root,
       hit: part('circle', 'node-hit'),
       halo: part('circle', 'node-halo'),
@@ -126,39 +126,39 @@ export class NodePainter {
       disc: part('circle', 'node-disc'),
       glyph: part('path', 'node-glyph'),
       plate: part('text', 'node-plate'),
-      ring: new RingPainter(this.make, root),
-      votes: new VotesPainter(this.make, root),
+      ring: new TimerRingPainter(this.make, root),
+      votes: new VoteRingPainter(this.make, root),
       badge: part('circle', 'pause-disc'),
       bars: part('path', 'pause-bars'),
-      corner: this.sign(root),
-      held: this.sign(root),
+      corner: this.createStatusBadge(root),
+      held: this.createStatusBadge(root),
       place: part('rect', 'place-disc'),
       placeWord: part('text', 'place-word'),
       last: null,
-      spoken: '',
+      ariaKey: '',
     };
-    this.parts.set(id, made);
-    return made;
+    this.parts.set(id, created);
+    return created;
   }
 
-  private sign(parent: Painted): Sign {
-    const root = child(this.make, parent, 'g').show(false);
-    child(this.make, root, 'circle', 'sign-disc').set('r', 9);
-    return { root, path: child(this.make, root, 'path') };
+  private createStatusBadge(parent: CachedSvgElement): StatusBadge {
+    const root = appendSvgChild(this.make, parent, 'g').show(false);
+    appendSvgChild(this.make, root, 'circle', 'sign-disc').set('r', 9);
+    return { root, path: appendSvgChild(this.make, root, 'path') };
   }
 
-  private paintNode(parts: NodeParts, node: NodeMark): void {
+  private paintNode(parts: NodeElements, node: NodeMark): void {
     const { last } = parts;
     parts.last = node;
     // Fast path for large clusters: between frames, usually only the countdown ring changes.
-    if (last !== null && sameButRing(last, node)) {
+    if (last !== null && isEqualExceptRing(last, node)) {
       parts.ring.paint(node.ring, node.radius);
       return;
     }
-    const votes = votesOf(node);
+    const votes = getVoteRing(node);
     const outer = node.radius + Math.max(4, node.radius * 0.36) - 1;
-    const radius = votes === null ? node.radius : Math.max(6, outer - bandOf(votes) - 3);
-    parts.root.set('transform', `translate(${n(node.x)} ${n(node.y)})`).set('class', classOf(node));
+    const radius = votes === null ? node.radius : Math.max(6, outer - getVoteRingWidth(votes) - 3);
+    parts.root.set('transform', `translate(${n(node.x)} ${n(node.y)})`).set('class', getNodeClass(node));
     parts.hit.set('r', Math.max(13, node.radius + 4));
     parts.halo.set('r', outer + (votes === null ? 3 : 8));
     parts.shade.show(node.up).set('r', radius + 0.5);
@@ -169,111 +169,111 @@ export class NodePainter {
       .set('r', node.radius + 3 + (1 - node.pulse) * Math.max(4, node.radius * 0.34))
       .set(
         'opacity',
-        String(Math.round((PALEST_PULSE + (1 - PALEST_PULSE) * node.pulse) * 100) / 100),
+        String(Math.round((MIN_PULSE_OPACITY + (1 - MIN_PULSE_OPACITY) * node.pulse) * 100) / 100),
       );
     parts.ring.paint(node.ring, node.radius);
     parts.votes.paint(votes, outer);
     paintPause(parts, node);
-    paintPlace(parts, node);
-    paintSigns(parts, node, outer);
-    this.speak(parts, node);
+    paintQueuePosition(parts, node);
+    paintStatusBadges(parts, node, outer);
+    this.updateAria(parts, node);
   }
 
-  private speak(parts: NodeParts, node: NodeMark): void {
+  private updateAria(parts: NodeElements, node: NodeMark): void {
     const votes = node.ring?.kind === 'voters' ? `${node.ring.have}/${node.ring.need}` : '';
     const key = `${votes} ${node.writing} ${node.glyph} ${node.roleSaid} ${node.badge} ${node.belief} ${node.up} ${node.paused} ${node.seated} ${node.clock} ${node.heldTimer} ${node.wiped}`;
     parts.root.set('aria-pressed', node.selected ? 'true' : 'false');
-    if (parts.spoken === key) return;
-    parts.spoken = key;
+    if (parts.ariaKey === key) return;
+    parts.ariaKey = key;
     parts.root.set('aria-label', this.describe(node));
   }
 }
 
 /** Paints the role glyph (or the node kind glyph if the role has none) and the number below it. */
-function paintGlyph({ glyph, plate }: NodeParts, node: NodeMark, radius: number): void {
+function paintGlyph({ glyph, plate }: NodeElements, node: NodeMark, radius: number): void {
   const plain = node.glyph === 'plain' || node.glyph === 'keeps';
-  const small = radius < PLATE_BELOW;
-  const shown = showsPlate(node, radius) ? node.plate : null;
-  const drawn = plain
+  const small = radius < MIN_RADIUS_FOR_GLYPH_AND_PLATE;
+  const shown = isNumberPlateVisible(node, radius) ? node.plate : null;
+  const glyphPath = plain
     ? shown !== null && small
       ? ''
-      : node.kind === 'server' && radius < SERVER_FROM
+      : node.kind === 'server' && radius < MIN_RADIUS_FOR_SERVER_GLYPH
         ? ''
-        : KIND_GLYPHS[node.kind]
-    : GLYPHS[node.glyph];
-  const share = plain ? KIND_SHARE : node.glyph === 'crown' ? CROWN_SHARE : GLYPH_SHARE;
+        : NODE_KIND_ICON_PATHS[node.kind]
+    : ROLE_ICON_PATHS[node.glyph];
+  const share = plain ? KIND_GLYPH_SCALE : node.glyph === 'crown' ? CROWN_SCALE : GLYPH_SCALE;
   const raised = shown !== null && !small;
   const scale = Math.max(0.45, (radius * share * (raised ? 0.72 : 1)) / 12);
   const up = raised ? ` translate(0 ${n((-radius * 0.3) / scale)})` : '';
   glyph
-    .set('d', drawn)
+    .set('d', glyphPath)
     .set('class', plain ? 'node-glyph glyph-kind' : `node-glyph glyph-${node.glyph}`)
     .set('transform', `scale(${Math.round(scale * 100) / 100})${up}`);
   plate.show(shown !== null);
   if (shown === null) return;
-  const large = radius >= LARGE_PLATE_FROM;
+  const large = radius >= MIN_RADIUS_FOR_LARGE_PLATE;
   plate
     .set('class', `node-plate${large ? ' is-large' : ''}${shown.spent ? ' is-spent' : ''}`)
     .set('y', (small ? 0 : radius * 0.48) + (large ? LARGE_PLATE_PX : PLATE_FONT_PX) * 0.36)
     .text(shown.text);
 }
 
-function paintPause({ badge, bars }: NodeParts, node: NodeMark): void {
+function paintPause({ badge, bars }: NodeElements, node: NodeMark): void {
   badge.show(node.paused);
   bars.show(node.paused);
   if (!node.paused) return;
   const size = Math.max(7, node.radius * 0.36);
-  const away = node.radius * 0.74;
-  badge.set('cx', away).set('cy', away).set('r', size);
+  const offset = node.radius * 0.74;
+  badge.set('cx', offset).set('cy', offset).set('r', size);
   bars
-    .set('d', PAUSE_BARS)
-    .set('transform', `translate(${n(away)} ${n(away)}) scale(${n(size / 9)})`);
+    .set('d', PAUSE_ICON_PATH)
+    .set('transform', `translate(${n(offset)} ${n(offset)}) scale(${n(size / 9)})`);
 }
 
 const ORDINAL = new Intl.PluralRules('en', { type: 'ordinal' });
-const ENDINGS: { readonly [rule: string]: string } = { one: 'st', two: 'nd', few: 'rd' };
+const ORDINAL_SUFFIXES: { readonly [rule: string]: string } = { one: 'st', two: 'nd', few: 'rd' };
 
 /**
  * Paints the node's queue position at the upper left. An ordinal ("2nd") avoids confusion with the
  * number in the disc.
  */
-function paintPlace({ place, placeWord }: NodeParts, node: NodeMark): void {
+function paintQueuePosition({ place, placeWord }: NodeElements, node: NodeMark): void {
   const shown = node.place > 0;
   place.show(shown);
   placeWord.show(shown);
   if (!shown) return;
-  const away = -node.radius * 0.8;
+  const offset = -node.radius * 0.8;
   const first = node.place === 1 ? ' is-first' : '';
-  const word = `${node.place}${ENDINGS[ORDINAL.select(node.place)] ?? 'th'}`;
-  const wide = 7 * word.length + 10;
-  const x = away + 10 - wide / 2;
+  const word = `${node.place}${ORDINAL_SUFFIXES[ORDINAL.select(node.place)] ?? 'th'}`;
+  const width = 7 * word.length + 10;
+  const x = offset + 10 - width / 2;
   place
     .set('class', `place-disc${first}`)
-    .set('x', n(x - wide / 2))
-    .set('y', n(away - 10))
-    .set('width', wide)
+    .set('x', n(x - width / 2))
+    .set('y', n(offset - 10))
+    .set('width', width)
     .set('height', 20)
     .set('rx', 10);
   placeWord
     .set('class', `place-word${first}`)
     .set('x', n(x))
-    .set('y', n(away + 4.7))
+    .set('y', n(offset + 4.7))
     .text(word);
 }
 
 /** Paints the clock or disk badge at the lower left and the held-timer badge at the top. */
-function paintSigns({ corner, held }: NodeParts, node: NodeMark, outer: number): void {
+function paintStatusBadges({ corner, held }: NodeElements, node: NodeMark, outer: number): void {
   const sign = node.wiped ? 'wiped' : node.diskStuck ? 'diskStuck' : node.clock;
   const scale = Math.max(0.6, Math.min(1.15, node.radius / 30));
   corner.root.show(sign !== null);
   if (sign !== null) {
-    const away = node.radius * 0.74;
-    corner.path.set('class', `sign sign--${sign}`).set('d', SIGNS[sign]);
-    corner.root.set('transform', `translate(${n(-away)} ${n(away)}) scale(${n(scale)})`);
+    const offset = node.radius * 0.74;
+    corner.path.set('class', `sign sign--${sign}`).set('d', STATUS_ICON_PATHS[sign]);
+    corner.root.set('transform', `translate(${n(-offset)} ${n(offset)}) scale(${n(scale)})`);
   }
   held.root.show(node.heldTimer);
   if (!node.heldTimer) return;
-  held.path.set('class', 'sign sign--held').set('d', SIGNS.held);
+  held.path.set('class', 'sign sign--held').set('d', STATUS_ICON_PATHS.held);
   held.root.set('transform', `translate(0 ${n(-outer)}) scale(${n(scale)})`);
 }
 
@@ -281,7 +281,7 @@ function paintSigns({ corner, held }: NodeParts, node: NodeMark, outer: number):
  * Returns the node's vote ring, or null. A vote ring shrinks the disc, so a node that has or just
  * had one is fully repainted.
  */
-function votesOf({ ring }: NodeMark) {
+function getVoteRing({ ring }: NodeMark) {
   return ring?.kind === 'voters' ? ring : null;
 }
 
@@ -289,8 +289,8 @@ function votesOf({ ring }: NodeMark) {
  * Compares two node marks shallowly, ignoring the ring and the label. Nested objects are compared
  * by identity.
  */
-function sameButRing(last: NodeMark, node: NodeMark): boolean {
-  if (votesOf(last) !== null || votesOf(node) !== null) return false;
+function isEqualExceptRing(last: NodeMark, node: NodeMark): boolean {
+  if (getVoteRing(last) !== null || getVoteRing(node) !== null) return false;
   for (const name in node) {
     const key = name as keyof NodeMark;
     if (key !== 'ring' && key !== 'label' && last[key] !== node[key]) return false;
@@ -298,7 +298,7 @@ function sameButRing(last: NodeMark, node: NodeMark): boolean {
   return true;
 }
 
-function classOf(node: NodeMark): string {
+function getNodeClass(node: NodeMark): string {
   let name = 'node';
   if (!node.up) name += ' is-down';
   if (node.superseded) name += ' is-superseded';

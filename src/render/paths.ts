@@ -2,15 +2,15 @@
  * SVG path data for arcs, icons, message drops and the partition gap. Fills and colors come from
  * the style sheet.
  */
-import { jagged } from '../scene/tear';
-import type { BreakKind, NodeGlyph, Point, TearMark } from '../scene/types';
-import { tenth } from './elements';
+import { buildJaggedLine } from '../scene/tear';
+import type { MessageDropKind, NodeGlyph, Point, PartitionGapMark } from '../scene/types';
+import { roundToTenth } from './elements';
 
-const n = tenth;
-const at = (p: Point): string => `${n(p.x)} ${n(p.y)}`;
+const n = roundToTenth;
+const formatPoint = (p: Point): string => `${n(p.x)} ${n(p.y)}`;
 
 /** Builds a clockwise arc around the origin. Angles are in radians. */
-export function arc(radius: number, from: number, to: number): string {
+export function buildArcPath(radius: number, from: number, to: number): string {
   const span = Math.max(0, to - from);
   if (span < 0.002) return '';
   if (span >= 2 * Math.PI - 0.002) {
@@ -23,7 +23,7 @@ export function arc(radius: number, from: number, to: number): string {
 }
 
 /** Builds a closed segment of a ring centered on the origin. */
-export function band(inner: number, outer: number, from: number, to: number): string {
+export function buildRingSegmentPath(inner: number, outer: number, from: number, to: number): string {
   const p = (radius: number, angle: number): string =>
     `${n(radius * Math.cos(angle))} ${n(radius * Math.sin(angle))}`;
   const large = to - from > Math.PI ? 1 : 0;
@@ -37,7 +37,7 @@ export function band(inner: number, outer: number, from: number, to: number): st
  * Builds hatching across a ring segment, so that a rejected vote differs from a granted one without
  * relying on color.
  */
-export function hatch(inner: number, outer: number, from: number, to: number): string {
+export function buildRingHatchPath(inner: number, outer: number, from: number, to: number): string {
   const steps = Math.max(2, Math.round(((to - from) * outer) / 6));
   let d = '';
   for (let i = 0; i < steps; i++) {
@@ -49,7 +49,7 @@ export function hatch(inner: number, outer: number, from: number, to: number): s
 }
 
 /** Node role icons, in a box from -12 to 12. */
-export const GLYPHS: { readonly [G in NodeGlyph]: string } = {
+export const ROLE_ICON_PATHS: { readonly [G in NodeGlyph]: string } = {
   crown: 'M-11 -5.5L-5.6 -1L0 -9.5L5.6 -1L11 -5.5L9 5.5H-9ZM-9 8H9V10H-9Z',
   hand: 'M-5.4 1.5V-6.2M-1.7 0V-9.4M2 0V-9M5.6 1V-6M-5.4 1L-8.6 -1.6M-5.4 1C-5.4 6 -4 9.4 0.6 9.4C5 9.4 5.6 5.6 5.6 1L-1.7 -1Z',
   plain: '',
@@ -60,7 +60,7 @@ export const GLYPHS: { readonly [G in NodeGlyph]: string } = {
 };
 
 /** Status badge icons, in a box from -6 to 6. */
-export const SIGNS = {
+export const STATUS_ICON_PATHS = {
   /** An hourglass: the message or timer is held until the user releases it. */
   held: 'M-3.6 -4.6H3.6L-3.6 4.6H3.6Z',
   fast: 'M-4.6 -3.6L-1 0L-4.6 3.6M1 -3.6L4.6 0L1 3.6',
@@ -73,13 +73,13 @@ export const SIGNS = {
     'M-4.4 -2.6A4.4 1.9 0 1 1 4.4 -2.6A4.4 1.9 0 1 1 -4.4 -2.6V3A4.4 1.9 0 0 0 4.4 3V-2.6M-6 5.6L6 -5.6',
 } as const;
 
-export const PAUSE_BARS = 'M-3 -4V4M3 -4V4';
+export const PAUSE_ICON_PATH = 'M-3 -4V4M3 -4V4';
 
 /**
  * Builds the mark of a dropped message at the origin, for travel to the right. The mark for a
  * random loss expands as `age` goes from 0 to 1.
  */
-export function breakPath(kind: BreakKind, age: number): string {
+export function buildMessageDropPath(kind: MessageDropKind, age: number): string {
   const out = 5 + 7 * age;
   switch (kind) {
     case 'tear':
@@ -101,22 +101,22 @@ export function breakPath(kind: BreakKind, age: number): string {
 }
 
 /** Builds the filled area and the two jagged edges of a partition gap. */
-export function tearOutline(tear: TearMark): { readonly area: string; readonly edges: string } {
+export function buildPartitionGapPaths(tear: PartitionGapMark): { readonly area: string; readonly edges: string } {
   let area = '';
   let edges = '';
   for (const [a, b] of tear.lines) {
-    const middle = jagged(a, b, 6, 22);
+    const middle = buildJaggedLine(a, b, 6, 22);
     const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
     const nx = (-(b.y - a.y) / length) * (tear.width / 2);
     const ny = ((b.x - a.x) / length) * (tear.width / 2);
     const one = middle.map((p) => ({ x: p.x + nx, y: p.y + ny }));
     const two = middle.map((p) => ({ x: p.x - nx, y: p.y - ny }));
-    area += `M${[...one, ...[...two].reverse()].map(at).join('L')}Z`;
-    edges += `M${one.map(at).join('L')}M${two.map(at).join('L')}`;
+    area += `M${[...one, ...[...two].reverse()].map(formatPoint).join('L')}Z`;
+    edges += `M${one.map(formatPoint).join('L')}M${two.map(formatPoint).join('L')}`;
   }
   return { area, edges };
 }
 
-export function polyline(points: readonly Point[]): string {
-  return points.length === 0 ? '' : `M${points.map(at).join('L')}`;
+export function buildPolylinePath(points: readonly Point[]): string {
+  return points.length === 0 ? '' : `M${points.map(formatPoint).join('L')}`;
 }

@@ -3,9 +3,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { MessageShape } from '../engine/protocol';
-import { edgeAhead } from '../scene/routes';
+import { getDistanceToLeadingEdge } from '../scene/routes';
 import type { MessageMark } from '../scene/types';
-import { pillPath } from './pillPaths';
+import { buildMessagePillPath } from './pillPaths';
 
 const SHAPES: readonly MessageShape[] = [
   'request',
@@ -16,15 +16,15 @@ const SHAPES: readonly MessageShape[] = [
   'routine',
 ];
 
-function markOf(shape: MessageShape, angle: number, shift: number, w = 104, h = 24): MessageMark {
+function createMark(shape: MessageShape, angle: number, shift: number, w = 104, h = 24): MessageMark {
   const [ux, uy] = [Math.cos(angle), Math.sin(angle)];
-  const path = { ux, uy, outX: uy, outY: -ux } as Parameters<typeof edgeAhead>[0];
-  const edge = edgeAhead(path, w, h, shift);
+  const path = { ux, uy, outX: uy, outY: -ux } as Parameters<typeof getDistanceToLeadingEdge>[0];
+  const edge = getDistanceToLeadingEdge(path, w, h, shift);
   const line = { lineX: -path.outX * shift + ux * edge, lineY: -path.outY * shift + uy * edge };
   return { shape, angle, w, h, x: 0, y: 0, ...line } as MessageMark;
 }
 
-function pointsOf(d: string): readonly (readonly [number, number])[] {
+function parsePoints(d: string): readonly (readonly [number, number])[] {
   return d
     .slice(1, -1)
     .split('L')
@@ -36,8 +36,8 @@ describe("buildMessagePillPath", () => {
     for (const shape of SHAPES) {
       for (let degrees = 0; degrees < 360; degrees += 7) {
         const angle = (degrees * Math.PI) / 180;
-        const mark = markOf(shape, angle, 0);
-        const [tip = [0, 0]] = pointsOf(pillPath(mark));
+        const mark = createMark(shape, angle, 0);
+        const [tip = [0, 0]] = parsePoints(buildMessagePillPath(mark));
         // The tip must lie on the line of travel, beyond the edge of the pill's body.
         const along = tip[0] * Math.cos(angle) + tip[1] * Math.sin(angle);
         const across = tip[0] * Math.sin(angle) - tip[1] * Math.cos(angle);
@@ -57,8 +57,8 @@ describe("buildMessagePillPath", () => {
       for (const shift of [-20, -8, 8, 20]) {
         const half = (Math.abs(Math.sin(angle)) * 104 + Math.abs(Math.cos(angle)) * 24) / 2;
         if (Math.abs(shift) > half - 11) continue;
-        const mark = markOf('request', angle, shift);
-        const [tip = [0, 0]] = pointsOf(pillPath(mark));
+        const mark = createMark('request', angle, shift);
+        const [tip = [0, 0]] = parsePoints(buildMessagePillPath(mark));
         const dx = tip[0] - mark.lineX;
         const dy = tip[1] - mark.lineY;
         expect(Math.abs(dx * Math.sin(angle) - dy * Math.cos(angle))).toBeLessThan(0.3);
@@ -68,7 +68,7 @@ describe("buildMessagePillPath", () => {
   });
 
   it("gives every message shape a distinct outline", () => {
-    const outlines = SHAPES.map((shape) => pillPath(markOf(shape, 0.3, 0)));
+    const outlines = SHAPES.map((shape) => buildMessagePillPath(createMark(shape, 0.3, 0)));
     // A routine message differs from a request by its dashes and the size of its arrow tip.
     expect(new Set(outlines).size).toBe(SHAPES.length);
   });

@@ -4,12 +4,12 @@
  */
 import type { MessageShape } from '../engine/protocol';
 import type { MessageMark, Point } from '../scene/types';
-import { tenth } from './elements';
+import { roundToTenth } from './elements';
 
-const n = tenth;
+const n = roundToTenth;
 
 /** Length and half-width of the arrow tip, in px. Requests have the largest tip. */
-const POINTS: { readonly [S in MessageShape]: { readonly long: number; readonly half: number } } = {
+const ARROW_TIP_SIZES: { readonly [S in MessageShape]: { readonly long: number; readonly half: number } } = {
   request: { long: 10, half: 9 },
   grant: { long: 8, half: 6 },
   refusal: { long: 8, half: 6 },
@@ -18,13 +18,13 @@ const POINTS: { readonly [S in MessageShape]: { readonly long: number; readonly 
   routine: { long: 8, half: 5 },
 };
 /** Depth of notches and slanted ends, as a fraction of the pill's height. */
-const BITE = 0.3;
-const SLANT = 0.34;
-const CUT = 5;
+const NOTCH_RATIO = 0.3;
+const SLANT_RATIO = 0.34;
+const CHAMFER = 5;
 const ROUND_STEPS = 6;
 
 /** Returns the vertices of a pill's body, clockwise around the origin. */
-function bodyOf(shape: MessageShape, w: number, h: number): readonly Point[] {
+function getBodyVertices(shape: MessageShape, w: number, h: number): readonly Point[] {
   const x = w / 2;
   const y = h / 2;
   switch (shape) {
@@ -42,7 +42,7 @@ function bodyOf(shape: MessageShape, w: number, h: number): readonly Point[] {
       return points;
     }
     case 'refusal': {
-      const bite = h * BITE;
+      const bite = h * NOTCH_RATIO;
       return [
         { x: -x, y: -y },
         { x, y: -y },
@@ -53,7 +53,7 @@ function bodyOf(shape: MessageShape, w: number, h: number): readonly Point[] {
       ];
     }
     case 'announce': {
-      const neck = x - h * SLANT;
+      const neck = x - h * SLANT_RATIO;
       return [
         { x: -neck, y: -y },
         { x: neck, y: -y },
@@ -65,14 +65,14 @@ function bodyOf(shape: MessageShape, w: number, h: number): readonly Point[] {
     }
     case 'answer':
       return [
-        { x: CUT - x, y: -y },
-        { x: x - CUT, y: -y },
-        { x, y: CUT - y },
-        { x, y: y - CUT },
-        { x: x - CUT, y },
-        { x: CUT - x, y },
-        { x: -x, y: y - CUT },
-        { x: -x, y: CUT - y },
+        { x: CHAMFER - x, y: -y },
+        { x: x - CHAMFER, y: -y },
+        { x, y: CHAMFER - y },
+        { x, y: y - CHAMFER },
+        { x: x - CHAMFER, y },
+        { x: CHAMFER - x, y },
+        { x: -x, y: y - CHAMFER },
+        { x: -x, y: CHAMFER - y },
       ];
     default:
       return [
@@ -88,7 +88,7 @@ function bodyOf(shape: MessageShape, w: number, h: number): readonly Point[] {
  * Finds where the line through `from` in direction `u` exits the body, as a side index and a
  * fraction along that side. Returns null if the line misses.
  */
-function exitOf(
+function findExitPoint(
   body: readonly Point[],
   from: Point,
   u: Point,
@@ -114,7 +114,7 @@ function exitOf(
  * Moves `px` along the body's outline from a point on it, and returns the end point and the side it
  * lies on.
  */
-function walk(
+function walkOutline(
   body: readonly Point[],
   side: number,
   share: number,
@@ -123,17 +123,17 @@ function walk(
 ): { readonly end: Point; readonly side: number } {
   let at = side;
   let from = share;
-  let left = px;
+  let remaining = px;
   for (let turns = 0; turns < body.length; turns++) {
     const a = body[at] as Point;
     const b = body[(at + 1) % body.length] as Point;
     const long = Math.hypot(b.x - a.x, b.y - a.y) || 1e-9;
-    const room = (step > 0 ? 1 - from : from) * long;
-    if (left <= room) {
-      const to = from + (step * left) / long;
+    const available = (step > 0 ? 1 - from : from) * long;
+    if (remaining <= available) {
+      const to = from + (step * remaining) / long;
       return { end: { x: a.x + (b.x - a.x) * to, y: a.y + (b.y - a.y) * to }, side: at };
     }
-    left -= room;
+    remaining -= available;
     at = (at + step + body.length) % body.length;
     from = step > 0 ? 0 : 1;
   }
@@ -144,7 +144,7 @@ function walk(
  * Builds the pill's outline including its arrow tip. `line` is a point on the line of travel,
  * relative to the pill's center.
  */
-function outlineOf(
+function buildOutline(
   shape: MessageShape,
   w: number,
   h: number,
@@ -152,19 +152,19 @@ function outlineOf(
   line: Point,
   dx = 0,
 ): string {
-  const body = bodyOf(shape, w, h);
+  const body = getBodyVertices(shape, w, h);
   const u = { x: Math.cos(angle), y: Math.sin(angle) };
-  const exit = exitOf(body, line, u) ?? exitOf(body, { x: 0, y: 0 }, u);
+  const exit = findExitPoint(body, line, u) ?? findExitPoint(body, { x: 0, y: 0 }, u);
   if (exit === null) return '';
-  const { long, half } = POINTS[shape];
+  const { long, half } = ARROW_TIP_SIZES[shape];
   const a = body[exit.side] as Point;
   const b = body[(exit.side + 1) % body.length] as Point;
   const out = { x: a.x + (b.x - a.x) * exit.share, y: a.y + (b.y - a.y) * exit.share };
   // A tip that starts inside a notch is lengthened to stick out as far as one on a straight edge.
   const deep = shape === 'refusal' ? Math.max(0, w / 2 - Math.abs(out.x)) * Math.abs(u.x) : 0;
   const base = Math.min(half, h * 0.42);
-  const after = walk(body, exit.side, exit.share, base, 1);
-  const before = walk(body, exit.side, exit.share, base, -1);
+  const after = walkOutline(body, exit.side, exit.share, base, 1);
+  const before = walkOutline(body, exit.side, exit.share, base, -1);
   const tip = { x: out.x + u.x * (long + deep), y: out.y + u.y * (long + deep) };
   const points = [tip, after.end];
   for (let side = after.side; ; side = (side + 1) % body.length) {
@@ -177,37 +177,37 @@ function outlineOf(
 }
 
 /** A pill's outline is constant during its flight, so most frames hit this cache. */
-const known = new Map<string, string>();
+const pathCache = new Map<string, string>();
 
 /**
  * Builds a pill's outline relative to its center, with the arrow tip on the message's line of
  * travel.
  */
-export function pillPath(mark: MessageMark): string {
+export function buildMessagePillPath(mark: MessageMark): string {
   const x = mark.lineX - mark.x;
   const y = mark.lineY - mark.y;
   const key = `${mark.shape} ${mark.w} ${mark.h} ${mark.angle} ${n(x)} ${n(y)}`;
-  let d = known.get(key);
+  let d = pathCache.get(key);
   if (d === undefined) {
-    if (known.size > 2000) known.clear();
-    d = outlineOf(mark.shape, mark.w, mark.h, mark.angle, { x, y });
-    known.set(key, d);
+    if (pathCache.size > 2000) pathCache.clear();
+    d = buildOutline(mark.shape, mark.w, mark.h, mark.angle, { x, y });
+    pathCache.set(key, d);
   }
   return d;
 }
 
 /** Builds a right-pointing pill for the legend. The width includes the arrow tip. */
-export function pillOutline(shape: MessageShape, w: number, h: number): string {
-  const { long } = POINTS[shape];
-  return outlineOf(shape, w - long, h, 0, { x: 0, y: 0 }, -long / 2);
+export function buildLegendPillPath(shape: MessageShape, w: number, h: number): string {
+  const { long } = ARROW_TIP_SIZES[shape];
+  return buildOutline(shape, w - long, h, 0, { x: 0, y: 0 }, -long / 2);
 }
 
 /**
  * Builds the icon before a pill's text: a check mark for a grant, a cross for a rejection, and an
  * empty path otherwise.
  */
-export function pillSign(shape: MessageShape, w: number): string {
-  const small = w < SMALL;
+export function buildPillIconPath(shape: MessageShape, w: number): string {
+  const small = w < NARROW_PILL_WIDTH;
   const x = n(-w / 2 + (small ? 11 : shape === 'refusal' ? 17 : 15));
   const r = small ? 0.75 : 1;
   switch (shape) {
@@ -221,10 +221,10 @@ export function pillSign(shape: MessageShape, w: number): string {
 }
 
 /** Pills narrower than this (px) show an initial and a smaller icon. */
-const SMALL = 52;
+const NARROW_PILL_WIDTH = 52;
 
 /** Returns how far right of center a pill's text is shifted to clear its icon, in px. */
-export function pillTextShift(shape: MessageShape, w: number): number {
-  if (shape === 'grant') return w < SMALL ? 6 : 7;
+export function getPillTextOffset(shape: MessageShape, w: number): number {
+  if (shape === 'grant') return w < NARROW_PILL_WIDTH ? 6 : 7;
   return shape === 'refusal' ? 6 : 0;
 }

@@ -3,70 +3,70 @@
  * always shows the remaining time, clockwise from the top. Countdowns are bold while there is no
  * leader, and the next one to expire has rays.
  */
-import type { RingMark } from '../scene/types';
-import type { Maker, Painted } from './elements';
-import { child } from './elements';
-import { flare } from './nodePaths';
-import { arc } from './paths';
+import type { NodeRingMark } from '../scene/types';
+import type { SvgElementFactory, CachedSvgElement } from './elements';
+import { appendSvgChild } from './elements';
+import { buildCountdownRaysPath } from './nodePaths';
+import { buildArcPath } from './paths';
 
-const TOP = -Math.PI / 2;
-const FULL = 2 * Math.PI;
+const TOP_ANGLE = -Math.PI / 2;
+const FULL_TURN = 2 * Math.PI;
 
-type Arcs = Exclude<RingMark, { kind: 'voters' }>;
+type TimerRingMark = Exclude<NodeRingMark, { kind: 'voters' }>;
 
-export class RingPainter {
-  private readonly root: Painted;
-  private readonly track: Painted;
-  private readonly ring: Painted;
+export class TimerRingPainter {
+  private readonly root: CachedSvgElement;
+  private readonly track: CachedSvgElement;
+  private readonly ring: CachedSvgElement;
   /** The lease holder's inner arc, and the portion of it that extends past the service's expiry. */
-  private readonly inner: Painted;
-  private readonly danger: Painted;
-  private readonly rays: Painted;
+  private readonly inner: CachedSvgElement;
+  private readonly danger: CachedSvgElement;
+  private readonly rays: CachedSvgElement;
 
-  constructor(make: Maker, parent: Painted) {
-    this.root = child(make, parent, 'g').show(false);
-    this.track = child(make, this.root, 'path', 'node-track');
-    this.rays = child(make, this.root, 'path', 'node-rays');
-    this.ring = child(make, this.root, 'path');
-    this.inner = child(make, this.root, 'path', 'node-ring node-ring--holder');
-    this.danger = child(make, this.root, 'path', 'node-ring node-ring--danger');
+  constructor(make: SvgElementFactory, parent: CachedSvgElement) {
+    this.root = appendSvgChild(make, parent, 'g').show(false);
+    this.track = appendSvgChild(make, this.root, 'path', 'node-track');
+    this.rays = appendSvgChild(make, this.root, 'path', 'node-rays');
+    this.ring = appendSvgChild(make, this.root, 'path');
+    this.inner = appendSvgChild(make, this.root, 'path', 'node-ring node-ring--holder');
+    this.danger = appendSvgChild(make, this.root, 'path', 'node-ring node-ring--danger');
   }
 
   /** `nodeRadius` is the radius of the node's disc. Vote rings are left to `VoteRingPainter`. */
-  paint(ring: RingMark | null, nodeRadius: number): void {
-    const bare = ring === null || ring.kind === 'voters';
-    this.root.show(!bare);
-    if (bare) return;
+  paint(ring: NodeRingMark | null, nodeRadius: number): void {
+    const isHidden = ring === null || ring.kind === 'voters';
+    this.root.show(!isHidden);
+    if (isHidden) return;
     const radius = nodeRadius + Math.max(3.5, nodeRadius * 0.2);
     const first = ring.kind === 'countdown' && ring.first;
-    this.track.set('d', arc(radius, 0, FULL));
+    this.track.set('d', buildArcPath(radius, 0, FULL_TURN));
     this.rays.show(first);
-    if (first) this.rays.set('d', flare(radius + Math.max(3, nodeRadius * 0.13), ring.share));
-    this.ring.set('class', classOf(ring)).set('d', turned(radius, outerShare(ring)));
+    if (first) this.rays.set('d', buildCountdownRaysPath(radius + Math.max(3, nodeRadius * 0.13), ring.share));
+    this.ring.set('class', getRingClass(ring)).set('d', buildArcFromTop(radius, getOuterArcFraction(ring)));
     this.paintLease(ring, radius - Math.max(3, nodeRadius * 0.12));
   }
 
-  private paintLease(ring: Arcs, radius: number): void {
+  private paintLease(ring: TimerRingMark, radius: number): void {
     const lease = ring.kind === 'lease' ? ring : null;
     this.inner.show(lease !== null);
     this.danger.show(lease !== null && lease.danger !== null);
     if (lease === null) return;
-    this.inner.set('d', turned(radius, lease.holder ?? 0));
+    this.inner.set('d', buildArcFromTop(radius, lease.holder ?? 0));
     if (lease.danger === null) return;
     const [from, to] = lease.danger;
-    this.danger.set('d', arc(radius, TOP + FULL * from, TOP + FULL * to));
+    this.danger.set('d', buildArcPath(radius, TOP_ANGLE + FULL_TURN * from, TOP_ANGLE + FULL_TURN * to));
   }
 }
 
-function turned(radius: number, share: number): string {
-  return arc(radius, TOP, TOP + FULL * share);
+function buildArcFromTop(radius: number, share: number): string {
+  return buildArcPath(radius, TOP_ANGLE, TOP_ANGLE + FULL_TURN * share);
 }
 
-function outerShare(ring: Arcs): number {
+function getOuterArcFraction(ring: TimerRingMark): number {
   return ring.kind === 'lease' ? (ring.service ?? 0) : ring.share;
 }
 
-function classOf(ring: Arcs): string {
+function getRingClass(ring: TimerRingMark): string {
   switch (ring.kind) {
     case 'window':
       return 'node-ring node-ring--window';

@@ -4,57 +4,57 @@
  * partition tool.
  */
 import type { Scene } from '../scene/types';
-import type { Maker } from './elements';
-import { Painted, child } from './elements';
-import { GroundPainter } from './groundPainter';
-import { LabelPainter } from './labelPainter';
+import type { SvgElementFactory } from './elements';
+import { CachedSvgElement, appendSvgChild } from './elements';
+import { NetworkPainter } from './groundPainter';
+import { NodeLabelPainter } from './labelPainter';
 import { MessagePainter } from './messagePainter';
-import type { Describe } from './nodePainter';
+import type { NodeAriaLabelFormatter } from './nodePainter';
 import { NodePainter } from './nodePainter';
-import { TiesPainter } from './tiesPainter';
+import { ConnectionPainter } from './tiesPainter';
 
-export function svgMaker(document: Document): Maker {
+export function createSvgElementFactory(document: Document): SvgElementFactory {
   return (tag) => document.createElementNS('http://www.w3.org/2000/svg', tag);
 }
 
-export class SvgPainter {
-  private readonly root: Painted;
-  private readonly crowd: Painted;
-  private readonly ground: GroundPainter;
-  private readonly ties: TiesPainter;
+export class SceneSvgPainter {
+  private readonly root: CachedSvgElement;
+  private readonly nodeLayer: CachedSvgElement;
+  private readonly network: NetworkPainter;
+  private readonly connections: ConnectionPainter;
   private readonly messages: MessagePainter;
   private readonly nodes: NodePainter;
-  private readonly labels: LabelPainter;
+  private readonly labels: NodeLabelPainter;
 
   /** `svg` must be empty. `describe` supplies each node's accessible name. */
-  constructor(svg: SVGElement, make: Maker, describe: Describe) {
-    this.root = new Painted(svg);
-    const layer = (name: string, hidden: boolean): Painted => {
-      const made = child(make, this.root, 'g', name);
-      if (hidden) made.set('aria-hidden', 'true');
-      return made;
+  constructor(svg: SVGElement, make: SvgElementFactory, describe: NodeAriaLabelFormatter) {
+    this.root = new CachedSvgElement(svg);
+    const layer = (name: string, hidden: boolean): CachedSvgElement => {
+      const group = appendSvgChild(make, this.root, 'g', name);
+      if (hidden) group.set('aria-hidden', 'true');
+      return group;
     };
     const under = layer('layer-ground', true);
     const ties = layer('layer-ties', true);
     const messages = layer('layer-messages', true);
     const nodes = layer('layer-nodes', false);
-    this.crowd = nodes;
+    this.nodeLayer = nodes;
     const breaks = layer('layer-breaks', true);
-    const words = layer('layer-words', true);
+    const labels = layer('layer-words', true);
     const over = layer('layer-knife', true);
-    this.ground = new GroundPainter(make, under, over);
-    this.ties = new TiesPainter(make, ties);
+    this.network = new NetworkPainter(make, under, over);
+    this.connections = new ConnectionPainter(make, ties);
     this.messages = new MessagePainter(make, messages, breaks);
     this.nodes = new NodePainter(make, nodes, describe);
-    this.labels = new LabelPainter(make, words);
+    this.labels = new NodeLabelPainter(make, labels);
   }
 
   paint(scene: Scene): void {
     this.root.set('viewBox', `0 0 ${scene.width} ${scene.height}`).set('data-us', String(scene.us));
-    this.ground.paint(scene);
-    this.ties.paint(scene);
+    this.network.paint(scene);
+    this.connections.paint(scene);
     this.messages.paint(scene);
-    this.crowd.set('class', scene.detail === 'dots' ? 'layer-nodes is-dots' : 'layer-nodes');
+    this.nodeLayer.set('class', scene.detail === 'dots' ? 'layer-nodes is-dots' : 'layer-nodes');
     this.nodes.paint(scene);
     this.labels.paint(scene);
   }

@@ -2,18 +2,18 @@
  * Paints persistent lines between nodes: ring successor arrows, client connections and watches.
  * Lines of one style share a path. A watch has an eye icon at the watcher's end.
  */
-import type { Point, RingStepMark, Scene, TieMark } from '../scene/types';
-import type { Maker, Painted } from './elements';
-import { child, tenth } from './elements';
+import type { Point, RingEdgeMark, Scene, ConnectionMark } from '../scene/types';
+import type { SvgElementFactory, CachedSvgElement } from './elements';
+import { appendSvgChild, roundToTenth } from './elements';
 
-const n = tenth;
+const n = roundToTenth;
 /** Arrowhead length, in px. */
-const HEAD = 9;
+const ARROWHEAD_SIZE = 9;
 
-const at = (p: Point): string => `${n(p.x)} ${n(p.y)}`;
+const formatPoint = (p: Point): string => `${n(p.x)} ${n(p.y)}`;
 
 /** Builds an arrowhead at `tip` for a line that comes from `from`. */
-function head(from: Point, tip: Point, size = HEAD): string {
+function buildArrowheadPath(from: Point, tip: Point, size = ARROWHEAD_SIZE): string {
   const dx = tip.x - from.x;
   const dy = tip.y - from.y;
   const length = Math.hypot(dx, dy) || 1;
@@ -22,41 +22,41 @@ function head(from: Point, tip: Point, size = HEAD): string {
   const back = { x: tip.x - ux, y: tip.y - uy };
   const left = { x: back.x - uy * 0.5, y: back.y + ux * 0.5 };
   const right = { x: back.x + uy * 0.5, y: back.y - ux * 0.5 };
-  return `M${at(tip)}L${at(left)}L${at(right)}Z`;
+  return `M${formatPoint(tip)}L${formatPoint(left)}L${formatPoint(right)}Z`;
 }
 
-function line({ start, end }: RingStepMark): string {
-  return `M${at(start)}L${at(end)}`;
+function buildLinePath({ start, end }: RingEdgeMark): string {
+  return `M${formatPoint(start)}L${formatPoint(end)}`;
 }
 
-function curve({ start, bend, end }: TieMark): string {
-  return `M${at(start)}Q${at(bend)} ${at(end)}`;
+function buildCurvePath({ start, bend, end }: ConnectionMark): string {
+  return `M${formatPoint(start)}Q${formatPoint(bend)} ${formatPoint(end)}`;
 }
 
 /** Builds the eye icon near the start of a watch line. */
-function eye({ start, bend }: TieMark): string {
+function buildWatcherEyePath({ start, bend }: ConnectionMark): string {
   const dx = bend.x - start.x;
   const dy = bend.y - start.y;
   const length = Math.hypot(dx, dy) || 1;
   const along = Math.min(24, length / 2) / length;
-  return eyeAt(start.x + dx * along, start.y + dy * along);
+  return buildEyeIconPath(start.x + dx * along, start.y + dy * along);
 }
 
-export function eyeAt(x: number, y: number): string {
+export function buildEyeIconPath(x: number, y: number): string {
   return `M${n(x - 7)} ${n(y)}Q${n(x)} ${n(y - 7)} ${n(x + 7)} ${n(y)}Q${n(x)} ${n(y + 7)} ${n(x - 7)} ${n(y)}ZM${n(x - 2)} ${n(y)}a2 2 0 1 0 4 0a2 2 0 1 0 -4 0`;
 }
 
-export class TiesPainter {
-  private readonly steps: Painted;
-  private readonly closed: Painted;
-  private readonly heads: Painted;
-  private readonly ties: Painted;
-  private readonly sights: Painted;
-  private readonly ends: Painted;
-  private readonly eyes: Painted;
+export class ConnectionPainter {
+  private readonly steps: CachedSvgElement;
+  private readonly closed: CachedSvgElement;
+  private readonly heads: CachedSvgElement;
+  private readonly ties: CachedSvgElement;
+  private readonly sights: CachedSvgElement;
+  private readonly ends: CachedSvgElement;
+  private readonly eyes: CachedSvgElement;
 
-  constructor(make: Maker, parent: Painted) {
-    const part = (name: string): Painted => child(make, parent, 'path', name);
+  constructor(make: SvgElementFactory, parent: CachedSvgElement) {
+    const part = (name: string): CachedSvgElement => appendSvgChild(make, parent, 'path', name);
     this.steps = part('ring-step');
     this.closed = part('ring-step ring-step--closed');
     this.heads = part('ring-head');
@@ -71,10 +71,10 @@ export class TiesPainter {
     let closed = '';
     let heads = '';
     for (const step of scene.ring) {
-      if (step.closed) closed += line(step);
-      else steps += line(step);
-      heads += head(step.start, step.end);
-      if (step.bothWays) heads += head(step.end, step.start);
+      if (step.closed) closed += buildLinePath(step);
+      else steps += buildLinePath(step);
+      heads += buildArrowheadPath(step.start, step.end);
+      if (step.bothWays) heads += buildArrowheadPath(step.end, step.start);
     }
     let ties = '';
     let sights = '';
@@ -82,12 +82,12 @@ export class TiesPainter {
     let eyes = '';
     for (const tie of scene.ties) {
       if (tie.kind === 'tie') {
-        ties += curve(tie);
+        ties += buildCurvePath(tie);
         continue;
       }
-      sights += curve(tie);
-      ends += head(tie.bend, tie.end, 8);
-      eyes += eye(tie);
+      sights += buildCurvePath(tie);
+      ends += buildArrowheadPath(tie.bend, tie.end, 8);
+      eyes += buildWatcherEyePath(tie);
     }
     this.steps.set('d', steps);
     this.closed.set('d', closed);

@@ -2,42 +2,42 @@
  * Paints the vote ring around a candidate: one segment per voter or, in a large cluster, a gauge
  * that fills toward the quorum notch. The ring is rewritten only when a vote changes.
  */
-import type { RingMark } from '../scene/types';
-import type { Maker, Painted } from './elements';
-import { child, tenth } from './elements';
-import { gaugeNotch } from './nodePaths';
-import { arc, band, hatch } from './paths';
+import type { NodeRingMark } from '../scene/types';
+import type { SvgElementFactory, CachedSvgElement } from './elements';
+import { appendSvgChild, roundToTenth } from './elements';
+import { buildQuorumNotchPath } from './nodePaths';
+import { buildArcPath, buildRingSegmentPath, buildRingHatchPath } from './paths';
 
-const TOP = -Math.PI / 2;
-const FULL = 2 * Math.PI;
+const TOP_ANGLE = -Math.PI / 2;
+const FULL_TURN = 2 * Math.PI;
 /** Width of a vote ring that shows the voters' names, in px. */
-const NAMED_BAND = 17;
-const PLAIN_BAND = 7;
+const LABELED_RING_WIDTH = 17;
+const PLAIN_RING_WIDTH = 7;
 
-type Votes = Extract<RingMark, { kind: 'voters' }>;
+type VoteRingMark = Extract<NodeRingMark, { kind: 'voters' }>;
 
-export function bandOf(votes: Votes): number {
-  return votes.named ? NAMED_BAND : PLAIN_BAND;
+export function getVoteRingWidth(votes: VoteRingMark): number {
+  return votes.named ? LABELED_RING_WIDTH : PLAIN_RING_WIDTH;
 }
 
-export class VotesPainter {
-  private readonly root: Painted;
-  private readonly pending: Painted;
-  private readonly yes: Painted;
-  private readonly no: Painted;
-  private readonly hatch: Painted;
-  private readonly track: Painted;
-  private readonly gauge: Painted;
-  private readonly notch: Painted;
-  private readonly names: Painted[] = [];
+export class VoteRingPainter {
+  private readonly root: CachedSvgElement;
+  private readonly pending: CachedSvgElement;
+  private readonly yes: CachedSvgElement;
+  private readonly no: CachedSvgElement;
+  private readonly hatch: CachedSvgElement;
+  private readonly track: CachedSvgElement;
+  private readonly gauge: CachedSvgElement;
+  private readonly notch: CachedSvgElement;
+  private readonly names: CachedSvgElement[] = [];
   private shown = '';
 
   constructor(
-    private readonly make: Maker,
-    parent: Painted,
+    private readonly make: SvgElementFactory,
+    parent: CachedSvgElement,
   ) {
-    this.root = child(make, parent, 'g', 'votes').show(false);
-    const part = (name: string): Painted => child(make, this.root, 'path', name);
+    this.root = appendSvgChild(make, parent, 'g', 'votes').show(false);
+    const part = (name: string): CachedSvgElement => appendSvgChild(make, this.root, 'path', name);
     this.pending = part('vote-pending');
     this.yes = part('vote-yes');
     this.no = part('vote-no');
@@ -48,37 +48,37 @@ export class VotesPainter {
   }
 
   /** `outer` is the ring's outer radius. */
-  paint(votes: Votes | null, outer: number): void {
+  paint(votes: VoteRingMark | null, outer: number): void {
     this.root.show(votes !== null);
     if (votes === null) return;
-    const inner = outer - bandOf(votes);
-    let key = `${tenth(outer)} ${votes.named} ${votes.notch} `;
+    const inner = outer - getVoteRingWidth(votes);
+    let key = `${roundToTenth(outer)} ${votes.named} ${votes.notch} `;
     for (const { vote, node } of votes.segments) key += `${node}${vote[0]}`;
     if (this.shown === key) return;
     this.shown = key;
     const draw = { yes: '', no: '', pending: '' };
     let strokes = '';
     for (const segment of votes.crowd ? [] : votes.segments) {
-      draw[segment.vote] += band(inner, outer, segment.from, segment.to);
-      if (segment.vote === 'no') strokes += hatch(inner, outer, segment.from, segment.to);
+      draw[segment.vote] += buildRingSegmentPath(inner, outer, segment.from, segment.to);
+      if (segment.vote === 'no') strokes += buildRingHatchPath(inner, outer, segment.from, segment.to);
     }
     this.yes.set('d', draw.yes);
     this.no.set('d', draw.no);
     this.pending.set('d', draw.pending);
     this.hatch.set('d', strokes);
-    const around = outer - PLAIN_BAND / 2;
-    this.track.set('d', votes.crowd ? arc(around, 0, FULL) : '').set('stroke-width', PLAIN_BAND);
+    const gaugeRadius = outer - PLAIN_RING_WIDTH / 2;
+    this.track.set('d', votes.crowd ? buildArcPath(gaugeRadius, 0, FULL_TURN) : '').set('stroke-width', PLAIN_RING_WIDTH);
     this.gauge
-      .set('d', votes.crowd ? arc(around, TOP, votes.filled) : '')
-      .set('stroke-width', PLAIN_BAND);
-    this.notch.set('d', votes.crowd ? gaugeNotch(around, votes.notch, 5.5) : '');
+      .set('d', votes.crowd ? buildArcPath(gaugeRadius, TOP_ANGLE, votes.filled) : '')
+      .set('stroke-width', PLAIN_RING_WIDTH);
+    this.notch.set('d', votes.crowd ? buildQuorumNotchPath(gaugeRadius, votes.notch, 5.5) : '');
     this.paintNames(votes, (inner + outer) / 2);
   }
 
-  private paintNames(votes: Votes, middle: number): void {
+  private paintNames(votes: VoteRingMark, middle: number): void {
     const named = votes.named ? votes.segments : [];
     named.forEach((segment, index) => {
-      this.names[index] ??= child(this.make, this.root, 'text', 'vote-name');
+      this.names[index] ??= appendSvgChild(this.make, this.root, 'text', 'vote-name');
       const angle = (segment.from + segment.to) / 2;
       this.names[index]
         .show(true)

@@ -4,74 +4,74 @@
  * Values are unchanged.
  */
 import type { Json } from '../engine/protocol';
-import type { Command, Scenario, WorkloadChoice } from './types';
-import { nodeIds } from './nodes';
+import type { Command, Scenario, WorkloadConfig } from './types';
+import { getCandidateIds } from './nodes';
 
-function ordered<T>(
+function sortKeys<T>(
   object: { readonly [key: string]: T },
-  before: (a: string, b: string) => number,
+  compare: (a: string, b: string) => number,
 ): { readonly [key: string]: T } {
-  return Object.fromEntries(Object.entries(object).sort(([a], [b]) => before(a, b)));
+  return Object.fromEntries(Object.entries(object).sort(([a], [b]) => compare(a, b)));
 }
 
 /** Compares by UTF-16 code units, so that the order does not depend on the locale. */
-function byName(a: string, b: string): number {
+function compareNames(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function orderedJson(value: Json): Json {
-  if (Array.isArray(value)) return (value as readonly Json[]).map(orderedJson);
+function sortKeysDeep(value: Json): Json {
+  if (Array.isArray(value)) return (value as readonly Json[]).map(sortKeysDeep);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
-    Object.entries(ordered(value as { readonly [key: string]: Json }, byName)).map(
-      ([key, item]) => [key, orderedJson(item)],
+    Object.entries(sortKeys(value as { readonly [key: string]: Json }, compareNames)).map(
+      ([key, item]) => [key, sortKeysDeep(item)],
     ),
   );
 }
 
 /** Sorts the free-form keys of a command: the parameters of `set` and the arguments of `act`. */
-function arrangeCommand(command: Command): Command {
+function sortCommandKeys(command: Command): Command {
   if (command.do === 'set' && 'params' in command) {
-    return { ...command, params: ordered(command.params, byName) };
+    return { ...command, params: sortKeys(command.params, compareNames) };
   }
   if (command.do === 'act' && command.args !== undefined) {
-    return { ...command, args: orderedJson(command.args) };
+    return { ...command, args: sortKeysDeep(command.args) };
   }
   return command;
 }
 
 /** Puts `kind` first, followed by the parameters in name order. */
-function arrangeWorkload({ kind, ...params }: WorkloadChoice): WorkloadChoice {
-  return { kind, ...ordered(params, byName) };
+function sortWorkloadKeys({ kind, ...params }: WorkloadConfig): WorkloadConfig {
+  return { kind, ...sortKeys(params, compareNames) };
 }
 
 /**
  * Returns the scenario with its keys in canonical order. All node names must be valid. `otherNodes`
  * lists the nodes that the algorithm adds.
  */
-export function arrange(scenario: Scenario, otherNodes: readonly string[] = []): Scenario {
-  const ids = [...nodeIds(scenario.nodes), ...otherNodes];
-  const places = new Map(ids.map((id, index) => [id, index]));
-  const place = (id: string): number => places.get(id) ?? -1;
-  const byNode = (a: string, b: string): number => place(a) - place(b);
-  const byLink = (a: string, b: string): number => {
+export function sortScenarioKeys(scenario: Scenario, otherNodes: readonly string[] = []): Scenario {
+  const ids = [...getCandidateIds(scenario.nodes), ...otherNodes];
+  const nodeIndexes = new Map(ids.map((id, index) => [id, index]));
+  const getNodeIndex = (id: string): number => nodeIndexes.get(id) ?? -1;
+  const compareNodes = (a: string, b: string): number => getNodeIndex(a) - getNodeIndex(b);
+  const compareLinks = (a: string, b: string): number => {
     const [fromA = '', toA = ''] = a.split('>');
     const [fromB = '', toB = ''] = b.split('>');
-    return byNode(fromA, fromB) || byNode(toA, toB);
+    return compareNodes(fromA, fromB) || compareNodes(toA, toB);
   };
   // Object spread preserves the position of existing keys, so the top-level order does not change.
   const { params, workload, network, clocks, initial, commands, view } = scenario;
   const { links } = network ?? {};
   return {
     ...scenario,
-    ...(params && { params: ordered(params, byName) }),
-    ...(workload && { workload: arrangeWorkload(workload) }),
-    ...(network && { network: { ...network, ...(links && { links: ordered(links, byLink) }) } }),
-    ...(clocks && { clocks: ordered(clocks, byNode) }),
+    ...(params && { params: sortKeys(params, compareNames) }),
+    ...(workload && { workload: sortWorkloadKeys(workload) }),
+    ...(network && { network: { ...network, ...(links && { links: sortKeys(links, compareLinks) }) } }),
+    ...(clocks && { clocks: sortKeys(clocks, compareNodes) }),
     ...(initial && {
-      initial: { ...initial, ...(initial.logs && { logs: ordered(initial.logs, byNode) }) },
+      initial: { ...initial, ...(initial.logs && { logs: sortKeys(initial.logs, compareNodes) }) },
     }),
-    ...(commands && { commands: commands.map(arrangeCommand) }),
-    ...(view && { view: { ...view, ...(view.seats && { seats: ordered(view.seats, byNode) }) } }),
+    ...(commands && { commands: commands.map(sortCommandKeys) }),
+    ...(view && { view: { ...view, ...(view.seats && { seats: sortKeys(view.seats, compareNodes) }) } }),
   };
 }

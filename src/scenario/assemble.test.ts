@@ -5,25 +5,25 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { RunSpec } from '../engine/spec';
-import type { Deed, Scenario } from './types';
-import { assemble, assembleCommand, filledParams, usOf } from './assemble';
-import { scenarios } from './testing/scenarios';
-import { bare, toy } from './testing/toy';
+import type { CommandAction, Scenario } from './types';
+import { buildRunSpec, buildCommandSpec, getParamsWithDefaults, msToUs } from './assemble';
+import { arbitraryScenario } from './testing/scenarios';
+import { minimalStubAlgorithm, fullStubAlgorithm } from './testing/toy';
 
 const SMALL: Scenario = { v: 2, algorithm: 'toy', nodes: 3 };
 
 /** Collects all nested numbers whose key ends in `Us`. */
-function timesIn(value: unknown, key = ''): number[] {
+function collectTimes(value: unknown, key = ''): number[] {
   if (typeof value === 'number') return key.endsWith('Us') ? [value] : [];
-  if (value instanceof Map) return [...value.values()].flatMap((item) => timesIn(item));
+  if (value instanceof Map) return [...value.values()].flatMap((item) => collectTimes(item));
   if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([name, item]) => timesIn(item, name));
+  return Object.entries(value).flatMap(([name, item]) => collectTimes(item, name));
 }
 
 describe("buildRunSpec", () => {
   it('fills in every default', () => {
-    const { algorithm, ...spec } = assemble(SMALL, toy);
-    expect(algorithm).toBe(toy);
+    const { algorithm, ...spec } = buildRunSpec(SMALL, fullStubAlgorithm);
+    expect(algorithm).toBe(fullStubAlgorithm);
     const params = {
       waitMs: [20, 20],
       everyMs: 50,
@@ -55,14 +55,14 @@ describe("buildRunSpec", () => {
       disk: { loUs: 0, hiUs: 0 },
       disks: new Map(),
       clocks: new Map(),
-      initial: { timers: 'fresh', seating: null },
+      initial: { timers: 'fresh', state: null },
       commands: [],
       untilUs: null,
     } satisfies Omit<RunSpec, 'algorithm'>);
   });
 
   it("applies every scenario setting", () => {
-    const spec = assemble(
+    const spec = buildRunSpec(
       {
         ...SMALL,
         nodes: [{ id: 'b', priority: 9 }, { id: 'a' }],
@@ -81,7 +81,7 @@ describe("buildRunSpec", () => {
         initial: { timers: 'random', logs: { a: [1, 2] } },
         untilMs: 8000,
       },
-      toy,
+      fullStubAlgorithm,
     );
     expect(spec.actors).toEqual([
       { id: 'b', kind: 'replica', candidate: true, priority: 9 },
@@ -103,20 +103,20 @@ describe("buildRunSpec", () => {
     ]);
     expect(spec.initial).toEqual({
       timers: 'random',
-      seating: { leader: null, logs: { a: [1, 2] } },
+      state: { leader: null, logs: { a: [1, 2] } },
     });
     expect(spec.untilUs).toBe(8_000_000);
   });
 
   it("accepts an initial leader without initial logs", () => {
-    const { initial } = assemble({ ...SMALL, initial: { leader: 'n2' } }, toy);
-    expect(initial.seating).toEqual({ leader: 'n2', logs: {} });
-    expect(assemble({ ...SMALL, initial: { timers: 'fresh' } }, toy).initial.seating).toBeNull();
+    const { initial } = buildRunSpec({ ...SMALL, initial: { leader: 'n2' } }, fullStubAlgorithm);
+    expect(initial.state).toEqual({ leader: 'n2', logs: {} });
+    expect(buildRunSpec({ ...SMALL, initial: { timers: 'fresh' } }, fullStubAlgorithm).initial.state).toBeNull();
   });
 
   it("keeps command time ranges and names each command's random stream", () => {
     const heal = { do: 'heal' } as const;
-    expect(assembleCommand({ ...heal, atMs: [4000, 4050.5] }, 3)).toEqual({
+    expect(buildCommandSpec({ ...heal, atMs: [4000, 4050.5] }, 3)).toEqual({
       command: { ...heal, atMs: [4000, 4050.5] },
       atLoUs: 4_000_000,
       atHiUs: 4_050_500,
@@ -124,44 +124,44 @@ describe("buildRunSpec", () => {
       key: '3',
     });
     const named = { ...heal, atMs: 1, after: 2, id: 'first' };
-    expect(assembleCommand(named, 3)).toMatchObject({ after: 2, key: 'first', atHiUs: 1000 });
+    expect(buildCommandSpec(named, 3)).toMatchObject({ after: 2, key: 'first', atHiUs: 1000 });
   });
 
   it("converts only the link settings that a set command specifies", () => {
-    const rulesOf = (deed: Deed) => assembleCommand({ atMs: 0, ...deed }, 0).rules;
-    expect(rulesOf({ do: 'set', network: { delayMs: [1, 2.5], loss: 0.2 } })).toStrictEqual({
+    const getLinkRules = (action: CommandAction) => buildCommandSpec({ atMs: 0, ...action }, 0).rules;
+    expect(getLinkRules({ do: 'set', network: { delayMs: [1, 2.5], loss: 0.2 } })).toStrictEqual({
       delay: { dist: 'uniform', loUs: 1000, hiUs: 2500 },
       loss: 0.2,
     });
-    expect(rulesOf({ do: 'set', link: { from: 'n1', to: 'rest', fifo: true } })).toStrictEqual({
+    expect(getLinkRules({ do: 'set', link: { from: 'n1', to: 'rest', fifo: true } })).toStrictEqual({
       fifo: true,
     });
-    expect(rulesOf({ do: 'set', params: { tries: 2 } })).toBeUndefined();
-    expect(rulesOf({ do: 'heal' })).toBeUndefined();
+    expect(getLinkRules({ do: 'set', params: { tries: 2 } })).toBeUndefined();
+    expect(getLinkRules({ do: 'heal' })).toBeUndefined();
   });
 
   it("converts a new disk write latency to a range", () => {
-    const diskOf = (deed: Deed) => assembleCommand({ atMs: 0, ...deed }, 0).disk;
+    const getDiskSpec = (action: CommandAction) => buildCommandSpec({ atMs: 0, ...action }, 0).disk;
     const set = { do: 'set', disk: { node: 'n1', writeMs: 3 } } as const;
-    expect(diskOf(set)).toEqual({ loUs: 3000, hiUs: 3000 });
-    expect(diskOf({ do: 'set', disk: { node: 'n1', stuck: true } })).toBeUndefined();
+    expect(getDiskSpec(set)).toEqual({ loUs: 3000, hiUs: 3000 });
+    expect(getDiskSpec({ do: 'set', disk: { node: 'n1', stuck: true } })).toBeUndefined();
   });
 
   it("keeps an explicit null for a nullable parameter", () => {
-    const always = { ...toy, params: toy.params.map((spec) => ({ ...spec, default: 7 })) };
-    expect(filledParams({ ...SMALL, params: { tickMs: null } }, always)['tickMs']).toBeNull();
-    expect(filledParams(SMALL, always)['tickMs']).toBe(7);
+    const always = { ...fullStubAlgorithm, params: fullStubAlgorithm.params.map((spec) => ({ ...spec, default: 7 })) };
+    expect(getParamsWithDefaults({ ...SMALL, params: { tickMs: null } }, always)['tickMs']).toBeNull();
+    expect(getParamsWithDefaults(SMALL, always)['tickMs']).toBe(7);
   });
 
   it("sets no variant for an algorithm without variants", () => {
-    expect(assemble({ ...SMALL, algorithm: 'bare' }, bare).params).toEqual({});
+    expect(buildRunSpec({ ...SMALL, algorithm: 'bare' }, minimalStubAlgorithm).params).toEqual({});
   });
 
   it("produces only integer microseconds for any scenario", () => {
-    expect(usOf(0.1 + 0.2)).toBe(300);
+    expect(msToUs(0.1 + 0.2)).toBe(300);
     fc.assert(
-      fc.property(scenarios, (scenario) => {
-        for (const us of timesIn(assemble(scenario, toy))) expect(Number.isInteger(us)).toBe(true);
+      fc.property(arbitraryScenario, (scenario) => {
+        for (const us of collectTimes(buildRunSpec(scenario, fullStubAlgorithm))) expect(Number.isInteger(us)).toBe(true);
       }),
       { seed: 9, numRuns: 200, markInterruptAsFailure: true },
     );

@@ -7,7 +7,7 @@
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, NodeId, Step } from '../engine/protocol';
 import { Trace } from '../engine/trace';
-import { assemble } from './assemble';
+import { buildRunSpec } from './assemble';
 import type { LinkContent, Versions } from './types';
 
 const DEFERRAL_RULES: ReadonlySet<string> = new Set(['DL1', 'DL2']);
@@ -16,14 +16,14 @@ const DEFERRAL_RULES: ReadonlySet<string> = new Set(['DL1', 'DL2']);
  * Caps the replay so that opening a link cannot freeze the UI. Event counts beyond this limit are
  * not translated.
  */
-const REPLAY_EVENTS_MAX = 100_000;
+const MAX_REPLAY_EVENTS = 100_000;
 
 /** An `after` value that delays a command until all other events with its timestamp are handled. */
-const LAST = Number.MAX_SAFE_INTEGER;
+const AFTER_ALL_EVENTS = Number.MAX_SAFE_INTEGER;
 
-export type Run = Pick<LinkContent, 'scenario' | 'at'>;
+export type MigratableRun = Pick<LinkContent, 'scenario' | 'at'>;
 
-type MigratedRun = Run & { readonly saved?: Run };
+type MigratedRun = MigratableRun & { readonly saved?: MigratableRun };
 
 interface Deferral {
   readonly event: number;
@@ -50,15 +50,15 @@ function isStillDue(kernel: Kernel, { node, timer }: Deferral): boolean {
 }
 
 /** Translates the event counts of a run saved by Bully version 1. Returns any other run unchanged. */
-export function migrateEventCounts(
-  run: Run,
-  made: Versions | null,
+export function migrateBullyEventCounts(
+  run: MigratableRun,
+  versions: Versions | null,
   algorithm: Algorithm,
 ): MigratedRun {
-  if (algorithm.id !== 'bully' || made?.algorithm !== 1) return run;
+  if (algorithm.id !== 'bully' || versions?.algorithm !== 1) return run;
   const { scenario, at } = run;
   const { commands, view } = scenario;
-  const spec = assemble(scenario, algorithm);
+  const spec = buildRunSpec(scenario, algorithm);
   const kernel = new Kernel(spec);
   const deferrals: Deferral[] = [];
   /** Event number of each command that has fired, by command index. */
@@ -70,7 +70,7 @@ export function migrateEventCounts(
   };
   kernel.observe({ trace: new Trace(spec.actors.map(({ id }) => id)), facts: null, onStep });
   const stepWhile = (isNeeded: () => boolean): void => {
-    while (kernel.events < REPLAY_EVENTS_MAX && isNeeded() && kernel.step());
+    while (kernel.events < MAX_REPLAY_EVENTS && isNeeded() && kernel.step());
   };
 
   const times = kernel.commandTimes();
@@ -83,7 +83,7 @@ export function migrateEventCounts(
     kernel.setCommands(
       spec.commands.map((one, index) => ({
         ...one,
-        after: counts.get(index) ?? (one.after > 0 ? LAST : 0),
+        after: counts.get(index) ?? (one.after > 0 ? AFTER_ALL_EVENTS : 0),
       })),
     );
   applyCounts();
@@ -92,7 +92,7 @@ export function migrateEventCounts(
   const anchors: { readonly old: number; readonly now: number }[] = [];
   for (const { index, after, us } of queue.filter((command) => command.after > 0)) {
     stepWhile(() => (kernel.nextUs() ?? us) < us);
-    if (kernel.nextUs() !== us || kernel.events >= REPLAY_EVENTS_MAX) break;
+    if (kernel.nextUs() !== us || kernel.events >= MAX_REPLAY_EVENTS) break;
     const first = kernel.events - (kernel.us === us ? kernel.instantCount : 0);
     const commandsBefore = queue.filter((other) => other.us === us && other.after < after).length;
     // Every event that preceded the command must precede it again, including both halves of a timeout.
@@ -120,7 +120,7 @@ export function migrateEventCounts(
     const shifted = deferrals.reduce((sum, { event }) => (event < sum ? sum + 1 : sum), count);
     return Math.max(shifted, anchors.findLast(({ old }) => old <= count)?.now ?? 0);
   };
-  const migrated: Run = {
+  const migrated: MigratableRun = {
     scenario: {
       ...scenario,
       ...(commands && {

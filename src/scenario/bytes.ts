@@ -4,29 +4,29 @@
  * change characters.
  */
 import { fromUtf8 } from '../lib/utf8';
-import { refuseAt } from './problems';
+import { failWithProblem } from './problems';
 import type { Result } from './types';
 
 const HINT = 'Save the file as UTF-8 plain text.';
 /** `String.fromCharCode` accepts a limited number of arguments, so decoding is done in chunks. */
-const UNITS_AT_ONCE = 4096;
+const CODE_UNITS_PER_CHUNK = 4096;
 
 /**
  * Returns which byte of each code unit comes first, or null if the data is not UTF-16. Without a
  * byte order mark, the zero byte of an ASCII character reveals the order.
  */
-function orderOf([first, second]: Uint8Array): 'low' | 'high' | null {
+function detectUtf16ByteOrder([first, second]: Uint8Array): 'low' | 'high' | null {
   if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'low';
   if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'high';
   return null;
 }
 
-function fromUtf16(bytes: Uint8Array, order: 'low' | 'high'): string {
+function decodeUtf16(bytes: Uint8Array, order: 'low' | 'high'): string {
   const [low, high] = order === 'low' ? [0, 1] : [1, 0];
   const pieces: string[] = [];
-  for (let from = 0; from < bytes.length; from += 2 * UNITS_AT_ONCE) {
+  for (let from = 0; from < bytes.length; from += 2 * CODE_UNITS_PER_CHUNK) {
     const units: number[] = [];
-    const to = Math.min(bytes.length, from + 2 * UNITS_AT_ONCE);
+    const to = Math.min(bytes.length, from + 2 * CODE_UNITS_PER_CHUNK);
     for (let at = from; at < to; at += 2) {
       units.push((bytes[at + low] ?? 0) | ((bytes[at + high] ?? 0) << 8));
     }
@@ -39,19 +39,19 @@ function fromUtf16(bytes: Uint8Array, order: 'low' | 'high'): string {
  * Decodes bytes to text and strips the byte order mark. Fails on binary data and unsupported
  * encodings.
  */
-export function textIn(bytes: Uint8Array): Result<string> {
-  const order = bytes.length > 1 ? orderOf(bytes) : null;
+export function decodeTextFile(bytes: Uint8Array): Result<string> {
+  const order = bytes.length > 1 ? detectUtf16ByteOrder(bytes) : null;
   if (order !== null && bytes.length % 2 === 0) {
-    return { ok: true, value: fromUtf16(bytes, order).replace(/^\ufeff/, '') };
+    return { ok: true, value: decodeUtf16(bytes, order).replace(/^\ufeff/, '') };
   }
   const read = fromUtf8(bytes);
   if (read.ok && !read.text.includes('\0')) {
     return { ok: true, value: read.text.replace(/^\ufeff/, '') };
   }
-  if (bytes.includes(0)) return refuseAt('', 'This is not a text file.', HINT);
+  if (bytes.includes(0)) return failWithProblem('', 'This is not a text file.', HINT);
   const at = read.ok ? 0 : read.at;
   const line = bytes.subarray(0, at).reduce((lines, byte) => lines + +(byte === 0x0a), 1);
   const byte = (bytes[at] ?? 0).toString(16).toUpperCase();
   const problem = `The file is not valid UTF-8 (byte 0x${byte}). It may use a legacy encoding.`;
-  return refuseAt(`line ${line}`, problem, HINT);
+  return failWithProblem(`line ${line}`, problem, HINT);
 }

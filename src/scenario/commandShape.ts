@@ -4,80 +4,80 @@
  * and algorithm compatibility checks.
  */
 import * as z from 'zod/mini';
-import type { Op } from '../engine/protocol';
+import type { ClientOperation } from '../engine/protocol';
 import type { Command } from './types';
-import type { Field } from './field';
-import type { ObjectMaker } from './linkShape';
+import type { FieldSchema } from './field';
+import type { ObjectSchemaFactory } from './linkShape';
 import {
-  CLOCK_PPM_MAX,
-  COMMANDS_MAX,
-  INSTANT_EVENTS_MAX,
-  NODES_MAX,
-  TARGETS_MAX,
-  TIME_MS_MAX,
+  MAX_CLOCK_DRIFT_PPM,
+  MAX_COMMANDS,
+  MAX_EVENTS_PER_TIMESTAMP,
+  MAX_NODES,
+  MAX_COMMAND_TARGETS,
+  MAX_TIME_MS,
 } from './limits';
-import { byKey, either, listOf, pairOf } from './field';
+import { recordSchema, dispatchSchema, listSchema, pairSchema } from './field';
 import {
-  TIME,
-  TIME_NOT_ZERO,
-  commandId,
-  flag,
-  numberIn,
-  rangeIn,
-  targetList,
-  targets,
-  textOf,
-  wholeIn,
-  wordOf,
+  TIME_BOUNDS,
+  POSITIVE_TIME_BOUNDS,
+  commandIdSchema,
+  booleanSchema,
+  numberSchema,
+  rangeSchema,
+  partitionGroupSchema,
+  targetsSchema,
+  singleLineTextSchema,
+  integerSchema,
+  enumSchema,
 } from './fields';
-import { anyJson, linkRules, loosely, maybe, messageName } from './linkShape';
-import { askNearest } from './nearest';
-import { oneOf, quote } from './problems';
+import { anyJsonSchema, createLinkRuleFields, looseObjectSchema, optionalKey, messageNameSchema } from './linkShape';
+import { formatDidYouMeanHint } from './nearest';
+import { formatAlternatives, quoteValue } from './problems';
 
 /** The kinds of event that a `hold` command can hold back, in documentation order. */
-export const HELD_KINDS = ['messages', 'timers', 'writes'] as const;
+export const HOLDABLE_EVENT_KINDS = ['messages', 'timers', 'writes'] as const;
 
-const label = textOf();
+const label = singleLineTextSchema();
 const onlyTrue = z.literal(true);
 
-function whenOf() {
+function createCommonFields() {
   return {
-    atMs: rangeIn(TIME),
-    after: maybe(wholeIn(0, INSTANT_EVENTS_MAX)),
-    id: maybe(commandId),
-    origin: maybe(wordOf(['hand'])),
-    unsupportedTarget: maybe(onlyTrue),
+    atMs: rangeSchema(TIME_BOUNDS),
+    after: optionalKey(integerSchema(0, MAX_EVENTS_PER_TIMESTAMP)),
+    id: optionalKey(commandIdSchema),
+    origin: optionalKey(enumSchema(['hand'])),
+    unsupportedTarget: optionalKey(onlyTrue),
   };
 }
 
 /** Returns the keys in `known` that the unvalidated `value` has. */
-function keysOf(value: unknown, known: readonly string[]): readonly string[] {
+function getPresentKeys(value: unknown, known: readonly string[]): readonly string[] {
   if (typeof value !== 'object' || value === null) return [];
   return known.filter((key) => Object.hasOwn(value, key));
 }
 
 /** Schema for a command with several mutually exclusive forms, each identified by a key. */
-function oneWay(
-  ways: { readonly [key: string]: Field<Command> },
+function exactlyOneOf(
+  forms: { readonly [key: string]: FieldSchema<Command> },
   problem: string,
   hint: string,
-): Field<Command> {
-  const known = Object.keys(ways);
-  return either<Command>((value, say) => {
-    const given = keysOf(value, known);
-    return given.length === 1 ? ways[given[0] ?? ''] : say(problem, hint);
+): FieldSchema<Command> {
+  const known = Object.keys(forms);
+  return dispatchSchema<Command>((value, report) => {
+    const given = getPresentKeys(value, known);
+    return given.length === 1 ? forms[given[0] ?? ''] : report(problem, hint);
   });
 }
 
 /** Schema for a command that needs at least one of `keys`. */
-function atLeast(
-  schema: Field<Command>,
+function requireAnyKey(
+  schema: FieldSchema<Command>,
   keys: readonly string[],
   problem: string,
   hint: string,
-): Field<Command> {
-  return either<Command>((value, say) =>
-    keysOf(value, keys).length > 0 ? schema : say(problem, hint),
+): FieldSchema<Command> {
+  return dispatchSchema<Command>((value, report) =>
+    getPresentKeys(value, keys).length > 0 ? schema : report(problem, hint),
   );
 }
 
@@ -85,59 +85,59 @@ function atLeast(
  * Schemas of commands that inject or clear node and network faults: crashes, pauses, link cuts and
  * message blocks.
  */
-function faults(object: ObjectMaker): { readonly [word: string]: Field<Command> } {
-  const when = whenOf();
-  const ends = { from: targets, to: targets, oneWay: maybe(flag) };
+function createFaultSchemas(object: ObjectSchemaFactory): { readonly [word: string]: FieldSchema<Command> } {
+  const common = createCommonFields();
+  const ends = { from: targetsSchema, to: targetsSchema, oneWay: optionalKey(booleanSchema) };
   const types = {
-    types: listOf(label, 1, TARGETS_MAX, 'message types'),
-    from: maybe(targets),
-    to: maybe(targets),
+    types: listSchema(label, 1, MAX_COMMAND_TARGETS, 'message types'),
+    from: optionalKey(targetsSchema),
+    to: optionalKey(targetsSchema),
   };
   const clock = object({
-    ...when,
+    ...common,
     do: z.literal('clock'),
-    node: targets,
-    ppm: maybe(wholeIn(-CLOCK_PPM_MAX, CLOCK_PPM_MAX)),
-    jumpMs: maybe(numberIn({ min: -TIME_MS_MAX, max: TIME_MS_MAX, ms: true })),
+    node: targetsSchema,
+    ppm: optionalKey(integerSchema(-MAX_CLOCK_DRIFT_PPM, MAX_CLOCK_DRIFT_PPM)),
+    jumpMs: optionalKey(numberSchema({ min: -MAX_TIME_MS, max: MAX_TIME_MS, ms: true })),
   });
   return {
     crash: object({
-      ...when,
+      ...common,
       do: z.literal('crash'),
-      node: targets,
-      how: maybe(wordOf(['power'])),
+      node: targetsSchema,
+      how: optionalKey(enumSchema(['power'])),
     }),
-    restart: object({ ...when, do: z.literal('restart'), node: targets }),
+    restart: object({ ...common, do: z.literal('restart'), node: targetsSchema }),
     wipe: object({
-      ...when,
+      ...common,
       do: z.literal('wipe'),
-      node: targets,
-      keep: maybe(listOf(label, 1, TARGETS_MAX, 'variables')),
+      node: targetsSchema,
+      keep: optionalKey(listSchema(label, 1, MAX_COMMAND_TARGETS, 'variables')),
     }),
     pause: object({
-      ...when,
+      ...common,
       do: z.literal('pause'),
-      node: targets,
-      forMs: maybe(numberIn(TIME_NOT_ZERO)),
-      resumeFirst: maybe(wordOf(['timers', 'messages'])),
+      node: targetsSchema,
+      forMs: optionalKey(numberSchema(POSITIVE_TIME_BOUNDS)),
+      resumeFirst: optionalKey(enumSchema(['timers', 'messages'])),
     }),
-    resume: object({ ...when, do: z.literal('resume'), node: targets }),
-    clock: atLeast(
+    resume: object({ ...common, do: z.literal('resume'), node: targetsSchema }),
+    clock: requireAnyKey(
       clock,
       ['ppm', 'jumpMs'],
       'The clock command specifies neither a drift nor a jump.',
       'Add "ppm" (clock drift), "jumpMs" (clock jump), or both.',
     ),
     partition: object({
-      ...when,
+      ...common,
       do: z.literal('partition'),
-      groups: listOf(targetList, 1, NODES_MAX, 'groups'),
+      groups: listSchema(partitionGroupSchema, 1, MAX_NODES, 'groups'),
     }),
-    heal: object({ ...when, do: z.literal('heal') }),
-    cut: object({ ...when, do: z.literal('cut'), ...ends }),
-    join: object({ ...when, do: z.literal('join'), ...ends }),
-    block: object({ ...when, do: z.literal('block'), ...types }),
-    unblock: object({ ...when, do: z.literal('unblock'), ...types }),
+    heal: object({ ...common, do: z.literal('heal') }),
+    cut: object({ ...common, do: z.literal('cut'), ...ends }),
+    join: object({ ...common, do: z.literal('join'), ...ends }),
+    block: object({ ...common, do: z.literal('block'), ...types }),
+    unblock: object({ ...common, do: z.literal('unblock'), ...types }),
   };
 }
 
@@ -145,68 +145,68 @@ function faults(object: ObjectMaker): { readonly [word: string]: Field<Command> 
  * Schemas of commands that act on a single message or timer, send a request to a node, or change
  * settings.
  */
-function requests(object: ObjectMaker): { readonly [word: string]: Field<Command> } {
-  const when = whenOf();
-  const one = { message: messageName, type: maybe(label) };
-  const put = object({ put: pairOf(label, 'strings (a key and a value)') });
+function createRequestSchemas(object: ObjectSchemaFactory): { readonly [word: string]: FieldSchema<Command> } {
+  const common = createCommonFields();
+  const one = { message: messageNameSchema, type: optionalKey(label) };
+  const put = object({ put: pairSchema(label, 'strings (a key and a value)') });
   const get = object({ get: label });
-  const op = either<Op>((value, say) => {
-    const given = keysOf(value, ['put', 'get']);
+  const op = dispatchSchema<ClientOperation>((value, report) => {
+    const given = getPresentKeys(value, ['put', 'get']);
     const hint = 'Use {"put": ["key", "value"]} or {"get": "key"}.';
-    if (given.length !== 1) return say('A request must be either a put or a get.', hint);
+    if (given.length !== 1) return report('A request must be either a put or a get.', hint);
     return given[0] === 'put' ? put : get;
   });
   return {
-    drop: object({ ...when, do: z.literal('drop'), ...one }),
-    duplicate: object({ ...when, do: z.literal('duplicate'), ...one }),
-    delay: object({ ...when, do: z.literal('delay'), ...one, byMs: numberIn(TIME_NOT_ZERO) }),
-    deliver: object({ ...when, do: z.literal('deliver'), ...one }),
+    drop: object({ ...common, do: z.literal('drop'), ...one }),
+    duplicate: object({ ...common, do: z.literal('duplicate'), ...one }),
+    delay: object({ ...common, do: z.literal('delay'), ...one, byMs: numberSchema(POSITIVE_TIME_BOUNDS) }),
+    deliver: object({ ...common, do: z.literal('deliver'), ...one }),
     timeout: object({
-      ...when,
+      ...common,
       do: z.literal('timeout'),
-      node: targets,
-      timer: maybe(label),
-      key: maybe(label),
+      node: targetsSchema,
+      timer: optionalKey(label),
+      key: optionalKey(label),
     }),
-    request: object({ ...when, do: z.literal('request'), node: targets, op }),
+    request: object({ ...common, do: z.literal('request'), node: targetsSchema, op }),
     act: object({
-      ...when,
+      ...common,
       do: z.literal('act'),
-      node: targets,
+      node: targetsSchema,
       action: label,
-      args: maybe(anyJson),
+      args: optionalKey(anyJsonSchema),
     }),
-    set: setting(object),
+    set: createSetSchema(object),
   };
 }
 
 /** Schema of the `set` command, which changes all links, selected links, disks or parameters. */
-function setting(object: ObjectMaker): Field<Command> {
-  const when = { ...whenOf(), do: z.literal('set') };
-  const rules = linkRules(object);
+function createSetSchema(object: ObjectSchemaFactory): FieldSchema<Command> {
+  const common = { ...createCommonFields(), do: z.literal('set') };
+  const rules = createLinkRuleFields(object);
   const names = Object.keys(rules);
-  const some = <T>(schema: Field<T>, keys: readonly string[] | null): Field<T> =>
-    either<T>((value, say) => {
+  const some = <T>(schema: FieldSchema<T>, keys: readonly string[] | null): FieldSchema<T> =>
+    dispatchSchema<T>((value, report) => {
       const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
-      if (!isObject || keysOf(value, keys ?? Object.keys(value)).length > 0) return schema;
-      return say(
+      if (!isObject || getPresentKeys(value, keys ?? Object.keys(value)).length > 0) return schema;
+      return report(
         'This command does not change any setting.',
-        keys === null ? 'Add at least one parameter.' : `Add ${oneOf(keys)}.`,
+        keys === null ? 'Add at least one parameter.' : `Add ${formatAlternatives(keys)}.`,
       );
     });
-  const ends = { from: targets, to: targets, oneWay: maybe(flag) };
-  return oneWay(
+  const ends = { from: targetsSchema, to: targetsSchema, oneWay: optionalKey(booleanSchema) };
+  return exactlyOneOf(
     {
-      network: object({ ...when, network: some(object(rules), names) }),
-      link: object({ ...when, link: some(object({ ...ends, ...rules }), names) }),
+      network: object({ ...common, network: some(object(rules), names) }),
+      link: object({ ...common, link: some(object({ ...ends, ...rules }), names) }),
       disk: object({
-        ...when,
-        disk: some(object({ node: targets, writeMs: maybe(rangeIn(TIME)), stuck: maybe(flag) }), [
+        ...common,
+        disk: some(object({ node: targetsSchema, writeMs: optionalKey(rangeSchema(TIME_BOUNDS)), stuck: optionalKey(booleanSchema) }), [
           'writeMs',
           'stuck',
         ]),
       }),
-      params: object({ ...when, params: some(byKey(label, anyJson), null) }),
+      params: object({ ...common, params: some(recordSchema(label, anyJsonSchema), null) }),
     },
     'A "set" command must change exactly one thing: the network, a link, a disk or the parameters.',
     'Use exactly one of "network", "link", "disk" and "params".',
@@ -214,52 +214,52 @@ function setting(object: ObjectMaker): Field<Command> {
 }
 
 /** Schemas of the manual scheduling commands: `hold`, `choose` and `unhold`. */
-function holding(object: ObjectMaker): { readonly [word: string]: Field<Command> } {
-  const when = whenOf();
-  const choose = { ...when, do: z.literal('choose') };
+function createHoldSchemas(object: ObjectSchemaFactory): { readonly [word: string]: FieldSchema<Command> } {
+  const common = createCommonFields();
+  const choose = { ...common, do: z.literal('choose') };
   return {
     hold: object({
-      ...when,
+      ...common,
       do: z.literal('hold'),
-      kinds: maybe(listOf(wordOf(HELD_KINDS), 1, HELD_KINDS.length, 'kinds')),
-      nodes: maybe(targets),
+      kinds: optionalKey(listSchema(enumSchema(HOLDABLE_EVENT_KINDS), 1, HOLDABLE_EVENT_KINDS.length, 'kinds')),
+      nodes: optionalKey(targetsSchema),
     }),
-    choose: oneWay(
+    choose: exactlyOneOf(
       {
-        message: object({ ...choose, message: messageName, type: maybe(label) }),
-        timer: object({ ...choose, node: targets, timer: label, key: maybe(label) }),
-        write: object({ ...choose, node: targets, write: onlyTrue }),
+        message: object({ ...choose, message: messageNameSchema, type: optionalKey(label) }),
+        timer: object({ ...choose, node: targetsSchema, timer: label, key: optionalKey(label) }),
+        write: object({ ...choose, node: targetsSchema, write: onlyTrue }),
       },
       'A "choose" command must select exactly one message, timer or disk write.',
       'Use exactly one of "message", "timer" and "write".',
     ),
-    unhold: object({ ...when, do: z.literal('unhold') }),
+    unhold: object({ ...common, do: z.literal('unhold') }),
   };
 }
 
-function deeds(object: ObjectMaker): { readonly [word: string]: Field<Command> } {
-  return { ...faults(object), ...requests(object), ...holding(object) };
+function createCommandSchemas(object: ObjectSchemaFactory): { readonly [word: string]: FieldSchema<Command> } {
+  return { ...createFaultSchemas(object), ...createRequestSchemas(object), ...createHoldSchemas(object) };
 }
 
 /** All valid values of a command's `do` key, in documentation order. */
-export const COMMAND_WORDS: readonly string[] = Object.keys(deeds(loosely));
+export const COMMAND_NAMES: readonly string[] = Object.keys(createCommandSchemas(looseObjectSchema));
 
-export function commands(object: ObjectMaker): Field<Command[]> {
-  const byWord = new Map(Object.entries(deeds(object)));
-  const words = [...byWord.keys()];
-  const command = either<Command>((value, say) => {
+export function createCommandListSchema(object: ObjectSchemaFactory): FieldSchema<Command[]> {
+  const schemasByName = new Map(Object.entries(createCommandSchemas(object)));
+  const commandNames = [...schemasByName.keys()];
+  const command = dispatchSchema<Command>((value, report) => {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) {
       const hint = 'Example: {"atMs": 1000, "do": "crash", "node": "leader"}.';
-      return say(`Expected a command object, but found ${quote(value)}.`, hint);
+      return report(`Expected a command object, but found ${quoteValue(value)}.`, hint);
     }
     const word: unknown = Reflect.get(value, 'do');
-    const schema = typeof word === 'string' ? byWord.get(word) : undefined;
+    const schema = typeof word === 'string' ? schemasByName.get(word) : undefined;
     if (schema !== undefined) return schema;
     const problem =
-      word === undefined ? 'The command has no "do" key.' : `Unknown command ${quote(word)}.`;
-    const others = `Use a command such as ${oneOf(words.slice(0, 5))}.`;
-    const hint = askNearest(word, words, others);
-    return say(problem, hint, ['do']);
+      word === undefined ? 'The command has no "do" key.' : `Unknown command ${quoteValue(word)}.`;
+    const others = `Use a command such as ${formatAlternatives(commandNames.slice(0, 5))}.`;
+    const hint = formatDidYouMeanHint(word, commandNames, others);
+    return report(problem, hint, ['do']);
   });
-  return listOf(command, 0, COMMANDS_MAX, 'commands');
+  return listSchema(command, 0, MAX_COMMANDS, 'commands');
 }

@@ -1,18 +1,18 @@
 /** Schema fields for event conditions and for a scenario's highlight (`point`). */
-import type { Condition, InstantName } from './types';
-import { either } from './field';
-import type { Field } from './field';
-import { TIME, nodeId, numberIn, textOf, wholeIn, wordOf } from './fields';
-import { NODES_MAX, ORDINAL_MAX, SENTENCE_POINTS_MAX } from './limits';
-import { listOf } from './field';
-import { maybe } from './linkShape';
-import { quote } from './problems';
+import type { EventCondition, EventConditionName } from './types';
+import { dispatchSchema } from './field';
+import type { FieldSchema } from './field';
+import { TIME_BOUNDS, nodeIdSchema, numberSchema, singleLineTextSchema, integerSchema, enumSchema } from './fields';
+import { MAX_NODES, MAX_DOCUMENT_INTEGER, MAX_SENTENCE_CODE_POINTS } from './limits';
+import { listSchema } from './field';
+import { optionalKey } from './linkShape';
+import { quoteValue } from './problems';
 
 /**
  * The extra keys of each event condition: true means required, false optional, and absent not
  * allowed.
  */
-const ASKS: Readonly<Record<InstantName, { readonly type?: boolean; readonly rule?: true }>> = {
+const CONDITION_KEYS: Readonly<Record<EventConditionName, { readonly type?: boolean; readonly rule?: true }>> = {
   grants: {},
   stands: {},
   seated: {},
@@ -27,47 +27,47 @@ const ASKS: Readonly<Record<InstantName, { readonly type?: boolean; readonly rul
   applies: { rule: true },
 };
 
-export const INSTANT_WORDS = Object.keys(ASKS) as readonly InstantName[];
+export const EVENT_CONDITION_NAMES = Object.keys(CONDITION_KEYS) as readonly EventConditionName[];
 
 /** Returns whether a condition accepts a message `type`, and whether it requires a `rule`. */
-export function asksOf(when: InstantName): { readonly type: boolean; readonly rule: boolean } {
-  const { type, rule } = ASKS[when];
+export function getSupportedConditionKeys(when: EventConditionName): { readonly type: boolean; readonly rule: boolean } {
+  const { type, rule } = CONDITION_KEYS[when];
   return { type: type !== undefined, rule: rule === true };
 }
 
-export const someNodes = either<NonNullable<Condition['node']>>((value) =>
-  Array.isArray(value) ? listOf(nodeId, 1, NODES_MAX, 'nodes') : (nodeId as Field<string>),
+export const nodeOrNodeListSchema = dispatchSchema<NonNullable<EventCondition['node']>>((value) =>
+  Array.isArray(value) ? listSchema(nodeIdSchema, 1, MAX_NODES, 'nodes') : (nodeIdSchema as FieldSchema<string>),
 );
 
 export const conditionFields = {
-  when: wordOf(INSTANT_WORDS),
-  node: maybe(someNodes),
-  type: maybe(textOf()),
-  rule: maybe(textOf()),
-  nth: maybe(wholeIn(1, ORDINAL_MAX)),
-  afterMs: maybe(numberIn(TIME)),
+  when: enumSchema(EVENT_CONDITION_NAMES),
+  node: optionalKey(nodeOrNodeListSchema),
+  type: optionalKey(singleLineTextSchema()),
+  rule: optionalKey(singleLineTextSchema()),
+  nth: optionalKey(integerSchema(1, MAX_DOCUMENT_INTEGER)),
+  afterMs: optionalKey(numberSchema(TIME_BOUNDS)),
 };
 
-export const pointFields = { ...conditionFields, say: maybe(textOf(SENTENCE_POINTS_MAX)) };
+export const highlightFields = { ...conditionFields, say: optionalKey(singleLineTextSchema(MAX_SENTENCE_CODE_POINTS)) };
 
 /** A `type` or `rule` key that a condition requires but lacks, or has but does not accept. */
-export interface Misfit {
+export interface ConditionKeyProblem {
   readonly key: 'type' | 'rule';
   readonly problem: string;
   readonly hint: string;
 }
 
-export function misfitOf(condition: Condition): Misfit | null {
-  const asks = ASKS[condition.when];
+export function findConditionKeyProblem(condition: EventCondition): ConditionKeyProblem | null {
+  const supported = CONDITION_KEYS[condition.when];
   for (const key of ['type', 'rule'] as const) {
     const what = key === 'type' ? 'message type' : 'rule';
     const isGiven = condition[key] !== undefined;
-    if (asks[key] === true && !isGiven) {
-      const problem = `The condition ${quote(condition.when)} requires a ${what}.`;
+    if (supported[key] === true && !isGiven) {
+      const problem = `The condition ${quoteValue(condition.when)} requires a ${what}.`;
       return { key, problem, hint: `Add "${key}", or use a different condition.` };
     }
-    if (asks[key] === undefined && isGiven) {
-      const problem = `The condition ${quote(condition.when)} does not take a ${what}.`;
+    if (supported[key] === undefined && isGiven) {
+      const problem = `The condition ${quoteValue(condition.when)} does not take a ${what}.`;
       return { key, problem, hint: 'Remove this key.' };
     }
   }

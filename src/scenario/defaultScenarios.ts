@@ -3,13 +3,13 @@ import type { Algorithm, Json, Preset } from '../engine/protocol';
 
 export function createDefaultScenarios({
   id,
-  face,
+  presentation,
   params,
   resolveParams,
 }: Algorithm): readonly Preset[] {
   const defaults = Object.fromEntries(params.map((param) => [param.name, param.default]));
   /** Long enough for an election. */
-  const phaseMs = Math.ceil((4 * face.periods(resolveParams(defaults)).detectionUs) / 1000);
+  const phaseMs = Math.ceil((4 * presentation.periods(resolveParams(defaults)).detectionUs) / 1000);
   // A text that is not a key of the algorithm's texts is displayed as it is.
   const create = (
     name: string,

@@ -2,8 +2,8 @@
 import type { Json } from '../engine/protocol';
 import type { Result } from './types';
 import { findFirstToken, parseJsonText } from './jsonParser';
-import { FILE_BYTES_MAX } from './limits';
-import { refuseAt } from './problems';
+import { MAX_FILE_BYTES } from './limits';
+import { failWithProblem } from './problems';
 
 /** Parses strict JSON. On failure, reports only the first problem. */
 export function parseJson(text: string): Result<Json> {
@@ -11,7 +11,7 @@ export function parseJson(text: string): Result<Json> {
 }
 
 /** Counts the UTF-8 bytes of `text`, stopping as soon as the count exceeds `max`. */
-function utf8Bytes(text: string, max: number): number {
+function countUtf8Bytes(text: string, max: number): number {
   let bytes = text.length;
   for (let at = 0; at < text.length && bytes <= max; at++) {
     const code = text.charCodeAt(at);
@@ -25,26 +25,26 @@ function utf8Bytes(text: string, max: number): number {
 /**
  * Prepends the line breaks that precede the slice, so that errors report the original line numbers.
  */
-function partOf(text: string, from: number, to = text.length): string {
+function sliceKeepingLineNumbers(text: string, from: number, to = text.length): string {
   return '\n'.repeat(text.slice(0, from).split('\n').length - 1) + text.slice(from, to);
 }
 
 /** Matches a line that opens or closes a Markdown code block. */
-const FENCE = /^[ \t>]*(?:`{3,}|~{3,}).*$/gm;
+const CODE_FENCE = /^[ \t>]*(?:`{3,}|~{3,}).*$/gm;
 /** Matches the banner that npm prints before a script's output. */
-const BANNER = /^\s*(?:> .*\n\s*)+(?=\{)/;
+const NPM_BANNER = /^\s*(?:> .*\n\s*)+(?=\{)/;
 
 /**
  * Extracts a JSON document from a Markdown code block or from after an npm banner. Returns any
  * other text unchanged.
  */
-export function unwrapped(text: string): string {
+export function stripTextAroundJson(text: string): string {
   if (text.charAt(findFirstToken(text)) === '{') return text;
-  const banner = BANNER.exec(text)?.[0].length ?? 0;
-  if (banner > 0) return partOf(text, banner);
-  const [open, close] = text.slice(0, FILE_BYTES_MAX).matchAll(FENCE);
+  const banner = NPM_BANNER.exec(text)?.[0].length ?? 0;
+  if (banner > 0) return sliceKeepingLineNumbers(text, banner);
+  const [open, close] = text.slice(0, MAX_FILE_BYTES).matchAll(CODE_FENCE);
   if (open === undefined) return text;
-  const inner = partOf(text, open.index + open[0].length, close?.index);
+  const inner = sliceKeepingLineNumbers(text, open.index + open[0].length, close?.index);
   return inner.charAt(findFirstToken(inner)) === '{' ? inner : text;
 }
 
@@ -53,13 +53,13 @@ export function unwrapped(text: string): string {
  * block. Rejects text that is empty, too large, malformed or nested too deeply, or that has
  * duplicate keys.
  */
-export function parseFile(text: string): Result<Json> {
-  if (text.length > FILE_BYTES_MAX || utf8Bytes(text, FILE_BYTES_MAX) > FILE_BYTES_MAX) {
+export function parseJsonFile(text: string): Result<Json> {
+  if (text.length > MAX_FILE_BYTES || countUtf8Bytes(text, MAX_FILE_BYTES) > MAX_FILE_BYTES) {
     const hint = 'Conclave files are much smaller. Check that you chose the right file.';
-    return refuseAt('', 'The file is larger than 2 MiB.', hint);
+    return failWithProblem('', 'The file is larger than 2 MiB.', hint);
   }
   if (text.trim() === '') {
-    return refuseAt('', 'The file is empty.', 'Choose a file saved by Conclave.');
+    return failWithProblem('', 'The file is empty.', 'Choose a file saved by Conclave.');
   }
-  return parseJsonText(unwrapped(text), { isLenient: true });
+  return parseJsonText(stripTextAroundJson(text), { isLenient: true });
 }

@@ -9,12 +9,12 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import type { Fact, Step } from '../engine/protocol';
 import { Trace } from '../engine/trace';
-import { assemble } from './assemble';
-import { COMMAND_WORDS } from './commandShape';
-import { INSTANT_WORDS } from './conditionShape';
-import { validate } from './schema';
-import { strictScenario } from './shape';
-import { toy } from './testing/toy';
+import { buildRunSpec } from './assemble';
+import { COMMAND_NAMES } from './commandShape';
+import { EVENT_CONDITION_NAMES } from './conditionShape';
+import { validateScenario } from './schema';
+import { strictScenarioSchema } from './shape';
+import { fullStubAlgorithm } from './testing/toy';
 import type { Command, Scenario } from './types';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/scenarios.md'), 'utf8');
@@ -23,9 +23,9 @@ const PAGE = readFileSync(join(import.meta.dirname, '../../docs/scenarios.md'), 
 const EXAMPLES = [
   ...PAGE.slice(PAGE.indexOf('## Commands')).matchAll(/^\| `(\w+)` \| `(\{.*?\})` \| .+ \|$/gm),
 ].map(([, word = '', json = '']) => ({ word, json }));
-const FRAME = JSON.parse(/```json\n(.*)\n```/.exec(PAGE)?.[1] ?? '') as Scenario;
+const BASE_SCENARIO = JSON.parse(/```json\n(.*)\n```/.exec(PAGE)?.[1] ?? '') as Scenario;
 
-function parsed(json: string): Command {
+function parseCommand(json: string): Command {
   return JSON.parse(json) as Command;
 }
 
@@ -34,8 +34,8 @@ it('the table of keys has a row for every key of a scenario', () => {
   const rows = [...table.matchAll(/^\| (`.+?`) \|/gm)].flatMap(([, names = '']) =>
     [...names.matchAll(/`(\w+)`/g)].map(([, name = '']) => name),
   );
-  const { shape } = strictScenario as unknown as { readonly shape: object };
-  expect(rows.sort(byText)).toEqual(Object.keys(shape).sort(byText));
+  const { shape } = strictScenarioSchema as unknown as { readonly shape: object };
+  expect(rows.sort(compareText)).toEqual(Object.keys(shape).sort(compareText));
 });
 
 it("the highlight table lists every event condition", () => {
@@ -43,19 +43,19 @@ it("the highlight table lists every event condition", () => {
   const rows = [...part.matchAll(/^\| (`.+?`) \|/gm)].flatMap(([, names = '']) =>
     [...names.matchAll(/`(\w+)`/g)].map(([, name = '']) => name),
   );
-  expect(rows.filter((name) => name !== 'when').sort(byText)).toEqual(
-    [...INSTANT_WORDS].sort(byText),
+  expect(rows.filter((name) => name !== 'when').sort(compareText)).toEqual(
+    [...EVENT_CONDITION_NAMES].sort(compareText),
   );
 });
 
 it("every membership change example takes effect when all are combined in one run", () => {
   const part = PAGE.slice(PAGE.indexOf('### Membership changes'));
-  const examples = [...part.matchAll(/^\| `(\{.*?\})` \| /gm)].map(([, json = '']) => parsed(json));
+  const examples = [...part.matchAll(/^\| `(\{.*?\})` \| /gm)].map(([, json = '']) => parseCommand(json));
   expect(examples.length).toBeGreaterThan(5);
-  const document = { ...FRAME, params: { members: 3 }, commands: examples, untilMs: 2000 };
-  const checked = validate(document, raft, 'file');
+  const document = { ...BASE_SCENARIO, params: { members: 3 }, commands: examples, untilMs: 2000 };
+  const checked = validateScenario(document, raft, 'file');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
-  const kernel = new Kernel(assemble(checked.value, raft));
+  const kernel = new Kernel(buildRunSpec(checked.value, raft));
   const rules: string[] = [];
   const onStep = ({ effects }: Step): void => {
     for (const effect of effects) if (effect.do === 'rule') rules.push(effect.id);
@@ -67,38 +67,38 @@ it("every membership change example takes effect when all are combined in one ru
 
 describe('the table of commands', () => {
   it("has a row for every command, with an example of that command", () => {
-    expect([...new Set(EXAMPLES.map(({ word }) => word))].sort(byText)).toEqual(
-      [...COMMAND_WORDS].sort(byText),
+    expect([...new Set(EXAMPLES.map(({ word }) => word))].sort(compareText)).toEqual(
+      [...COMMAND_NAMES].sort(compareText),
     );
-    for (const { word, json } of EXAMPLES) expect(parsed(json).do).toBe(word);
+    for (const { word, json } of EXAMPLES) expect(parseCommand(json).do).toBe(word);
   });
 
   it.each(EXAMPLES)('$word: $json is valid', ({ word, json }) => {
     // Validate `act` against the toy algorithm, which defines the example's action.
     const [scenario, algorithm] =
-      word === 'act' ? [{ v: 2, algorithm: 'toy', nodes: 5 }, toy] : [FRAME, raft];
-    const document = { ...scenario, commands: [parsed(json)] };
-    const result = validate(document, algorithm, 'link');
-    expect(result).toMatchObject({ ok: true, value: { commands: [parsed(json)] } });
+      word === 'act' ? [{ v: 2, algorithm: 'toy', nodes: 5 }, fullStubAlgorithm] : [BASE_SCENARIO, raft];
+    const document = { ...scenario, commands: [parseCommand(json)] };
+    const result = validateScenario(document, algorithm, 'link');
+    expect(result).toMatchObject({ ok: true, value: { commands: [parseCommand(json)] } });
   });
 
   it("combines into one run in which no command is skipped", () => {
-    const commands = EXAMPLES.filter(({ word }) => word !== 'act').map(({ json }) => parsed(json));
-    const spec = assemble({ ...FRAME, commands, untilMs: 6000 }, raft);
+    const commands = EXAMPLES.filter(({ word }) => word !== 'act').map(({ json }) => parseCommand(json));
+    const spec = buildRunSpec({ ...BASE_SCENARIO, commands, untilMs: 6000 }, raft);
     const kernel = new Kernel(spec);
     const facts: Fact[] = [];
     kernel.observe({ trace: new Trace(spec.actors.map(({ id }) => id)), facts, onStep: null });
     while (kernel.step());
-    const missed = facts.flatMap((fact) =>
+    const skipped = facts.flatMap((fact) =>
       fact.fact === 'command' && fact.effect === 'missed'
         ? [`${commands[fact.index]?.do}: ${fact.why}`]
         : [],
     );
-    expect(missed).toEqual([]);
+    expect(skipped).toEqual([]);
     expect(facts.filter(({ fact }) => fact === 'command')).toHaveLength(commands.length);
   });
 });
 
-function byText(a: string, b: string): number {
+function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

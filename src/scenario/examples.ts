@@ -8,22 +8,22 @@ import { createDefaultScenarios } from './defaultScenarios';
 
 type Texts = { readonly [key: string]: string };
 
-interface Found {
-  readonly presets: readonly Preset[];
+interface PresetModule {
+  readonly scenarios: readonly Preset[];
   /** Preset titles and descriptions that are not among the algorithm's own texts. */
-  readonly presetTexts?: Texts;
+  readonly scenarioTexts?: Texts;
 }
 
-const files = import.meta.glob<Found>('../algorithms/*/scenarios.ts', { eager: true });
+const files = import.meta.glob<PresetModule>('../algorithms/*/scenarios.ts', { eager: true });
 
 export const hasOwnScenarios = (id: string): boolean => findInFolder(files, id) !== undefined;
 
 /** The scenarios in an algorithm's `scenarios.ts`, or the default ones if it has no such file. */
-export function examplesOf(algorithm: Algorithm): readonly Preset[] {
-  return findInFolder(files, algorithm.id)?.presets ?? createDefaultScenarios(algorithm);
+export function getAlgorithmPresets(algorithm: Algorithm): readonly Preset[] {
+  return findInFolder(files, algorithm.id)?.scenarios ?? createDefaultScenarios(algorithm);
 }
 
 /** Returns the algorithm's texts merged with the texts of its presets. */
-export function wordsWithExamples({ id, face }: Pick<Algorithm, 'id' | 'face'>): Texts {
-  return { ...face.texts.en, ...findInFolder(files, id)?.presetTexts };
+export function getTextsWithPresets({ id, presentation }: Pick<Algorithm, 'id' | 'presentation'>): Texts {
+  return { ...presentation.texts.en, ...findInFolder(files, id)?.scenarioTexts };
 }

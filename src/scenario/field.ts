@@ -3,23 +3,23 @@
  * rebuilds every value, so that no input object is passed through.
  */
 import * as z from 'zod/mini';
-import type { PathStep } from './problems';
-import { PROBLEMS_MAX } from './limits';
-import { quote } from './problems';
+import type { PathSegment } from './problems';
+import { MAX_REPORTED_PROBLEMS } from './limits';
+import { quoteValue } from './problems';
 
 /**
  * Reports a problem with the current value, or with the part of it at `path`. Returns undefined so
  * that a parser can `return report(...)`.
  */
-export type Say = (problem: string, hint: string, path?: readonly PathStep[]) => undefined;
+export type ProblemReporter = (problem: string, hint: string, path?: readonly PathSegment[]) => undefined;
 
 /** A schema whose output type is `T`. */
-export type Field<T> = z.ZodMiniType<T>;
+export type FieldSchema<T> = z.ZodMiniType<T>;
 
 type Issues = z.core.ParsePayload['issues'];
 
 /** Creates a reporter that appends to the zod issues of one value. */
-function sayInto(issues: Issues, input: unknown): Say {
+function createReporter(issues: Issues, input: unknown): ProblemReporter {
   return (message, hint, path = []) => {
     issues.push({ code: 'custom', message, params: { hint }, path: [...path], input });
     return undefined;
@@ -27,11 +27,11 @@ function sayInto(issues: Issues, input: unknown): Say {
 }
 
 /** Parses a nested value with its own schema, and prefixes the paths of its issues with `path`. */
-function readPart<T>(
-  schema: Field<T>,
+function parseNested<T>(
+  schema: FieldSchema<T>,
   value: unknown,
   issues: Issues,
-  path: readonly PathStep[],
+  path: readonly PathSegment[],
 ): T | undefined {
   const read = z.safeParse(schema, value, { reportInput: true });
   if (read.success) return read.data;
@@ -45,37 +45,37 @@ function readPart<T>(
  * Creates a schema from a function that returns the parsed value, or calls `report` and returns
  * undefined.
  */
-function schemaOf<T>(read: (value: unknown, say: Say, issues: Issues) => T | undefined): Field<T> {
+function createSchema<T>(read: (value: unknown, report: ProblemReporter, issues: Issues) => T | undefined): FieldSchema<T> {
   return z.pipe(
     z.unknown(),
     z.transform((value: unknown, { issues }) => {
-      const say = sayInto(issues, value);
-      const made =
+      const report = createReporter(issues, value);
+      const result =
         value === undefined
-          ? say(
+          ? report(
               'A required key is missing.',
               'Add this key. A file saved by Conclave shows the expected format.',
             )
-          : read(value, say, issues);
+          : read(value, report, issues);
       // The result is undefined only if a problem was reported, in which case zod discards it.
-      return made as T;
+      return result as T;
     }),
   );
 }
 
 /** Creates a schema from a function that parses the value directly. */
-export function field<T>(read: (value: unknown, say: Say) => T | undefined): Field<T> {
-  return schemaOf<T>(read);
+export function customSchema<T>(read: (value: unknown, report: ProblemReporter) => T | undefined): FieldSchema<T> {
+  return createSchema<T>(read);
 }
 
 /**
  * Creates a schema that delegates to the schema `pick` selects for the value. If none applies,
  * `pick` calls `report` and returns undefined.
  */
-export function either<T>(pick: (value: unknown, say: Say) => Field<T> | undefined): Field<T> {
-  return schemaOf<T>((value, say, issues) => {
-    const chosen = pick(value, say);
-    return chosen === undefined ? undefined : readPart(chosen, value, issues, []);
+export function dispatchSchema<T>(pick: (value: unknown, report: ProblemReporter) => FieldSchema<T> | undefined): FieldSchema<T> {
+  return createSchema<T>((value, report, issues) => {
+    const chosen = pick(value, report);
+    return chosen === undefined ? undefined : parseNested(chosen, value, issues, []);
   });
 }
 
@@ -83,22 +83,22 @@ export function either<T>(pick: (value: unknown, say: Say) => Field<T> | undefin
  * Schema for a list of `min` to `max` items. `what` is the plural noun used in error messages.
  * Parsing stops at the problem limit, so a long invalid list costs no more than a short one.
  */
-export function listOf<T>(item: Field<T>, min: number, max: number, what: string): Field<T[]> {
-  return schemaOf<T[]>((value, say, issues) => {
+export function listSchema<T>(item: FieldSchema<T>, min: number, max: number, what: string): FieldSchema<T[]> {
+  return createSchema<T[]>((value, report, issues) => {
     if (!Array.isArray(value)) {
-      return say(
-        `Expected a list of ${what}, but found ${quote(value)}.`,
+      return report(
+        `Expected a list of ${what}, but found ${quoteValue(value)}.`,
         'Put the items in square brackets.',
       );
     }
     if (value.length < min)
-      return say(`There are too few ${what} (${value.length}).`, `Provide at least ${min}.`);
+      return report(`There are too few ${what} (${value.length}).`, `Provide at least ${min}.`);
     if (value.length > max) {
-      return say(`There are too many ${what} (${value.length}).`, `Use at most ${max}.`);
+      return report(`There are too many ${what} (${value.length}).`, `Use at most ${max}.`);
     }
     const list: T[] = [];
-    for (let at = 0; at < value.length && issues.length <= PROBLEMS_MAX; at++) {
-      const read = readPart(item, value[at], issues, [at]);
+    for (let at = 0; at < value.length && issues.length <= MAX_REPORTED_PROBLEMS; at++) {
+      const read = parseNested(item, value[at], issues, [at]);
       if (read !== undefined) list.push(read);
     }
     return list;
@@ -106,27 +106,27 @@ export function listOf<T>(item: Field<T>, min: number, max: number, what: string
 }
 
 /** Schema for a list of exactly two items. `what` is the plural noun used in error messages. */
-export function pairOf<T>(item: Field<T>, what: string): Field<[T, T]> {
+export function pairSchema<T>(item: FieldSchema<T>, what: string): FieldSchema<[T, T]> {
   const pair = z.tuple([item, item]);
-  return either<[T, T]>((value, say) =>
+  return dispatchSchema<[T, T]>((value, report) =>
     Array.isArray(value) && value.length === 2
       ? pair
-      : say(`Expected a list of two ${what}.`, 'Use the form [first, second].'),
+      : report(`Expected a list of two ${what}.`, 'Use the form [first, second].'),
   );
 }
 
 /** Schema for an object whose keys all match `key` and whose values all match `value`. */
-export function byKey<T>(key: Field<string>, value: Field<T>): Field<{ [key: string]: T }> {
-  return schemaOf<{ [key: string]: T }>((given, say, issues) => {
+export function recordSchema<T>(key: FieldSchema<string>, value: FieldSchema<T>): FieldSchema<{ [key: string]: T }> {
+  return createSchema<{ [key: string]: T }>((given, report, issues) => {
     if (typeof given !== 'object' || given === null || Array.isArray(given)) {
-      return say(`Expected an object, but found ${quote(given)}.`, 'Use the form {"key": value}.');
+      return report(`Expected an object, but found ${quoteValue(given)}.`, 'Use the form {"key": value}.');
     }
-    const made: { [key: string]: T } = {};
+    const result: { [key: string]: T } = {};
     for (const [name, item] of Object.entries(given)) {
-      const known = readPart(key, name, issues, [name]);
-      const read = readPart(value, item, issues, [name]);
-      if (known !== undefined && read !== undefined) made[known] = read;
+      const known = parseNested(key, name, issues, [name]);
+      const read = parseNested(value, item, issues, [name]);
+      if (known !== undefined && read !== undefined) result[known] = read;
     }
-    return made;
+    return result;
   });
 }

@@ -2,28 +2,28 @@
  * Schemas for the primitive values of a scenario: numbers, times, ranges, text, IDs and command
  * targets. Each reports what it expected, independently of the key it is used for.
  */
-import type { Range, Targets } from './types';
-import type { Field, Say } from './field';
-import type { PathStep } from './problems';
+import type { NumberOrRange, CommandTargets } from './types';
+import type { FieldSchema, ProblemReporter } from './field';
+import type { PathSegment } from './problems';
 import {
-  FORBIDDEN_KEYS,
-  LABEL_POINTS_MAX,
-  NODE_ID_CHARACTERS_MAX,
-  TARGETS_MAX,
-  TIME_MS_MAX,
-  TIME_MS_MIN,
+  PROTOTYPE_POLLUTION_KEYS,
+  MAX_LABEL_CODE_POINTS,
+  MAX_NODE_ID_LENGTH,
+  MAX_COMMAND_TARGETS,
+  MAX_TIME_MS,
+  MIN_TIME_MS,
 } from './limits';
-import { field } from './field';
-import { meant } from './nearest';
-import { oneOf, quote } from './problems';
+import { customSchema } from './field';
+import { matchIgnoringCase } from './nearest';
+import { formatAlternatives, quoteValue } from './problems';
 
 /** Takes and returns milliseconds, rounded to three decimals. */
-export function wholeUs(ms: number): number {
+export function roundToMicrosecond(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
 /** Inclusive bounds of a number. `whole` requires an integer. */
-export interface Bounds {
+export interface NumberBounds {
   readonly min: number;
   readonly max: number;
   readonly whole?: boolean;
@@ -32,203 +32,203 @@ export interface Bounds {
 }
 
 /** Returns the number if it is within bounds. Otherwise reports a problem and returns undefined. */
-export function readNumber(
+export function parseBoundedNumber(
   value: unknown,
-  { min, max, whole = false, ms = false }: Bounds,
-  say: Say,
-  path: readonly PathStep[] = [],
+  { min, max, whole = false, ms = false }: NumberBounds,
+  report: ProblemReporter,
+  path: readonly PathSegment[] = [],
 ): number | undefined {
   const kind = whole ? 'a whole number' : ms ? 'a number of milliseconds' : 'a number';
   const hint = `Use ${kind} from ${min} to ${max}.`;
   if (typeof value !== 'number')
-    return say(`Expected ${kind}, but found ${quote(value)}.`, hint, path);
-  if (whole && !Number.isInteger(value)) return say(`${value} is not a whole number.`, hint, path);
-  const exact = ms ? wholeUs(value) : value;
-  if (exact < min) return say(`${value} is too small.`, hint, path);
-  if (exact > max) return say(`${value} is too large.`, hint, path);
+    return report(`Expected ${kind}, but found ${quoteValue(value)}.`, hint, path);
+  if (whole && !Number.isInteger(value)) return report(`${value} is not a whole number.`, hint, path);
+  const exact = ms ? roundToMicrosecond(value) : value;
+  if (exact < min) return report(`${value} is too small.`, hint, path);
+  if (exact > max) return report(`${value} is too large.`, hint, path);
   return exact === 0 ? 0 : exact;
 }
 
 /**
  * Accepts a number or [lo, hi] with lo <= hi. Otherwise reports a problem and returns undefined.
  */
-export function readRange(value: unknown, bounds: Bounds, say: Say): Range | undefined {
+export function parseBoundedRange(value: unknown, bounds: NumberBounds, report: ProblemReporter): NumberOrRange | undefined {
   if (!Array.isArray(value)) {
-    if (typeof value === 'number') return readNumber(value, bounds, say);
-    const what = `Expected a number or a range [low, high], but found ${quote(value)}.`;
-    return say(what, 'Use a value such as 10 or [5, 15].');
+    if (typeof value === 'number') return parseBoundedNumber(value, bounds, report);
+    const what = `Expected a number or a range [low, high], but found ${quoteValue(value)}.`;
+    return report(what, 'Use a value such as 10 or [5, 15].');
   }
   if (value.length !== 2) {
-    return say(
+    return report(
       `A range must have two numbers, but this one has ${value.length}.`,
       'Use the form [low, high].',
     );
   }
-  const low = readNumber(value[0], bounds, say, [0]);
-  const high = readNumber(value[1], bounds, say, [1]);
+  const low = parseBoundedNumber(value[0], bounds, report, [0]);
+  const high = parseBoundedNumber(value[1], bounds, report, [1]);
   if (low === undefined || high === undefined) return undefined;
   if (low > high) {
-    return say(`The range [${low}, ${high}] is empty.`, 'Put the smaller number first.');
+    return report(`The range [${low}, ${high}] is empty.`, 'Put the smaller number first.');
   }
   return [low, high];
 }
 
-export function numberIn(bounds: Bounds): Field<number> {
-  return field((value, say) => readNumber(value, bounds, say));
+export function numberSchema(bounds: NumberBounds): FieldSchema<number> {
+  return customSchema((value, report) => parseBoundedNumber(value, bounds, report));
 }
 
-export function wholeIn(min: number, max: number): Field<number> {
-  return numberIn({ min, max, whole: true });
+export function integerSchema(min: number, max: number): FieldSchema<number> {
+  return numberSchema({ min, max, whole: true });
 }
 
 /** Times of up to four hours. The minimum is 0, or one microsecond for `POSITIVE_TIME_BOUNDS`. */
-export const TIME: Bounds = { min: 0, max: TIME_MS_MAX, ms: true };
-export const TIME_NOT_ZERO: Bounds = { min: TIME_MS_MIN, max: TIME_MS_MAX, ms: true };
+export const TIME_BOUNDS: NumberBounds = { min: 0, max: MAX_TIME_MS, ms: true };
+export const POSITIVE_TIME_BOUNDS: NumberBounds = { min: MIN_TIME_MS, max: MAX_TIME_MS, ms: true };
 
 /** Schema for a number or a [lo, hi] range within `bounds`. */
-export function rangeIn(bounds: Bounds): Field<Range> {
-  return field((value, say) => readRange(value, bounds, say));
+export function rangeSchema(bounds: NumberBounds): FieldSchema<NumberOrRange> {
+  return customSchema((value, report) => parseBoundedRange(value, bounds, report));
 }
 
-export const flag: Field<boolean> = field((value, say) =>
+export const booleanSchema: FieldSchema<boolean> = customSchema((value, report) =>
   typeof value === 'boolean'
     ? value
-    : say(
-        `Expected true or false, but found ${quote(value)}.`,
+    : report(
+        `Expected true or false, but found ${quoteValue(value)}.`,
         'Use true or false, without quotes.',
       ),
 );
 
 /** Schema for one of `words`, ignoring case and surrounding whitespace. */
-export function wordOf<const W extends string>(words: readonly W[]): Field<W> {
-  return field((value, say) => {
-    const word = typeof value === 'string' ? meant(value, words) : null;
-    const hint = `Use ${oneOf(words)}.`;
-    return word ?? say(`${quote(value)} is not a valid value.`, hint);
+export function enumSchema<const W extends string>(words: readonly W[]): FieldSchema<W> {
+  return customSchema((value, report) => {
+    const word = typeof value === 'string' ? matchIgnoringCase(value, words) : null;
+    const hint = `Use ${formatAlternatives(words)}.`;
+    return word ?? report(`${quoteValue(value)} is not a valid value.`, hint);
   });
 }
 
 /**
  * Control characters are not allowed in text, except for line breaks and tabs in multiline text.
  */
-const CONTROLS = /[\p{Cc}]/u;
-const CONTROLS_BUT_LINES = /[^\P{Cc}\n\r\t]/u;
+const CONTROL_CHARACTER = /[\p{Cc}]/u;
+const NON_WHITESPACE_CONTROL_CHARACTER = /[^\P{Cc}\n\r\t]/u;
 
 /** Accepts a string of at most `max` code points. */
-export function readText(
+export function parseBoundedText(
   value: unknown,
   max: number,
-  lines: boolean,
-  say: Say,
+  isMultiline: boolean,
+  report: ProblemReporter,
 ): string | undefined {
   if (typeof value !== 'string') {
-    return say(`Expected a string, but found ${quote(value)}.`, 'Put the value in double quotes.');
+    return report(`Expected a string, but found ${quoteValue(value)}.`, 'Put the value in double quotes.');
   }
   // A code point takes at least one code unit, so short strings need no counting.
-  const points = value.length <= max ? value.length : countPoints(value, max);
-  if (points > max) {
-    return say(`This text is longer than ${max} characters.`, `Use at most ${max} characters.`);
+  const codePoints = value.length <= max ? value.length : countCodePoints(value, max);
+  if (codePoints > max) {
+    return report(`This text is longer than ${max} characters.`, `Use at most ${max} characters.`);
   }
-  if ((lines ? CONTROLS_BUT_LINES : CONTROLS).test(value)) {
-    return say(`${quote(value)} contains a control character.`, 'Remove the invisible character.');
+  if ((isMultiline ? NON_WHITESPACE_CONTROL_CHARACTER : CONTROL_CHARACTER).test(value)) {
+    return report(`${quoteValue(value)} contains a control character.`, 'Remove the invisible character.');
   }
   return value;
 }
 
 /** Counts the code points of `text`, stopping as soon as the count exceeds `max`. */
-function countPoints(text: string, max: number): number {
-  let points = 0;
-  for (const _ of text) if (++points > max) break;
-  return points;
+function countCodePoints(text: string, max: number): number {
+  let codePoints = 0;
+  for (const _ of text) if (++codePoints > max) break;
+  return codePoints;
 }
 
 /** `max` is in code points. */
-export function textOf(max: number = LABEL_POINTS_MAX): Field<string> {
-  return field((value, say) => readText(value, max, false, say));
+export function singleLineTextSchema(max: number = MAX_LABEL_CODE_POINTS): FieldSchema<string> {
+  return customSchema((value, report) => parseBoundedText(value, max, false, report));
 }
 
-export function proseOf(max: number): Field<string> {
-  return field((value, say) => readText(value, max, true, say));
+export function multilineTextSchema(max: number): FieldSchema<string> {
+  return customSchema((value, report) => parseBoundedText(value, max, true, report));
 }
 
 /** Roles that a command can target in place of a node ID. */
-export const ROLES = ['leader', 'follower', 'any', 'crashed', 'rest'] as const;
+export const TARGET_ROLES = ['leader', 'follower', 'any', 'crashed', 'rest'] as const;
 /**
  * Targets the leading replica of the coordination service that the candidates use. Matches no node
  * if there is none.
  */
-export const STORE_LEADER = 'store-leader';
+export const STORE_LEADER_ROLE = 'store-leader';
 /** Role names and prototype keys cannot be used as node IDs. */
-const RESERVED: readonly string[] = [...ROLES, STORE_LEADER, ...FORBIDDEN_KEYS];
+const RESERVED_NODE_IDS: readonly string[] = [...TARGET_ROLES, STORE_LEADER_ROLE, ...PROTOTYPE_POLLUTION_KEYS];
 const NAME = /^[A-Za-z][A-Za-z0-9_-]*$/;
 
 /** Accepts a short identifier that is not a reserved word. */
-export function readNodeId(value: unknown, say: Say): string | undefined {
+export function parseNodeId(value: unknown, report: ProblemReporter): string | undefined {
   const hint =
     'Start with a letter and use only letters, digits, hyphens and underscores, as in n1.';
   if (typeof value !== 'string' || !NAME.test(value)) {
-    return say(`${quote(value)} is not a valid node ID.`, hint);
+    return report(`${quoteValue(value)} is not a valid node ID.`, hint);
   }
-  if (value.length > NODE_ID_CHARACTERS_MAX) {
-    return say(
-      `The ID ${quote(value)} is too long.`,
-      `Use at most ${NODE_ID_CHARACTERS_MAX} characters.`,
+  if (value.length > MAX_NODE_ID_LENGTH) {
+    return report(
+      `The ID ${quoteValue(value)} is too long.`,
+      `Use at most ${MAX_NODE_ID_LENGTH} characters.`,
     );
   }
-  if (RESERVED.includes(value)) {
-    return say(`${quote(value)} is a reserved word and cannot be used as a node ID.`, hint);
+  if (RESERVED_NODE_IDS.includes(value)) {
+    return report(`${quoteValue(value)} is a reserved word and cannot be used as a node ID.`, hint);
   }
   return value;
 }
 
-export const nodeId: Field<string> = field(readNodeId);
+export const nodeIdSchema: FieldSchema<string> = customSchema(parseNodeId);
 
 /**
  * A command ID must start with a letter, because a number would be confused with a command's index.
  */
-export const commandId: Field<string> = field((value, say) => {
-  const text = readText(value, LABEL_POINTS_MAX, false, say);
+export const commandIdSchema: FieldSchema<string> = customSchema((value, report) => {
+  const text = parseBoundedText(value, MAX_LABEL_CODE_POINTS, false, report);
   if (text === undefined || NAME.test(text)) return text;
-  return say(
-    `${quote(text)} is not a valid command ID.`,
+  return report(
+    `${quoteValue(text)} is not a valid command ID.`,
     'Start with a letter and use only letters, digits, hyphens and underscores, as in first-crash.',
   );
 });
 
 /** Checks only the syntax of a node ID or role. The semantic checks verify that the node exists. */
-function readTarget(value: unknown, say: Say, path: readonly PathStep[]): string | undefined {
-  if (typeof value === 'string' && NAME.test(value) && value.length <= NODE_ID_CHARACTERS_MAX) {
+function parseTarget(value: unknown, report: ProblemReporter, path: readonly PathSegment[]): string | undefined {
+  if (typeof value === 'string' && NAME.test(value) && value.length <= MAX_NODE_ID_LENGTH) {
     return value;
   }
-  return say(
-    `${quote(value)} is not a valid node ID or role.`,
-    `Use a node ID such as n1, or a role: ${oneOf(ROLES)}.`,
+  return report(
+    `${quoteValue(value)} is not a valid node ID or role.`,
+    `Use a node ID such as n1, or a role: ${formatAlternatives(TARGET_ROLES)}.`,
     path,
   );
 }
 
 /** Accepts a non-empty list of node IDs and roles. */
-function readTargetList(value: readonly unknown[], say: Say): string[] | undefined {
-  if (value.length === 0) return say('The list is empty.', 'Add at least one node or role.');
-  if (value.length > TARGETS_MAX) {
-    return say(`The list has more than ${TARGETS_MAX} entries.`, 'List each node only once.');
+function parseTargetList(value: readonly unknown[], report: ProblemReporter): string[] | undefined {
+  if (value.length === 0) return report('The list is empty.', 'Add at least one node or role.');
+  if (value.length > MAX_COMMAND_TARGETS) {
+    return report(`The list has more than ${MAX_COMMAND_TARGETS} entries.`, 'List each node only once.');
   }
-  const targets: string[] = [];
+  const targetsSchema: string[] = [];
   for (const [index, item] of value.entries()) {
-    const target = readTarget(item, say, [index]);
+    const target = parseTarget(item, report, [index]);
     if (target === undefined) return undefined;
-    targets.push(target);
+    targetsSchema.push(target);
   }
-  return targets;
+  return targetsSchema;
 }
 
 /** Schema for a node ID or role, or a list of them. */
-export const targets: Field<Targets> = field((value, say) =>
-  Array.isArray(value) ? readTargetList(value, say) : readTarget(value, say, []),
+export const targetsSchema: FieldSchema<CommandTargets> = customSchema((value, report) =>
+  Array.isArray(value) ? parseTargetList(value, report) : parseTarget(value, report, []),
 );
 
-export const targetList: Field<string[]> = field((value, say) =>
+export const partitionGroupSchema: FieldSchema<string[]> = customSchema((value, report) =>
   Array.isArray(value)
-    ? readTargetList(value, say)
-    : say(`Each group must be a list, not ${quote(value)}.`, 'Use a list such as ["n1", "n2"].'),
+    ? parseTargetList(value, report)
+    : report(`Each group must be a list, not ${quoteValue(value)}.`, 'Use a list such as ["n1", "n2"].'),
 );

@@ -3,11 +3,11 @@
  * under one list of faults.
  */
 import type { Algorithm } from '../engine/protocol';
-import { refuse } from './problems';
-import { validate } from './schema';
+import { failWithProblems } from './problems';
+import { validateScenario } from './schema';
 import type { Problem, Result, Scenario } from './types';
 
-export interface Fitted {
+export interface AdaptedScenario {
   readonly scenario: Scenario;
   readonly leftOut: number;
 }
@@ -16,23 +16,23 @@ export interface Fitted {
  * Removes the commands and top-level settings that the algorithm does not support. `leftOut` counts
  * the removed items.
  */
-export function fitted(scenario: Scenario, algorithm: Algorithm, leftOut = 0): Result<Fitted> {
-  const checked = validate(scenario, algorithm, 'link');
+export function adaptScenarioToAlgorithm(scenario: Scenario, algorithm: Algorithm, leftOut = 0): Result<AdaptedScenario> {
+  const checked = validateScenario(scenario, algorithm, 'link');
   if (checked.ok) return { ok: true, value: { scenario: checked.value, leftOut } };
-  const unfit = new Set(checked.problems.map(keyOf));
+  const unsupported = new Set(checked.problems.map(getProblemKey));
   const { commands = [] } = scenario;
-  const kept = commands.filter((_, index) => !unfit.has(`commands[${index}]`));
+  const kept = commands.filter((_, index) => !unsupported.has(`commands[${index}]`));
   const rest = Object.fromEntries(
-    Object.entries(scenario).filter(([key]) => !DROPPED.includes(key) || !unfit.has(key)),
+    Object.entries(scenario).filter(([key]) => !REMOVABLE_KEYS.includes(key) || !unsupported.has(key)),
   );
-  const lost =
+  const removedCount =
     commands.length - kept.length + Object.keys(scenario).length - Object.keys(rest).length;
-  if (lost === 0) return refuse(checked.problems);
-  return fitted({ ...(rest as unknown as Scenario), commands: kept }, algorithm, leftOut + lost);
+  if (removedCount === 0) return failWithProblems(checked.problems);
+  return adaptScenarioToAlgorithm({ ...(rest as unknown as Scenario), commands: kept }, algorithm, leftOut + removedCount);
 }
 
 /** Top-level settings that may be removed from a comparison cluster. */
-const DROPPED: readonly string[] = ['clocks', 'initial', 'network', 'disk'];
+const REMOVABLE_KEYS: readonly string[] = ['clocks', 'initial', 'network', 'disk'];
 
 /** Returns the command (`commands[2]`) or the top-level key that a problem refers to. */
-const keyOf = ({ path }: Problem): string => /^commands\[\d+\]|^\w+/.exec(path)?.[0] ?? '';
+const getProblemKey = ({ path }: Problem): string => /^commands\[\d+\]|^\w+/.exec(path)?.[0] ?? '';

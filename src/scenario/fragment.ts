@@ -9,15 +9,15 @@ import type { Json } from '../engine/protocol';
 import { fromBase64url, toBase64url } from '../lib/base64url';
 import { fromUtf8, toUtf8 } from '../lib/utf8';
 import { parseJson } from './document';
-import { inflateCapped } from './inflate';
+import { inflateWithLimit } from './inflate';
 import {
-  FRAGMENT_CHARACTERS_MAX,
-  INFLATED_BYTES_MAX,
-  LINK_CHARACTERS_EASY,
-  LINK_CHARACTERS_MAX,
+  MAX_ACCEPTED_FRAGMENT_LENGTH,
+  MAX_INFLATED_BYTES,
+  RECOMMENDED_MAX_LINK_LENGTH,
+  MAX_ENCODED_LINK_LENGTH,
 } from './limits';
-import { plainJson } from './plain';
-import { problemAt, refuse, refuseAt } from './problems';
+import { copyAsPlainJson } from './plain';
+import { createProblem, failWithProblems, failWithProblem } from './problems';
 import type { Problem, Result } from './types';
 
 /** The type of document that a share link contains. */
@@ -29,10 +29,10 @@ export interface LinkKind {
 }
 
 /** The `path` reported for problems with the link itself. */
-const HERE = 'link';
-const DAMAGED = 'The link is corrupted or truncated.';
+const LINK_PATH = 'link';
+const CORRUPTED_MESSAGE = 'The link is corrupted or truncated.';
 
-const again = ({ of }: LinkKind): string =>
+const formatCopyAgainHint = ({ of }: LinkKind): string =>
   `Copy the entire link again, or ask for the ${of} as a file.`;
 
 /** Compresses text into a URL fragment. Equal texts produce equal fragments. */
@@ -45,18 +45,18 @@ export function packFragment({ prefix }: LinkKind, text: string): string {
  * Encodes a value as a URL fragment, including the prefix. Equal values produce equal fragments.
  * Adds a note recommending a file above 2,000 characters, and fails above 8,000.
  */
-export function toFragment(kind: LinkKind, value: unknown): Result<string> {
+export function encodeJsonFragment(kind: LinkKind, value: unknown): Result<string> {
   const fragment = packFragment(kind, JSON.stringify(value));
-  if (fragment.length > LINK_CHARACTERS_MAX) {
+  if (fragment.length > MAX_ENCODED_LINK_LENGTH) {
     const problem = `The link would be ${fragment.length} characters long, and many apps would truncate it.`;
-    return refuseAt(HERE, problem, 'Save a file instead.');
+    return failWithProblem(LINK_PATH, problem, 'Save a file instead.');
   }
-  if (fragment.length <= LINK_CHARACTERS_EASY) return { ok: true, value: fragment };
+  if (fragment.length <= RECOMMENDED_MAX_LINK_LENGTH) return { ok: true, value: fragment };
   const problem = `The link is ${fragment.length} characters long, so some apps may truncate it.`;
   return {
     ok: true,
     value: fragment,
-    notes: [problemAt(HERE, problem, 'Sharing a file is more reliable.')],
+    notes: [createProblem(LINK_PATH, problem, 'Sharing a file is more reliable.')],
   };
 }
 
@@ -67,36 +67,36 @@ export function toFragment(kind: LinkKind, value: unknown): Result<string> {
 export function unpackFragment(
   kind: LinkKind,
   fragment: string,
-  bytesMax: number = INFLATED_BYTES_MAX,
+  bytesMax: number = MAX_INFLATED_BYTES,
 ): Result<string> {
   const { prefix } = kind;
-  const letters = fragment.slice(prefix.length);
-  const packed = fromBase64url(letters);
-  if (!packed.ok && /^[\w-]*$/.test(letters)) return refuseAt(HERE, DAMAGED, again(kind));
+  const base64 = fragment.slice(prefix.length);
+  const packed = fromBase64url(base64);
+  if (!packed.ok && /^[\w-]*$/.test(base64)) return failWithProblem(LINK_PATH, CORRUPTED_MESSAGE, formatCopyAgainHint(kind));
   if (!packed.ok) {
-    const place = packed.at + prefix.length + 1;
-    return refuseAt(HERE, `The link has an invalid character at position ${place}.`, again(kind));
+    const position = packed.at + prefix.length + 1;
+    return failWithProblem(LINK_PATH, `The link has an invalid character at position ${position}.`, formatCopyAgainHint(kind));
   }
-  const inflated = inflateCapped(packed.bytes, bytesMax);
+  const inflated = inflateWithLimit(packed.bytes, bytesMax);
   if (!inflated.ok) {
     const problem =
       inflated.why === 'tooLarge'
         ? `The data in the link exceeds ${bytesMax / 1024} KiB when decompressed.`
-        : DAMAGED;
-    return refuseAt(HERE, problem, again(kind));
+        : CORRUPTED_MESSAGE;
+    return failWithProblem(LINK_PATH, problem, formatCopyAgainHint(kind));
   }
   const text = fromUtf8(inflated.bytes);
   if (text.ok) return { ok: true, value: text.text };
-  return refuseAt(
-    HERE,
+  return failWithProblem(
+    LINK_PATH,
     `The data in the link is not valid UTF-8 (byte ${text.at + 1}).`,
-    again(kind),
+    formatCopyAgainHint(kind),
   );
 }
 
 /** Returns the text from the first `#` onward, or all of it if there is no `#`. */
-function fragmentOf(address: string): string {
-  const text = address.trim();
+function extractFragment(url: string): string {
+  const text = url.trim();
   const at = text.indexOf('#');
   return at < 0 ? text : text.slice(at);
 }
@@ -105,27 +105,27 @@ function fragmentOf(address: string): string {
  * Fails with the JSON problems of a link. Problems without a path are attributed to the link
  * itself.
  */
-function inLink(kind: LinkKind, problems: readonly Problem[]): Result<never> {
-  return refuse(
-    problems.map(({ path, problem }) => problemAt(path === '' ? HERE : path, problem, again(kind))),
+function failWithLinkProblems(kind: LinkKind, problems: readonly Problem[]): Result<never> {
+  return failWithProblems(
+    problems.map(({ path, problem }) => createProblem(path === '' ? LINK_PATH : path, problem, formatCopyAgainHint(kind))),
   );
 }
 
 /** Decodes a URL fragment, or a full URL, to plain JSON. */
-export function fromFragment(kind: LinkKind, address: string): Result<Json> {
+export function decodeJsonFragment(kind: LinkKind, url: string): Result<Json> {
   const { prefix, of } = kind;
   // Only the fragment is decoded, so the rest of the URL does not count toward the limit.
-  const fragment = fragmentOf(address);
+  const fragment = extractFragment(url);
   if (!fragment.startsWith(prefix) || fragment.length === prefix.length) {
     const hint = `A ${of} link must contain data after ${prefix}. Copy the entire link again.`;
-    return refuseAt(HERE, `This URL does not contain a ${of}.`, hint);
+    return failWithProblem(LINK_PATH, `This URL does not contain a ${of}.`, hint);
   }
-  if (fragment.length > FRAGMENT_CHARACTERS_MAX) {
-    const problem = `The link is ${fragment.length} characters long, but the limit is ${FRAGMENT_CHARACTERS_MAX}.`;
-    return refuseAt(HERE, problem, `Ask for the ${of} as a file.`);
+  if (fragment.length > MAX_ACCEPTED_FRAGMENT_LENGTH) {
+    const problem = `The link is ${fragment.length} characters long, but the limit is ${MAX_ACCEPTED_FRAGMENT_LENGTH}.`;
+    return failWithProblem(LINK_PATH, problem, `Ask for the ${of} as a file.`);
   }
   const text = unpackFragment(kind, fragment);
   if (!text.ok) return text;
   const json = parseJson(text.value);
-  return json.ok ? plainJson(json.value) : inLink(kind, json.problems);
+  return json.ok ? copyAsPlainJson(json.value) : failWithLinkProblems(kind, json.problems);
 }

@@ -11,51 +11,51 @@ import { isJsonObject } from './plain';
  * In version 1, all unlisted nodes, including servers and users, formed an implicit partition
  * group.
  */
-function withRest(groups: readonly Json[]): readonly Json[] {
-  const isWritten = groups.some((group) => Array.isArray(group) && group.includes('rest'));
-  return isWritten ? groups : [...groups, ['rest']];
+function addRestGroup(groups: readonly Json[]): readonly Json[] {
+  const hasRest = groups.some((group) => Array.isArray(group) && group.includes('rest'));
+  return hasRest ? groups : [...groups, ['rest']];
 }
 
-function command(old: Json): Json {
+function migrateCommand(old: Json): Json {
   if (!isJsonObject(old)) return old;
   if (old['do'] === 'crash') return { ...old, how: 'power' };
   const { groups } = old;
   if (old['do'] === 'partition' && Array.isArray(groups)) {
-    return { ...old, groups: withRest(groups as readonly Json[]) };
+    return { ...old, groups: addRestGroup(groups as readonly Json[]) };
   }
   return old;
 }
 
 
 /** The longest lock-delay that Consul honors. */
-const LOCK_DELAY_MAX_MS = 60_000;
+const MAX_LOCK_DELAY_MS = 60_000;
 
 /**
  * In version 1, a client that was denied the lock retried after a third of the lock-delay, but no
  * sooner than a thirtieth of the TTL.
  */
-function consulRetry({ lockDelayMs = 15_000, ttlMs = 15_000 }: JsonObject): JsonObject {
+function getConsulRetryParams({ lockDelayMs = 15_000, ttlMs = 15_000 }: JsonObject): JsonObject {
   if (typeof lockDelayMs !== 'number' || typeof ttlMs !== 'number') return {};
   const us = Math.floor(Math.max(lockDelayMs / 3, ttlMs / 30) * 1000);
   return { retryMs: Math.max(1, us / 1000) };
 }
 
-function consul(params: JsonObject): JsonObject {
+function migrateConsulParams(params: JsonObject): JsonObject {
   const { lockDelayMs } = params;
-  const isLonger = typeof lockDelayMs === 'number' && lockDelayMs > LOCK_DELAY_MAX_MS;
+  const isLonger = typeof lockDelayMs === 'number' && lockDelayMs > MAX_LOCK_DELAY_MS;
   return {
     preVote: false,
     electionTimeoutMs: [1000, 2000],
     heartbeatMs: 100,
     careful: true,
-    ...consulRetry(params),
+    ...getConsulRetryParams(params),
     ...params,
-    ...(isLonger && { lockDelayMs: LOCK_DELAY_MAX_MS }),
+    ...(isLonger && { lockDelayMs: MAX_LOCK_DELAY_MS }),
   };
 }
 
 /** In version 1, a disconnected leader stopped leading unless `obeyDisconnected` was false. */
-function zookeeper({ obeyDisconnected = true, ...params }: JsonObject): JsonObject {
+function migrateZooKeeperParams({ obeyDisconnected = true, ...params }: JsonObject): JsonObject {
   return { ...params, careful: obeyDisconnected };
 }
 
@@ -63,22 +63,22 @@ function zookeeper({ obeyDisconnected = true, ...params }: JsonObject): JsonObje
  * Functions, by algorithm ID, that write the version 1 value of each parameter whose default has
  * changed.
  */
-const PARAMS: { readonly [algorithm: string]: (params: JsonObject) => JsonObject } = {
+const PARAM_MIGRATIONS: { readonly [algorithm: string]: (params: JsonObject) => JsonObject } = {
   etcd: (params) => ({ preVote: false, careful: true, checkKey: true, ...params }),
-  consul,
-  zookeeper,
+  consul: migrateConsulParams,
+  zookeeper: migrateZooKeeperParams,
 };
 
-function withParams(document: JsonObject): JsonObject {
+function migrateParams(document: JsonObject): JsonObject {
   const { algorithm, params = {} } = document;
-  const change = typeof algorithm === 'string' && Object.hasOwn(PARAMS, algorithm);
-  if (!change || !isJsonObject(params)) return document;
-  return { ...document, params: PARAMS[algorithm]?.(params) ?? params };
+  const hasMigration = typeof algorithm === 'string' && Object.hasOwn(PARAM_MIGRATIONS, algorithm);
+  if (!hasMigration || !isJsonObject(params)) return document;
+  return { ...document, params: PARAM_MIGRATIONS[algorithm]?.(params) ?? params };
 }
 
-export function fromVersion1(old: JsonObject): JsonObject {
-  const document = withParams(old);
+export function migrateFormatV1ToV2(old: JsonObject): JsonObject {
+  const document = migrateParams(old);
   const { commands } = document;
   if (!Array.isArray(commands)) return document;
-  return { ...document, commands: (commands as readonly Json[]).map(command) };
+  return { ...document, commands: (commands as readonly Json[]).map(migrateCommand) };
 }

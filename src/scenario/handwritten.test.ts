@@ -1,14 +1,14 @@
 /** Tests that handwritten and pasted scenarios load, and that syntax errors name their cause. */
 import { describe, expect, it } from 'vitest';
-import { parseFile } from './document';
-import { loadText } from './load';
+import { parseJsonFile } from './document';
+import { loadScenarioText } from './load';
 
 const CRASH = '{ "atMs": 1000, "do": "crash", "node": "leader" }';
 const RAFT = `{ "v": 2, "algorithm": "raft", "nodes": 5, "commands": [${CRASH}] }`;
 
 /** Returns the loaded scenario and its notes, or the error messages. */
-async function opened(text: string): Promise<unknown> {
-  const loaded = await loadText(text);
+async function loadSummary(text: string): Promise<unknown> {
+  const loaded = await loadScenarioText(text);
   if (!loaded.ok) return loaded.problems.map(({ problem, hint }) => `${problem} ${hint}`);
   return { scenario: loaded.value.scenario, notes: loaded.notes?.map(({ problem }) => problem) };
 }
@@ -25,26 +25,26 @@ describe('a scenario', () => {
     ['a block in a letter', `Try this:\n\n~~~\n// so\n${RAFT}\n~~~\n\nWhat do you see?`],
     ['what npm prints', `\n> conclave@0.1.0 sim\n> node scripts/sim.mjs open x\n\n${RAFT}\n`],
   ])("loads with %s", async (_, text) => {
-    expect(await opened(text)).toEqual({ scenario, notes: undefined });
+    expect(await loadSummary(text)).toEqual({ scenario, notes: undefined });
   });
 
   it("is extracted from a run report", async () => {
     const report = JSON.stringify({ scenario, algorithm: 'raft', seed: '1', events: 3 });
-    expect(await opened(report)).toEqual({
+    expect(await loadSummary(report)).toEqual({
       scenario,
       notes: ['This file is a report. Opened the scenario that it contains.'],
     });
   });
 
   it("is rejected if the report contains several scenarios", async () => {
-    expect(await opened(JSON.stringify({ over: 'nodes', points: [{ scenario }] }))).toEqual([
+    expect(await loadSummary(JSON.stringify({ over: 'nodes', points: [{ scenario }] }))).toEqual([
       'This report contains several scenarios. Copy one of the scenarios into a separate file.',
     ]);
   });
 
   it("keeps comment markers and commas inside strings", () => {
     const text = '{"name": "a // b, ] /* c */", "list": [1, 2]}';
-    expect(parseFile(text)).toEqual({ ok: true, value: JSON.parse(text) as unknown });
+    expect(parseJsonFile(text)).toEqual({ ok: true, value: JSON.parse(text) as unknown });
   });
 });
 
@@ -72,14 +72,14 @@ it.each([
   ['{"v": 2 /* so }', 'column 9: Unterminated comment.'],
   ['/* so', 'column 1: Unterminated comment.'],
   ['{"v": 2,,}', 'column 9: Expected a key in double quotes.'],
-])("explains the cause of a syntax error: %s", (text, said) => {
-  const read = parseFile(text);
+])("explains the cause of a syntax error: %s", (text, expected) => {
+  const read = parseJsonFile(text);
   const { problem = '', hint = '' } = (read.ok ? undefined : read.problems[0]) ?? {};
-  expect(`${problem} ${hint}`).toContain(said);
+  expect(`${problem} ${hint}`).toContain(expected);
 });
 
 it("reports error positions relative to the pasted text", () => {
-  const read = parseFile('Look:\n```json\n{\n  "v": 2;\n}\n```\n');
+  const read = parseJsonFile('Look:\n```json\n{\n  "v": 2;\n}\n```\n');
   expect(read).toMatchObject({
     problems: [{ problem: 'Invalid JSON at line 4, column 9: Expected a comma or }.' }],
   });

@@ -6,38 +6,38 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Result, Scenario } from './types';
-import { assemble } from './assemble';
-import { parseFile } from './document';
-import { inflateCapped } from './inflate';
-import { INFLATED_BYTES_MAX } from './limits';
-import { decodeLink, openLink } from './link';
-import { validate } from './schema';
-import type { Hostile } from './testing/hostile';
-import { HOSTILE, bomb } from './testing/hostile';
-import { runsOf, timeoutOf } from './testing/scenarios';
-import { toy } from './testing/toy';
+import { buildRunSpec } from './assemble';
+import { parseJsonFile } from './document';
+import { inflateWithLimit } from './inflate';
+import { MAX_INFLATED_BYTES } from './limits';
+import { decodeLink, validateDecodedLink } from './link';
+import { validateScenario } from './schema';
+import type { MaliciousInput } from './testing/hostile';
+import { MALICIOUS_INPUT_CLASSES, createDeflateBomb } from './testing/hostile';
+import { getPropertyTestRuns, getPropertyTestTimeoutMs } from './testing/scenarios';
+import { fullStubAlgorithm } from './testing/toy';
 
-const INPUTS = runsOf(1_000);
-const PER_CLASS = Math.ceil(INPUTS / HOSTILE.length);
+const INPUTS = getPropertyTestRuns(1_000);
+const PER_CLASS = Math.ceil(INPUTS / MALICIOUS_INPUT_CLASSES.length);
 
 const prototypeKeys = Reflect.ownKeys(Object.prototype);
 const arrayKeys = Reflect.ownKeys(Array.prototype);
 
-function opened({ as, text }: Hostile): Result<Scenario> {
+function openInput({ as, text }: MaliciousInput): Result<Scenario> {
   if (as === 'link') {
     const decoded = decodeLink(text, ['toy']);
     if (!decoded.ok) return decoded;
-    const content = openLink(decoded.value, toy);
+    const content = validateDecodedLink(decoded.value, fullStubAlgorithm);
     return content.ok ? { ok: true, value: content.value.scenario } : content;
   }
-  const document = parseFile(text);
-  return document.ok ? validate(document.value, toy, 'file') : document;
+  const document = parseJsonFile(text);
+  return document.ok ? validateScenario(document.value, fullStubAlgorithm, 'file') : document;
 }
 
-function checkAnswer(result: Result<Scenario>): void {
+function checkResult(result: Result<Scenario>): void {
   if (result.ok) {
-    expect(validate(result.value, toy, 'link')).toStrictEqual({ ok: true, value: result.value });
-    expect(() => assemble(result.value, toy)).not.toThrow();
+    expect(validateScenario(result.value, fullStubAlgorithm, 'link')).toStrictEqual({ ok: true, value: result.value });
+    expect(() => buildRunSpec(result.value, fullStubAlgorithm)).not.toThrow();
     return;
   }
   expect(result.problems.length).toBeGreaterThan(0);
@@ -56,13 +56,13 @@ afterEach(() => {
   expect(Reflect.ownKeys(Array.prototype)).toEqual(arrayKeys);
 });
 
-describe(`malicious input, ${PER_CLASS} per class`, { timeout: timeoutOf(PER_CLASS) }, () => {
-  it.each(HOSTILE.map((one, index) => ({ ...one, index })))('$name', (one) => {
+describe(`malicious input, ${PER_CLASS} per class`, { timeout: getPropertyTestTimeoutMs(PER_CLASS) }, () => {
+  it.each(MALICIOUS_INPUT_CLASSES.map((one, index) => ({ ...one, index })))('$name', (one) => {
     fc.assert(
       fc.property(one.inputs, (input) => {
-        const result = opened(input);
+        const result = openInput(input);
         if (one.refused) expect(result.ok).toBe(false);
-        checkAnswer(result);
+        checkResult(result);
       }),
       { seed: 100 + one.index, numRuns: PER_CLASS, markInterruptAsFailure: true },
     );
@@ -70,30 +70,30 @@ describe(`malicious input, ${PER_CLASS} per class`, { timeout: timeoutOf(PER_CLA
 
   it("the mixed classes generate both valid and invalid inputs", () => {
     for (const name of ['wrong types', 'odd numbers', 'odd texts', 'text cut and pasted wrongly']) {
-      const inputs = HOSTILE.find((one) => one.name === name)?.inputs;
+      const inputs = MALICIOUS_INPUT_CLASSES.find((one) => one.name === name)?.inputs;
       if (inputs === undefined) throw new Error(`No class ${name}`);
-      const results = fc.sample(inputs, { seed: 1, numRuns: 60 }).map((input) => opened(input).ok);
+      const results = fc.sample(inputs, { seed: 1, numRuns: 60 }).map((input) => openInput(input).ok);
       expect(new Set(results).size, name).toBe(2);
     }
   });
 });
 
-describe("inflateWithLimit", { timeout: timeoutOf(0) }, () => {
+describe("inflateWithLimit", { timeout: getPropertyTestTimeoutMs(0) }, () => {
   it.each([1, 64, 256])("stops a %i MiB decompression bomb shortly after the limit", (mebibytes) => {
-    const result = inflateCapped(bomb(mebibytes), INFLATED_BYTES_MAX);
+    const result = inflateWithLimit(createDeflateBomb(mebibytes), MAX_INFLATED_BYTES);
     expect(result).toMatchObject({ ok: false, why: 'tooLarge' });
     // One 64-byte chunk can exceed the limit by at most 66 KB.
-    expect(result.ok ? 0 : result.bytesSeen).toBeLessThan(INFLATED_BYTES_MAX + 68_000);
+    expect(result.ok ? 0 : result.bytesSeen).toBeLessThan(MAX_INFLATED_BYTES + 68_000);
   });
 
   it("accepts output of exactly the limit and rejects one byte more", () => {
-    const packed = bomb(1);
-    expect(inflateCapped(packed, 1 << 20)).toMatchObject({ ok: true });
-    expect(inflateCapped(packed, (1 << 20) - 1)).toMatchObject({ ok: false, why: 'tooLarge' });
+    const packed = createDeflateBomb(1);
+    expect(inflateWithLimit(packed, 1 << 20)).toMatchObject({ ok: true });
+    expect(inflateWithLimit(packed, (1 << 20) - 1)).toMatchObject({ ok: false, why: 'tooLarge' });
   });
 
   it("reports empty or truncated input as broken", () => {
-    expect(inflateCapped(new Uint8Array(0), 100)).toMatchObject({ ok: false, why: 'broken' });
-    expect(inflateCapped(bomb(1).slice(0, 500), 1 << 20)).toMatchObject({ why: 'broken' });
+    expect(inflateWithLimit(new Uint8Array(0), 100)).toMatchObject({ ok: false, why: 'broken' });
+    expect(inflateWithLimit(createDeflateBomb(1).slice(0, 500), 1 << 20)).toMatchObject({ why: 'broken' });
   });
 });

@@ -6,18 +6,18 @@
 import { Inflate } from 'fflate';
 
 /** Deflate expands data at most 1,032-fold, so one input chunk yields at most 66 KB. */
-const FEED_BYTES = 64;
+const CHUNK_BYTES = 64;
 
 /**
  * The decompressed bytes, or an error: `tooLarge` if the limit is exceeded, `broken` if the data is
  * corrupted or truncated.
  */
-export type Inflated =
+export type InflateResult =
   | { readonly ok: true; readonly bytes: Uint8Array }
   | { readonly ok: false; readonly why: 'tooLarge' | 'broken'; readonly bytesSeen: number };
 
 /** Decompresses raw deflate data into at most `bytesMax` bytes. Never throws on invalid input. */
-export function inflateCapped(packed: Uint8Array, bytesMax: number): Inflated {
+export function inflateWithLimit(packed: Uint8Array, bytesMax: number): InflateResult {
   const pieces: Uint8Array[] = [];
   let total = 0;
   const stream = new Inflate((piece) => {
@@ -25,8 +25,8 @@ export function inflateCapped(packed: Uint8Array, bytesMax: number): Inflated {
     if (total <= bytesMax) pieces.push(piece);
   });
   try {
-    for (let at = 0; at < packed.length; at += FEED_BYTES) {
-      const end = Math.min(at + FEED_BYTES, packed.length);
+    for (let at = 0; at < packed.length; at += CHUNK_BYTES) {
+      const end = Math.min(at + CHUNK_BYTES, packed.length);
       stream.push(packed.slice(at, end), end === packed.length);
       if (total > bytesMax) return { ok: false, why: 'tooLarge', bytesSeen: total };
     }

@@ -3,20 +3,20 @@
  * are allowed to contain them.
  */
 import type * as z from 'zod/mini';
-import type { Field } from './field';
+import type { FieldSchema } from './field';
 import type { Problem, Result } from './types';
-import type { PathStep } from './problems';
-import { PROBLEMS_MAX } from './limits';
-import { askNearest } from './nearest';
-import { problemAt, quote, refuse } from './problems';
+import type { PathSegment } from './problems';
+import { MAX_REPORTED_PROBLEMS } from './limits';
+import { formatDidYouMeanHint } from './nearest';
+import { createProblem, quoteValue, failWithProblems } from './problems';
 
 /** Schema violations, with unknown keys listed separately. */
-export interface ShapeProblems {
+export interface SchemaProblems {
   readonly problems: readonly Problem[];
   readonly unknownKeys: readonly Problem[];
 }
 
-const EXPECTED: { readonly [type: string]: string } = {
+const TYPE_LABELS: { readonly [type: string]: string } = {
   object: 'an object',
   record: 'an object',
   array: 'a list',
@@ -24,9 +24,9 @@ const EXPECTED: { readonly [type: string]: string } = {
 };
 
 /** Hint for an unknown key that resembles no valid key. */
-const NOTHING_NEAR = 'Check the spelling, or remove the key.';
+const UNKNOWN_KEY_HINT = 'Check the spelling, or remove the key.';
 
-function wordsOf(issue: z.core.$ZodIssue): { readonly problem: string; readonly hint: string } {
+function describeIssue(issue: z.core.$ZodIssue): { readonly problem: string; readonly hint: string } {
   if (issue.code === 'custom') {
     const hint: unknown = issue.params?.['hint'];
     return { problem: issue.message, hint: typeof hint === 'string' ? hint : '' };
@@ -39,16 +39,16 @@ function wordsOf(issue: z.core.$ZodIssue): { readonly problem: string; readonly 
     };
   }
   if (issue.code === 'invalid_type') {
-    const wanted = EXPECTED[issue.expected] ?? 'a different type of value';
+    const wanted = TYPE_LABELS[issue.expected] ?? 'a different type of value';
     return {
-      problem: `Expected ${wanted}, but found ${quote(issue.input)}.`,
+      problem: `Expected ${wanted}, but found ${quoteValue(issue.input)}.`,
       hint: `Replace the value with ${wanted}.`,
     };
   }
   if (issue.code === 'invalid_value') {
-    const wanted = issue.values.map((value) => quote(value)).join(' or ');
+    const wanted = issue.values.map((value) => quoteValue(value)).join(' or ');
     return {
-      problem: `Expected ${wanted}, but found ${quote(issue.input)}.`,
+      problem: `Expected ${wanted}, but found ${quoteValue(issue.input)}.`,
       hint: 'Correct the value.',
     };
   }
@@ -58,42 +58,42 @@ function wordsOf(issue: z.core.$ZodIssue): { readonly problem: string; readonly 
   };
 }
 
-function pathOf(path: readonly PropertyKey[]): PathStep[] {
+function toProblemPath(path: readonly PropertyKey[]): PathSegment[] {
   return path.map((step) => (typeof step === 'number' ? step : String(step)));
 }
 
 /** Converts the zod issues of one parse to problems. Both lists are capped at the problem limit. */
-export function shapeProblems(issues: readonly z.core.$ZodIssue[]): ShapeProblems {
+export function convertZodIssues(issues: readonly z.core.$ZodIssue[]): SchemaProblems {
   const problems: Problem[] = [];
   const unknownKeys: Problem[] = [];
   for (const issue of issues) {
-    const path = pathOf(issue.path);
+    const path = toProblemPath(issue.path);
     if (issue.code === 'unrecognized_keys') {
-      for (const key of issue.keys.slice(0, PROBLEMS_MAX)) {
-        const hint = askNearest(key, issue.message.split(' '), '') || NOTHING_NEAR;
-        unknownKeys.push(problemAt([...path, key], `Unknown key ${quote(key)}.`, hint));
+      for (const key of issue.keys.slice(0, MAX_REPORTED_PROBLEMS)) {
+        const hint = formatDidYouMeanHint(key, issue.message.split(' '), '') || UNKNOWN_KEY_HINT;
+        unknownKeys.push(createProblem([...path, key], `Unknown key ${quoteValue(key)}.`, hint));
       }
     } else if (issue.code === 'invalid_key') {
       // The key is already the last step of the path.
       for (const inner of issue.issues) {
-        const { problem, hint } = wordsOf(inner);
-        problems.push(problemAt(path, problem, hint));
+        const { problem, hint } = describeIssue(inner);
+        problems.push(createProblem(path, problem, hint));
       }
     } else {
-      const { problem, hint } = wordsOf(issue);
-      problems.push(problemAt(path, problem, hint));
+      const { problem, hint } = describeIssue(issue);
+      problems.push(createProblem(path, problem, hint));
     }
-    if (problems.length >= PROBLEMS_MAX) break;
+    if (problems.length >= MAX_REPORTED_PROBLEMS) break;
   }
-  return { problems, unknownKeys: unknownKeys.slice(0, PROBLEMS_MAX) };
+  return { problems, unknownKeys: unknownKeys.slice(0, MAX_REPORTED_PROBLEMS) };
 }
 
 /**
  * In `link` mode, unknown keys are errors. In `file` mode, they are dropped and listed as notes.
  */
-export type Mode = 'file' | 'link';
+export type ValidationMode = 'file' | 'link';
 
-function parse<T>(schema: Field<T>, document: unknown): z.core.util.SafeParseResult<T> {
+function parse<T>(schema: FieldSchema<T>, document: unknown): z.core.util.SafeParseResult<T> {
   return schema.safeParse(document, { reportInput: true });
 }
 
@@ -101,20 +101,20 @@ function parse<T>(schema: Field<T>, document: unknown): z.core.util.SafeParseRes
  * Parses a document with the strict schema. In `file` mode, if unknown keys are the only problem,
  * parses it with the loose schema and returns those keys as notes.
  */
-export function readShape<T>(
-  strict: Field<T>,
-  loose: Field<T>,
+export function parseWithSchema<T>(
+  strict: FieldSchema<T>,
+  loose: FieldSchema<T>,
   document: unknown,
-  mode: Mode,
+  mode: ValidationMode,
 ): Result<T> {
   const read = parse(strict, document);
   if (read.success) return { ok: true, value: read.data };
-  const { problems, unknownKeys } = shapeProblems(read.error.issues);
-  if (mode === 'link') return refuse([...problems, ...unknownKeys]);
+  const { problems, unknownKeys } = convertZodIssues(read.error.issues);
+  if (mode === 'link') return failWithProblems([...problems, ...unknownKeys]);
   // Include likely typos, because a missing key may just be misspelled.
-  const slips = unknownKeys.filter(({ hint }) => hint !== NOTHING_NEAR);
-  if (problems.length > 0) return refuse([...problems, ...slips]);
-  const again = parse(loose, document);
-  if (again.success) return { ok: true, value: again.data, notes: unknownKeys };
-  return refuse(shapeProblems(again.error.issues).problems);
+  const likelyTypos = unknownKeys.filter(({ hint }) => hint !== UNKNOWN_KEY_HINT);
+  if (problems.length > 0) return failWithProblems([...problems, ...likelyTypos]);
+  const looseResult = parse(loose, document);
+  if (looseResult.success) return { ok: true, value: looseResult.data, notes: unknownKeys };
+  return failWithProblems(convertZodIssues(looseResult.error.issues).problems);
 }

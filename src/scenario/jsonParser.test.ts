@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseJsonText } from './jsonParser';
-import { runsOf, timeoutOf } from './testing/scenarios';
+import { getPropertyTestRuns, getPropertyTestTimeoutMs } from './testing/scenarios';
 
-const RUNS = { seed: 3, numRuns: runsOf(1000), markInterruptAsFailure: true };
+const RUNS = { seed: 3, numRuns: getPropertyTestRuns(1000), markInterruptAsFailure: true };
 
 function parses(text: string): boolean {
   try {
@@ -20,7 +20,7 @@ function findProblem(text: string) {
   return result.ok ? null : result.problems[0];
 }
 
-describe('parseJsonText', { timeout: timeoutOf(RUNS.numRuns) }, () => {
+describe('parseJsonText', { timeout: getPropertyTestTimeoutMs(RUNS.numRuns) }, () => {
   it('returns the same value as JSON.parse', () => {
     fc.assert(
       fc.property(fc.json({ maxDepth: 6 }), fc.constantFrom(0, 1, 2), (text, indent) => {

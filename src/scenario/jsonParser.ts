@@ -6,9 +6,9 @@ import { createScanner, visit } from 'jsonc-parser';
 import type { Json } from '../engine/protocol';
 import { describeSyntaxError, LEADING_ZERO } from './jsonSyntaxErrors';
 import type { ExpectedToken, JsonSyntaxError } from './jsonSyntaxErrors';
-import { DEPTH_MAX, FORBIDDEN_KEYS, LIST_ITEMS_MAX, OBJECT_KEYS_MAX } from './limits';
-import { pathText, problemAt, quote, refuse } from './problems';
-import type { PathStep } from './problems';
+import { MAX_JSON_DEPTH, PROTOTYPE_POLLUTION_KEYS, MAX_LIST_ITEMS, MAX_OBJECT_KEYS } from './limits';
+import { formatJsonPath, createProblem, quoteValue, failWithProblems } from './problems';
+import type { PathSegment } from './problems';
 import type { Problem, Result } from './types';
 
 /** Spaces that come along when text is copied from a web page or an email. */
@@ -28,7 +28,7 @@ class ParseFailure extends Error {
 /** An array or object whose closing bracket has not been read yet. */
 interface OpenContainer {
   readonly value: Json[] | Record<string, Json>;
-  readonly path: readonly PathStep[];
+  readonly path: readonly PathSegment[];
   keyCount: number;
 }
 
@@ -46,7 +46,7 @@ function buildValue(text: string, isLenient: boolean): Json {
 
   function failSyntax({ offset, message, hint }: JsonSyntaxError): never {
     const position = formatPosition(text, offset);
-    throw new ParseFailure(problemAt('', `Invalid JSON at ${position}: ${message}`, hint));
+    throw new ParseFailure(createProblem('', `Invalid JSON at ${position}: ${message}`, hint));
   }
 
   function failAtToken(offset: number): never {
@@ -55,9 +55,9 @@ function buildValue(text: string, isLenient: boolean): Json {
     failSyntax(describeSyntaxError(text, offset, { expected, container, isLenient }));
   }
 
-  function reject(offset: number, path: readonly PathStep[], message: string, hint: string): never {
+  function reject(offset: number, path: readonly PathSegment[], message: string, hint: string): never {
     const position = formatPosition(text, offset);
-    throw new ParseFailure(problemAt(pathText(path), `${message} (${position})`, hint));
+    throw new ParseFailure(createProblem(formatJsonPath(path), `${message} (${position})`, hint));
   }
 
   function addValue(value: Json): void {
@@ -66,12 +66,12 @@ function buildValue(text: string, isLenient: boolean): Json {
     expected = 'separator';
   }
 
-  function open(value: OpenContainer['value'], offset: number, path: readonly PathStep[]): void {
-    if (parents.length === DEPTH_MAX) {
+  function open(value: OpenContainer['value'], offset: number, path: readonly PathSegment[]): void {
+    if (parents.length === MAX_JSON_DEPTH) {
       reject(
         offset,
         path,
-        `The data is nested more than ${DEPTH_MAX} levels deep.`,
+        `The data is nested more than ${MAX_JSON_DEPTH} levels deep.`,
         'Reduce the nesting.',
       );
     }
@@ -99,22 +99,22 @@ function buildValue(text: string, isLenient: boolean): Json {
     if (Object.hasOwn(value, key)) {
       reject(end, [...path, key], 'Duplicate key.', 'Remove one of the two occurrences.');
     }
-    if (FORBIDDEN_KEYS.includes(key)) {
-      reject(end, [...path, key], `The key ${quote(key)} is not allowed.`, 'Remove this key.');
+    if (PROTOTYPE_POLLUTION_KEYS.includes(key)) {
+      reject(end, [...path, key], `The key ${quoteValue(key)} is not allowed.`, 'Remove this key.');
     }
-    if (++current.keyCount > OBJECT_KEYS_MAX) {
-      reject(end, path, `The object has more than ${OBJECT_KEYS_MAX} keys.`, 'Remove some keys.');
+    if (++current.keyCount > MAX_OBJECT_KEYS) {
+      reject(end, path, `The object has more than ${MAX_OBJECT_KEYS} keys.`, 'Remove some keys.');
     }
     expected = 'colon';
   }
 
   function readSeparator(separator: string, offset: number): void {
     const { value, path } = current;
-    if (Array.isArray(value) && value.length === LIST_ITEMS_MAX) {
+    if (Array.isArray(value) && value.length === MAX_LIST_ITEMS) {
       reject(
         offset + 1,
         path,
-        `The list has more than ${LIST_ITEMS_MAX} items.`,
+        `The list has more than ${MAX_LIST_ITEMS} items.`,
         'Shorten the list.',
       );
     }
@@ -149,7 +149,7 @@ export function parseJsonText(text: string, { isLenient = false } = {}): Result<
   try {
     return { ok: true, value: buildValue(text, isLenient) };
   } catch (error) {
-    if (error instanceof ParseFailure) return refuse([error.problem]);
+    if (error instanceof ParseFailure) return failWithProblems([error.problem]);
     throw error;
   }
 }

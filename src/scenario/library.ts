@@ -3,16 +3,16 @@
  * them requires loading the algorithms, so the functions are asynchronous.
  */
 import type { Algorithm, Preset } from '../engine/protocol';
-import type { Level, Question } from './questions';
-import { levelOf, questionOf } from './questions';
+import type { DifficultyLevel, ScenarioTopic } from './questions';
+import { getScenarioDifficulty, getScenarioTopic } from './questions';
 import type { Result, Scenario } from './types';
-import { loadAlgorithm, registry } from '../algorithms/registry';
-import { loadWorkload, workloads } from '../workloads/registry';
+import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
+import { loadWorkload, workloadRegistry } from '../workloads/registry';
 import type { WorkloadEntry } from '../workloads/registry';
-import { loadWithWorkload } from './withWorkload';
-import { examplesOf, wordsWithExamples } from './examples';
-import { pointOf } from './points';
-import { algorithmOf, validate } from './schema';
+import { loadAlgorithmWithWorkload } from './withWorkload';
+import { getAlgorithmPresets, getTextsWithPresets } from './examples';
+import { getPresetHighlightField } from './points';
+import { parseAlgorithmId, validateScenario } from './schema';
 
 /** A built-in scenario as listed in the library. */
 export interface LibraryEntry {
@@ -25,51 +25,51 @@ export interface LibraryEntry {
   /** The caption of the scenario's highlight. Empty if it has none. */
   readonly point: string;
   /** The topic and difficulty under which the scenario is listed. */
-  readonly question: Question;
-  readonly level: Level;
+  readonly question: ScenarioTopic;
+  readonly level: DifficultyLevel;
   /** Validates the scenario and returns it with its algorithm. */
   load(): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }>;
 }
 
-function opened(
+function loadPreset(
   { id, scenario: example }: Preset,
   owner: string,
   algorithm: Algorithm,
 ): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }> {
-  const document = { ...(example as object), ...pointOf(owner, id) };
+  const document = { ...(example as object), ...getPresetHighlightField(owner, id) };
   // Use the strict `link` mode: built-in scenarios must not contain unknown keys.
-  const scenario = validate(document, algorithm, 'link');
+  const scenario = validateScenario(document, algorithm, 'link');
   if (!scenario.ok) return scenario;
   return { ok: true, value: { scenario: scenario.value, algorithm } };
 }
 
-function entryOf(owner: string, preset: Preset, algorithm: Algorithm): LibraryEntry {
+function createEntry(owner: string, preset: Preset, algorithm: Algorithm): LibraryEntry {
   // Skip validation: a test loads every preset, and validating them all here would cause a
   // noticeable delay.
   const scenario = preset.scenario as unknown as Scenario;
-  const words = wordsWithExamples(algorithm);
+  const texts = getTextsWithPresets(algorithm);
   return {
     id: `${owner}/${preset.id}`,
     algorithm: algorithm.id,
-    title: words[preset.title] ?? preset.title,
-    watch: words[preset.watch] ?? preset.watch,
-    point: pointOf(owner, preset.id).point?.say ?? '',
-    question: questionOf(scenario),
-    level: levelOf(scenario),
-    load: () => opened(preset, owner, algorithm),
+    title: texts[preset.title] ?? preset.title,
+    watch: texts[preset.watch] ?? preset.watch,
+    point: getPresetHighlightField(owner, preset.id).point?.say ?? '',
+    question: getScenarioTopic(scenario),
+    level: getScenarioDifficulty(scenario),
+    load: () => loadPreset(preset, owner, algorithm),
   };
 }
 
 /** Returns an algorithm's built-in scenarios in declaration order. */
-export function libraryOf(algorithm: Algorithm): readonly LibraryEntry[] {
-  return examplesOf(algorithm).map((preset) => entryOf(algorithm.id, preset, algorithm));
+export function getAlgorithmLibraryEntries(algorithm: Algorithm): readonly LibraryEntry[] {
+  return getAlgorithmPresets(algorithm).map((preset) => createEntry(algorithm.id, preset, algorithm));
 }
 
 /**
  * A workload's built-in scenarios. `algorithm` has the workload attached and supplies the scenario
  * texts.
  */
-export interface WorkloadShelf {
+export interface WorkloadCatalog {
   readonly kind: string;
   readonly name: string;
   readonly idea: string;
@@ -77,37 +77,37 @@ export interface WorkloadShelf {
   readonly entries: readonly LibraryEntry[];
 }
 
-async function shelfOf({ kind, name }: WorkloadEntry): Promise<WorkloadShelf> {
+async function loadWorkloadCatalog({ kind, name }: WorkloadEntry): Promise<WorkloadCatalog> {
   const { idea, presets } = await loadWorkload(kind);
   const entries: LibraryEntry[] = [];
   let first: Algorithm | null = null;
   for (const preset of presets) {
-    const id = algorithmOf(preset.scenario);
-    const algorithm = id.ok ? await loadWithWorkload(id.value, kind) : null;
+    const id = parseAlgorithmId(preset.scenario);
+    const algorithm = id.ok ? await loadAlgorithmWithWorkload(id.value, kind) : null;
     if (algorithm === null)
       throw new Error(`The scenario ${kind}/${preset.id} does not specify a known algorithm`);
     first ??= algorithm;
-    entries.push(entryOf(kind, preset, algorithm));
+    entries.push(createEntry(kind, preset, algorithm));
   }
   if (first === null) throw new Error(`The workload ${kind} has no scenarios`);
   return { kind, name, idea, algorithm: first, entries };
 }
 
 /** Loads the built-in scenarios of every workload, in registry order. */
-export function workloadShelves(): Promise<readonly WorkloadShelf[]> {
-  return Promise.all(workloads.map(shelfOf));
+export function loadWorkloadCatalogs(): Promise<readonly WorkloadCatalog[]> {
+  return Promise.all(workloadRegistry.map(loadWorkloadCatalog));
 }
 
 /**
  * Loads all built-in scenarios in registry order: first those of the algorithms, then those of the
  * workloads.
  */
-export async function library(): Promise<readonly LibraryEntry[]> {
-  const loads = await Promise.all(registry.map((line) => line.load()));
-  const shelves = await workloadShelves();
+export async function loadScenarioLibrary(): Promise<readonly LibraryEntry[]> {
+  const loads = await Promise.all(algorithmRegistry.map((registryEntry) => registryEntry.load()));
+  const catalogs = await loadWorkloadCatalogs();
   return [
-    ...loads.flatMap(({ algorithm }) => libraryOf(algorithm)),
-    ...shelves.flatMap(({ entries }) => entries),
+    ...loads.flatMap(({ algorithm }) => getAlgorithmLibraryEntries(algorithm)),
+    ...catalogs.flatMap(({ entries }) => entries),
   ];
 }
 
@@ -115,19 +115,19 @@ export async function library(): Promise<readonly LibraryEntry[]> {
  * Loads the scenarios of a single algorithm or workload. Returns an empty list for an unknown
  * `owner`.
  */
-async function entriesOf(owner: string): Promise<readonly LibraryEntry[]> {
+async function loadOwnerEntries(owner: string): Promise<readonly LibraryEntry[]> {
   const algorithm = await loadAlgorithm(owner);
-  if (algorithm !== null) return libraryOf(algorithm);
-  const shelf = workloads.find(({ kind }) => kind === owner);
-  return shelf === undefined ? [] : (await shelfOf(shelf)).entries;
+  if (algorithm !== null) return getAlgorithmLibraryEntries(algorithm);
+  const workloadEntry = workloadRegistry.find(({ kind }) => kind === owner);
+  return workloadEntry === undefined ? [] : (await loadWorkloadCatalog(workloadEntry)).entries;
 }
 
 /**
  * Finds a built-in scenario by ID without loading the entire library. Returns null if there is
  * none.
  */
-export async function findEntry(id: string): Promise<LibraryEntry | null> {
-  const entries = await entriesOf(id.slice(0, Math.max(0, id.indexOf('/'))));
+export async function findLibraryEntry(id: string): Promise<LibraryEntry | null> {
+  const entries = await loadOwnerEntries(id.slice(0, Math.max(0, id.indexOf('/'))));
   return entries.find((entry) => entry.id === id) ?? null;
 }
 
@@ -135,7 +135,7 @@ export async function findEntry(id: string): Promise<LibraryEntry | null> {
  * Serializes the fields that determine a run. The scenario must be validated, so that its keys are
  * in canonical order.
  */
-function runText(scenario: Scenario): string {
+function serializeRun(scenario: Scenario): string {
   const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
   const { view: _view, point: _point, ...run } = rest;
   return JSON.stringify(run);
@@ -145,15 +145,15 @@ function runText(scenario: Scenario): string {
  * Finds the built-in scenario that produces the same run as `scenario`. Returns null if there is
  * none.
  */
-export async function entryLike(scenario: Scenario): Promise<LibraryEntry | null> {
+export async function findEquivalentLibraryEntry(scenario: Scenario): Promise<LibraryEntry | null> {
   const { algorithm, workload, seed } = scenario;
   const owners = workload === undefined ? [algorithm] : [algorithm, workload.kind];
   for (const owner of owners) {
-    for (const entry of await entriesOf(owner)) {
+    for (const entry of await loadOwnerEntries(owner)) {
       const read = entry.load();
       if (!read.ok || read.value.scenario.seed !== seed) continue;
-      const own = validate(scenario, read.value.algorithm, 'link');
-      if (own.ok && runText(own.value) === runText(read.value.scenario)) return entry;
+      const own = validateScenario(scenario, read.value.algorithm, 'link');
+      if (own.ok && serializeRun(own.value) === serializeRun(read.value.scenario)) return entry;
     }
   }
   return null;

@@ -4,59 +4,59 @@
  */
 
 /** Maximum length of a generated link fragment, in characters, including `#s=`. */
-export const LINK_CHARACTERS_MAX = 8_000;
+export const MAX_ENCODED_LINK_LENGTH = 8_000;
 /** Longer links still work, but the user is advised to share a file instead. */
-export const LINK_CHARACTERS_EASY = 2_000;
+export const RECOMMENDED_MAX_LINK_LENGTH = 2_000;
 /** Maximum length of a fragment that is opened, in characters. */
-export const FRAGMENT_CHARACTERS_MAX = 32_768;
+export const MAX_ACCEPTED_FRAGMENT_LENGTH = 32_768;
 /** Maximum decompressed size of a link. Enforced during decompression. */
-export const INFLATED_BYTES_MAX = 256 * 1024;
+export const MAX_INFLATED_BYTES = 256 * 1024;
 /** Maximum size of a scenario file, in UTF-8 bytes. */
-export const FILE_BYTES_MAX = 2 * 1024 * 1024;
+export const MAX_FILE_BYTES = 2 * 1024 * 1024;
 /** Maximum nesting depth of objects and lists. */
-export const DEPTH_MAX = 16;
-export const LIST_ITEMS_MAX = 10_000;
+export const MAX_JSON_DEPTH = 16;
+export const MAX_LIST_ITEMS = 10_000;
 /** Large enough for the 2,450 directed links between 50 nodes. */
-export const OBJECT_KEYS_MAX = 5_000;
+export const MAX_OBJECT_KEYS = 5_000;
 
-export const NODES_MAX = 50;
-export const COMMANDS_MAX = 10_000;
+export const MAX_NODES = 50;
+export const MAX_COMMANDS = 10_000;
 /** Maximum length of a target list. Leaves room for every node and role, with some duplicates. */
-export const TARGETS_MAX = 100;
-export const LOG_ENTRIES_MAX = 10_000;
+export const MAX_COMMAND_TARGETS = 100;
+export const MAX_INITIAL_LOG_ENTRIES = 10_000;
 /** Upper bound for terms, attempts, priorities and similar integers in a document. */
-export const ORDINAL_MAX = 1_000_000;
-export const CLUSTERS_MAX = 3;
+export const MAX_DOCUMENT_INTEGER = 1_000_000;
+export const MAX_COMPARED_CLUSTERS = 3;
 /** Maximum length of a scenario's `watch` list. */
-export const WATCH_MAX = 50;
+export const MAX_WATCH_ENTRIES = 50;
 
 /** Maximum text lengths. A label is any text displayed on a single line. */
-export const LABEL_POINTS_MAX = 80;
-export const SENTENCE_POINTS_MAX = 400;
-export const ABOUT_POINTS_MAX = 2_000;
-export const NOTES_POINTS_MAX = 10_000;
+export const MAX_LABEL_CODE_POINTS = 80;
+export const MAX_SENTENCE_CODE_POINTS = 400;
+export const MAX_ABOUT_CODE_POINTS = 2_000;
+export const MAX_NOTES_CODE_POINTS = 10_000;
 /** A node ID must fit inside the node's drawing. */
-export const NODE_ID_CHARACTERS_MAX = 16;
+export const MAX_NODE_ID_LENGTH = 16;
 
 /** The smallest nonzero time: one microsecond. */
-export const TIME_MS_MIN = 0.001;
+export const MIN_TIME_MS = 0.001;
 /** The maximum time or duration: four hours. */
-export const TIME_MS_MAX = 4 * 60 * 60 * 1000;
+export const MAX_TIME_MS = 4 * 60 * 60 * 1000;
 /** Maximum clock drift in either direction, in parts per million. */
-export const CLOCK_PPM_MAX = 500_000;
+export const MAX_CLOCK_DRIFT_PPM = 500_000;
 /** The kernel stops a run that exceeds either of these event counts. */
-export const INSTANT_EVENTS_MAX = 10_000;
-export const RUN_EVENTS_MAX = 5_000_000;
+export const MAX_EVENTS_PER_TIMESTAMP = 10_000;
+export const MAX_EVENTS_PER_RUN = 5_000_000;
 /** The largest per-link message number that a command may refer to. */
-export const MESSAGES_MAX = 100_000_000;
+export const MAX_MESSAGE_NUMBER = 100_000_000;
 /** Playback speed limits, in virtual ms per wall-clock second. */
-export const PACE_MIN = 0.001;
-export const PACE_MAX = 1_000_000;
+export const MIN_PLAYBACK_SPEED = 0.001;
+export const MAX_PLAYBACK_SPEED = 1_000_000;
 
 /** Keys that are always rejected because they could reach an object's prototype. */
-export const FORBIDDEN_KEYS: readonly string[] = ['__proto__', 'constructor', 'prototype'];
+export const PROTOTYPE_POLLUTION_KEYS: readonly string[] = ['__proto__', 'constructor', 'prototype'];
 
 /** Maximum number of validation problems reported at once. */
-export const PROBLEMS_MAX = 20;
+export const MAX_REPORTED_PROBLEMS = 20;
 /** Maximum combined length of a problem's path, message and hint, in characters. */
-export const PROBLEM_CHARACTERS_MAX = 300;
+export const MAX_PROBLEM_LENGTH = 300;

@@ -6,46 +6,46 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LinkContent, Result, Scenario } from './types';
-import { LINK_PREFIX, decodeLink, encodeLink, openLink } from './link';
-import { linkContents, runsOf, timeoutOf } from './testing/scenarios';
-import { toy } from './testing/toy';
+import { SHARE_LINK_PREFIX, decodeLink, encodeLink, validateDecodedLink } from './link';
+import { arbitraryLinkContent, getPropertyTestRuns, getPropertyTestTimeoutMs } from './testing/scenarios';
+import { fullStubAlgorithm } from './testing/toy';
 
 const KNOWN = ['toy', 'bare'];
 /** A small sample by default. The deep tests run 100,000 cases. */
-const RUNS = { seed: 2, numRuns: runsOf(200), markInterruptAsFailure: true };
+const RUNS = { seed: 2, numRuns: getPropertyTestRuns(200), markInterruptAsFailure: true };
 
 /** Encodes arbitrary data as a link, bypassing validation. */
-function linkOf(text: string | Uint8Array): string {
-  return LINK_PREFIX + deflateRawSync(text).toString('base64url');
+function createRawLink(text: string | Uint8Array): string {
+  return SHARE_LINK_PREFIX + deflateRawSync(text).toString('base64url');
 }
 
-function open(address: string): Result<LinkContent> {
-  const decoded = decodeLink(address, KNOWN);
-  return decoded.ok ? openLink(decoded.value, toy) : decoded;
+function open(url: string): Result<LinkContent> {
+  const decoded = decodeLink(url, KNOWN);
+  return decoded.ok ? validateDecodedLink(decoded.value, fullStubAlgorithm) : decoded;
 }
 
-function written(content: LinkContent): string {
+function encodeOrThrow(content: LinkContent): string {
   const link = encodeLink(content);
   if (!link.ok) throw new Error(JSON.stringify(link.problems));
   return link.value;
 }
 
 /** Returns the first problem of a URL that must fail to open. */
-function problemOf(address: string): string {
-  const opened = open(address);
+function getProblemText(url: string): string {
+  const opened = open(url);
   if (opened.ok) throw new Error('The link opened');
   const [first] = opened.problems;
   return `${first?.path}: ${first?.problem} ${first?.hint}`;
 }
 
 const SMALL: Scenario = { v: 2, algorithm: 'toy', nodes: 3 };
-const MADE = { engine: 1, algorithm: 3 };
-const FRAME = { scenario: SMALL, made: MADE };
+const VERSIONS = { engine: 1, algorithm: 3 };
+const CONTENT = { scenario: SMALL, made: VERSIONS };
 
-describe('round trip', { timeout: timeoutOf(RUNS.numRuns) }, () => {
+describe('round trip', { timeout: getPropertyTestTimeoutMs(RUNS.numRuns) }, () => {
   it("restores the content exactly and re-encodes it to the same link", () => {
     fc.assert(
-      fc.property(linkContents, (content) => {
+      fc.property(arbitraryLinkContent, (content) => {
         const link = encodeLink(content);
         // Skip random scenarios that are too long for a link. They are rejected, not truncated.
         fc.pre(link.ok);
@@ -66,7 +66,7 @@ describe('round trip', { timeout: timeoutOf(RUNS.numRuns) }, () => {
       network: { links: { 'n2>n1': { loss: 0 }, 'n1>n3': { loss: 1 }, 'n1>n2': {} }, loss: 0.5 },
       view: { seats: { n2: [0, 1], n1: [1, 0] } },
     };
-    const turned = {
+    const reordered = {
       view: { seats: { n1: [1, 0], n2: [0, 1] } },
       network: { loss: 0.5, links: { 'n1>n2': {}, 'n1>n3': { loss: 1 }, 'n2>n1': { loss: 0 } } },
       initial: { logs: { n1: [2], n3: [1] } },
@@ -76,25 +76,25 @@ describe('round trip', { timeout: timeoutOf(RUNS.numRuns) }, () => {
       algorithm: 'toy',
       v: 2,
     } as const;
-    expect(written({ scenario, made: MADE })).toBe(
-      written({ made: { algorithm: 3, engine: 1 }, scenario: turned }),
+    expect(encodeOrThrow({ scenario, made: VERSIONS })).toBe(
+      encodeOrThrow({ made: { algorithm: 3, engine: 1 }, scenario: reordered }),
     );
   });
 
   it("produces standard raw deflate of JSON", () => {
-    const link = written({ ...FRAME, at: { event: 812, hash: '0123456789abcdef'.repeat(2) } });
-    const packed = Buffer.from(link.slice(LINK_PREFIX.length), 'base64url');
+    const link = encodeOrThrow({ ...CONTENT, at: { event: 812, hash: '0123456789abcdef'.repeat(2) } });
+    const packed = Buffer.from(link.slice(SHARE_LINK_PREFIX.length), 'base64url');
     expect(JSON.parse(inflateRawSync(packed).toString('utf8'))).toEqual({
-      ...FRAME,
+      ...CONTENT,
       at: { event: 812, hash: '0123456789abcdef'.repeat(2) },
     });
   });
 
   it("opens a full URL surrounded by whitespace", () => {
-    const link = written(FRAME);
+    const link = encodeOrThrow(CONTENT);
     expect(open(`  https://example.org/some/folder/?x=1${link}\n`)).toEqual({
       ok: true,
-      value: FRAME,
+      value: CONTENT,
     });
   });
 });
@@ -108,34 +108,34 @@ describe('length', () => {
     }));
 
   it("fits ten nodes and twenty faults in under 1,000 characters", () => {
-    const link = written({ scenario: { ...SMALL, nodes: 10, commands: commands(20) }, made: MADE });
+    const link = encodeOrThrow({ scenario: { ...SMALL, nodes: 10, commands: commands(20) }, made: VERSIONS });
     expect(link.length).toBeLessThan(1000);
   });
 
   it("recommends a file above 2,000 characters", () => {
-    const link = encodeLink({ scenario: { ...SMALL, commands: commands(350) }, made: MADE });
+    const link = encodeLink({ scenario: { ...SMALL, commands: commands(350) }, made: VERSIONS });
     expect(link.ok && link.value.length).toBeGreaterThan(2000);
     expect(link.ok && link.notes?.[0]?.hint).toBe('Sharing a file is more reliable.');
-    expect(encodeLink(FRAME)).not.toHaveProperty('notes');
+    expect(encodeLink(CONTENT)).not.toHaveProperty('notes');
   });
 
   it("rejects links longer than 8,000 characters", () => {
-    const link = encodeLink({ scenario: { ...SMALL, commands: commands(2000) }, made: MADE });
+    const link = encodeLink({ scenario: { ...SMALL, commands: commands(2000) }, made: VERSIONS });
     expect(link).toMatchObject({ ok: false, problems: [{ hint: 'Save a file instead.' }] });
   });
 
   it("does not encode invalid content", () => {
     const scenario = { ...SMALL, nodes: 0 };
-    expect(encodeLink({ scenario, made: MADE })).toMatchObject({
+    expect(encodeLink({ scenario, made: VERSIONS })).toMatchObject({
       ok: false,
       problems: [{ path: 'nodes' }],
     });
-    expect(encodeLink({ ...FRAME, at: { event: 1, hash: 'x' } }).ok).toBe(false);
+    expect(encodeLink({ ...CONTENT, at: { event: 1, hash: 'x' } }).ok).toBe(false);
   });
 });
 
 describe("an invalid link", () => {
-  const link = written(FRAME);
+  const link = encodeOrThrow(CONTENT);
 
   it("is rejected when truncated at any length", () => {
     for (let end = 0; end < link.length; end++) {
@@ -144,75 +144,75 @@ describe("an invalid link", () => {
   });
 
   it("reports a URL without a scenario", () => {
-    for (const address of ['', '#', '#s=', '#x=abc', 'https://example.org/', 's=abc']) {
-      expect(problemOf(address)).toMatch(/^link: This URL does not contain a scenario\./);
+    for (const url of ['', '#', '#s=', '#x=abc', 'https://example.org/', 's=abc']) {
+      expect(getProblemText(url)).toMatch(/^link: This URL does not contain a scenario\./);
     }
   });
 
   it("reports the position of an invalid character", () => {
-    expect(problemOf(`${link.slice(0, 10)}!${link.slice(11)}`)).toMatch(
+    expect(getProblemText(`${link.slice(0, 10)}!${link.slice(11)}`)).toMatch(
       /^link: The link has an invalid character at position 11\. Copy the entire link again/,
     );
   });
 
   it("reports a fragment that exceeds the length limit", () => {
-    expect(problemOf(LINK_PREFIX + 'A'.repeat(32_768))).toMatch(
+    expect(getProblemText(SHARE_LINK_PREFIX + 'A'.repeat(32_768))).toMatch(
       /32771 characters long, but the limit is 32768/,
     );
   });
 
   it("reports corrupted data", () => {
-    expect(problemOf(`${LINK_PREFIX}AAAA`)).toMatch(/^link: The link is corrupted/);
-    expect(problemOf(`${LINK_PREFIX}____`)).toMatch(/^link: The link is corrupted/);
+    expect(getProblemText(`${SHARE_LINK_PREFIX}AAAA`)).toMatch(/^link: The link is corrupted/);
+    expect(getProblemText(`${SHARE_LINK_PREFIX}____`)).toMatch(/^link: The link is corrupted/);
   });
 
   it("stops a decompression bomb", () => {
     for (const size of [300_000, 1 << 20, 20 << 20]) {
-      const bomb = linkOf(Buffer.alloc(size, 0x20));
+      const bomb = createRawLink(Buffer.alloc(size, 0x20));
       expect(bomb.length).toBeLessThan(32_768);
-      expect(problemOf(bomb)).toMatch(
+      expect(getProblemText(bomb)).toMatch(
         /^link: The data in the link exceeds 256 KiB when decompressed\./,
       );
     }
   });
 
   it("reports invalid UTF-8", () => {
-    expect(problemOf(linkOf(Uint8Array.from([0x22, 0xff, 0x22])))).toMatch(
+    expect(getProblemText(createRawLink(Uint8Array.from([0x22, 0xff, 0x22])))).toMatch(
       /^link: The data in the link is not valid UTF-8 \(byte 2\)\./,
     );
   });
 
   it("reports invalid JSON", () => {
-    expect(problemOf(linkOf('{"scenario":'))).toMatch(/^link: Invalid JSON at line 1, column 13/);
-    expect(problemOf(linkOf('['.repeat(100_000)))).toMatch(
+    expect(getProblemText(createRawLink('{"scenario":'))).toMatch(/^link: Invalid JSON at line 1, column 13/);
+    expect(getProblemText(createRawLink('['.repeat(100_000)))).toMatch(
       /The data is nested more than 16 levels deep/,
     );
-    expect(problemOf(linkOf('{"made":1,"made":2}'))).toMatch(/^made: Duplicate key/);
-    expect(problemOf(linkOf('{"__proto__":{"a":1}}'))).toMatch(/"__proto__" is not allowed/);
+    expect(getProblemText(createRawLink('{"made":1,"made":2}'))).toMatch(/^made: Duplicate key/);
+    expect(getProblemText(createRawLink('{"__proto__":{"a":1}}'))).toMatch(/"__proto__" is not allowed/);
   });
 
   it("reports missing, unknown and invalid keys", () => {
-    const link = (value: unknown) => linkOf(JSON.stringify(value));
-    expect(problemOf(link(7))).toMatch(/^: Expected an object/);
-    expect(problemOf(link({ scenario: SMALL }))).toMatch(/^made: /);
-    expect(problemOf(link({ ...FRAME, at: { event: -1, hash: 'x' } }))).toMatch(/^at\.event: /);
-    expect(problemOf(link({ ...FRAME, more: 1 }))).toMatch(/^more: Unknown key "more"/);
-    expect(problemOf(link({ made: MADE }))).toMatch(/^scenario: A required key is missing/);
-    expect(problemOf(link({ made: MADE, scenario: {} }))).toMatch(
+    const link = (value: unknown) => createRawLink(JSON.stringify(value));
+    expect(getProblemText(link(7))).toMatch(/^: Expected an object/);
+    expect(getProblemText(link({ scenario: SMALL }))).toMatch(/^made: /);
+    expect(getProblemText(link({ ...CONTENT, at: { event: -1, hash: 'x' } }))).toMatch(/^at\.event: /);
+    expect(getProblemText(link({ ...CONTENT, more: 1 }))).toMatch(/^more: Unknown key "more"/);
+    expect(getProblemText(link({ made: VERSIONS }))).toMatch(/^scenario: A required key is missing/);
+    expect(getProblemText(link({ made: VERSIONS, scenario: {} }))).toMatch(
       /^algorithm: The scenario does not specify/,
     );
     const other = { ...SMALL, algorithm: 'paxos2' };
-    expect(problemOf(link({ made: MADE, scenario: other }))).toMatch(
+    expect(getProblemText(link({ made: VERSIONS, scenario: other }))).toMatch(
       /^algorithm: Unknown algorithm "paxos2"\. Use toy or bare\./,
     );
     const newer = { ...SMALL, v: 3 };
-    expect(problemOf(link({ made: MADE, scenario: newer }))).toMatch(/^v: .*newer.*Reload/);
+    expect(getProblemText(link({ made: VERSIONS, scenario: newer }))).toMatch(/^v: .*newer.*Reload/);
     const odd = { ...SMALL, colour: 'red' };
-    expect(problemOf(link({ made: MADE, scenario: odd }))).toMatch(/^colour: Unknown key "colour"/);
+    expect(getProblemText(link({ made: VERSIONS, scenario: odd }))).toMatch(/^colour: Unknown key "colour"/);
   });
 
   it("reports a number that overflows to infinity", () => {
-    const text = JSON.stringify(FRAME).replace('"nodes":3', '"nodes":1e999');
-    expect(problemOf(linkOf(text))).toMatch(/^scenario\.nodes: Infinity is not a finite number/);
+    const text = JSON.stringify(CONTENT).replace('"nodes":3', '"nodes":1e999');
+    expect(getProblemText(createRawLink(text))).toMatch(/^scenario\.nodes: Infinity is not a finite number/);
   });
 });

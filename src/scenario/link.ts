@@ -4,40 +4,40 @@
  */
 import * as z from 'zod/mini';
 import type { Algorithm, Json } from '../engine/protocol';
-import type { AnswerTo, LinkContent, Versions, Problem, Result } from './types';
+import type { AnswerMetadata, LinkContent, Versions, Problem, Result } from './types';
 import type { JsonObject } from './plain';
 import type { LinkKind } from './fragment';
-import { fromFragment, packFragment, toFragment, unpackFragment } from './fragment';
-import { shapeProblems } from './issues';
+import { decodeJsonFragment, packFragment, encodeJsonFragment, unpackFragment } from './fragment';
+import { convertZodIssues } from './issues';
 import { migrateAlgorithm, migrateSchema } from './migrations';
-import { problemAt, refuse } from './problems';
-import { algorithmOf, validate } from './schema';
-import type { RunFrame } from './shape';
-import { linkFrame } from './shape';
+import { createProblem, failWithProblems } from './problems';
+import { parseAlgorithmId, validateScenario } from './schema';
+import type { UnvalidatedLinkRun } from './shape';
+import { linkEnvelopeSchema } from './shape';
 
-export const LINK_PREFIX = '#s=';
+export const SHARE_LINK_PREFIX = '#s=';
 
 /**
  * Fragment prefix for a run that was too large for a share link and is stored only on the device
  * that created it.
  */
-export const KEPT_PREFIX = '#kept=';
+export const LOCAL_RUN_LINK_PREFIX = '#kept=';
 
-const SCENARIO: LinkKind = { prefix: LINK_PREFIX, of: 'scenario' };
+const SCENARIO_LINK: LinkKind = { prefix: SHARE_LINK_PREFIX, of: 'scenario' };
 
 /**
  * Encodes the content as a `#s=` URL fragment. Equal contents produce equal fragments. Adds a note
  * recommending a file above 2,000 characters, and fails above 8,000.
  */
 export function encodeLink(content: LinkContent): Result<string> {
-  const frame = readFrame(content);
-  if (!frame.ok) return frame;
-  const { beside = [], answer, ...first } = frame.value;
+  const envelope = parseEnvelope(content);
+  if (!envelope.ok) return envelope;
+  const { beside = [], answer, ...first } = envelope.value;
   // Validate first, so that every generated link can be opened and has its keys in canonical order.
-  const runs = allOk([first, ...beside].map(validRun));
+  const runs = combineRunResults([first, ...beside].map(validateRun));
   if (!runs.ok) return runs;
   const [run, ...others] = runs.value;
-  return toFragment(SCENARIO, {
+  return encodeJsonFragment(SCENARIO_LINK, {
     ...run,
     ...(answer && { answer }),
     ...(others.length > 0 && { beside: others }),
@@ -45,13 +45,13 @@ export function encodeLink(content: LinkContent): Result<string> {
 }
 
 /** Compresses text into a `#s=` fragment. Equal texts produce equal fragments. */
-export const pack = (text: string): string => packFragment(SCENARIO, text);
+export const packScenarioFragment = (text: string): string => packFragment(SCENARIO_LINK, text);
 
 /** Decompresses a `#s=` fragment to text, without parsing it as JSON. */
-export const unpack = (fragment: string): Result<string> => unpackFragment(SCENARIO, fragment);
+export const unpackScenarioFragment = (fragment: string): Result<string> => unpackFragment(SCENARIO_LINK, fragment);
 
-function validRun(run: RunFrame): Result<RunFrame> {
-  const scenario = validate(run.scenario, null, 'link');
+function validateRun(run: UnvalidatedLinkRun): Result<UnvalidatedLinkRun> {
+  const scenario = validateScenario(run.scenario, null, 'link');
   return scenario.ok ? { ok: true, value: { ...run, scenario: scenario.value } } : scenario;
 }
 
@@ -59,19 +59,19 @@ function validRun(run: RunFrame): Result<RunFrame> {
  * Combines the results for all runs of a link, main run first. Problems in a comparison run get the
  * path prefix `beside[i]`.
  */
-export function allOk<T>(results: readonly Result<T>[]): Result<readonly T[]> {
+export function combineRunResults<T>(results: readonly Result<T>[]): Result<readonly T[]> {
   const values: T[] = [];
   for (const [index, result] of results.entries()) {
-    if (!result.ok) return index === 0 ? result : refuse(result.problems.map(inBeside(index - 1)));
+    if (!result.ok) return index === 0 ? result : failWithProblems(result.problems.map(prefixComparisonPath(index - 1)));
     values.push(result.value);
   }
   return { ok: true, value: values };
 }
 
-const inBeside =
+const prefixComparisonPath =
   (index: number) =>
   ({ path, problem, hint }: Problem): Problem =>
-    problemAt(`beside[${index}]${path === '' ? '' : `.${path}`}`, problem, hint);
+    createProblem(`beside[${index}]${path === '' ? '' : `.${path}`}`, problem, hint);
 
 /** A run decoded from a link, before its algorithm is loaded and its scenario is validated. */
 export interface DecodedRun {
@@ -84,35 +84,35 @@ export interface DecodedRun {
 }
 
 export interface DecodedLink extends DecodedRun {
-  readonly answer?: AnswerTo;
+  readonly answer?: AnswerMetadata;
   readonly beside?: readonly DecodedRun[];
 }
 
-type Frame = z.output<typeof linkFrame>;
+type Envelope = z.output<typeof linkEnvelopeSchema>;
 
 /** Validates the link's fields other than the scenarios. */
-function readFrame(value: unknown): Result<Frame> {
-  const frame = z.safeParse(linkFrame, value, { reportInput: true });
-  if (frame.success) return { ok: true, value: frame.data };
-  const { problems, unknownKeys } = shapeProblems(frame.error.issues);
-  return refuse([...problems, ...unknownKeys]);
+function parseEnvelope(value: unknown): Result<Envelope> {
+  const envelope = z.safeParse(linkEnvelopeSchema, value, { reportInput: true });
+  if (envelope.success) return { ok: true, value: envelope.data };
+  const { problems, unknownKeys } = convertZodIssues(envelope.error.issues);
+  return failWithProblems([...problems, ...unknownKeys]);
 }
 
 /**
  * Decodes a URL fragment or a full URL. Of the scenario, only the algorithm ID is checked, against
  * `known` (by default the registry). `validateDecodedLink` checks the rest.
  */
-export function decodeLink(address: string, known?: readonly string[]): Result<DecodedLink> {
-  const plain = fromFragment(SCENARIO, address);
-  return plain.ok ? decodeContent(plain.value, known) : plain;
+export function decodeLink(url: string, known?: readonly string[]): Result<DecodedLink> {
+  const plain = decodeJsonFragment(SCENARIO_LINK, url);
+  return plain.ok ? decodeLinkContent(plain.value, known) : plain;
 }
 
 /** Like `decodeLink`, for content that is already decompressed and parsed. */
-export function decodeContent(content: Json, known?: readonly string[]): Result<DecodedLink> {
-  const frame = readFrame(content);
-  if (!frame.ok) return frame;
-  const { beside = [], answer, ...first } = frame.value;
-  const runs = allOk([first, ...beside].map((run) => decodedRun(run, known)));
+export function decodeLinkContent(content: Json, known?: readonly string[]): Result<DecodedLink> {
+  const envelope = parseEnvelope(content);
+  if (!envelope.ok) return envelope;
+  const { beside = [], answer, ...first } = envelope.value;
+  const runs = combineRunResults([first, ...beside].map((run) => decodeRun(run, known)));
   if (!runs.ok) return runs;
   const [run, ...others] = runs.value;
   return {
@@ -125,11 +125,11 @@ export function decodeContent(content: Json, known?: readonly string[]): Result<
   };
 }
 
-function decodedRun(
-  { scenario: document, at, made }: RunFrame,
+function decodeRun(
+  { scenario: document, at, made }: UnvalidatedLinkRun,
   known?: readonly string[],
 ): Result<DecodedRun> {
-  const algorithm = algorithmOf(document, known);
+  const algorithm = parseAlgorithmId(document, known);
   if (!algorithm.ok) return algorithm;
   // The cast is safe because `parseAlgorithmId` rejects anything but an object.
   return {
@@ -147,14 +147,14 @@ function decodedRun(
  * Migrates and validates the scenario of a decoded run. Keeps the link's position, versions and
  * answer metadata.
  */
-export function openLink(
+export function validateDecodedLink(
   { document, at, made, answer }: Omit<DecodedLink, 'beside'>,
   algorithm: Algorithm,
 ): Result<Omit<LinkContent, 'beside'>> {
   const current = migrateSchema(document);
   if (!current.ok) return current;
   const migrated = migrateAlgorithm(current.value, made.algorithm, algorithm.version);
-  const scenario = validate(migrated, algorithm, 'link');
+  const scenario = validateScenario(migrated, algorithm, 'link');
   if (!scenario.ok) return scenario;
   const rest = { ...(at && { at }), made, ...(answer && { answer }) };
   return { ok: true, value: { scenario: scenario.value, ...rest } };

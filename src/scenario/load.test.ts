@@ -5,39 +5,39 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Command, LinkContent, Scenario } from './types';
-import { registry } from '../algorithms/registry';
-import { assemble } from './assemble';
-import { library } from './library';
+import { algorithmRegistry } from '../algorithms/registry';
+import { buildRunSpec } from './assemble';
+import { loadScenarioLibrary } from './library';
 import { encodeLink } from './link';
-import { loadDocument, loadFile, loadLink, loadText, looksLikeLink } from './load';
+import { loadScenarioDocument, loadScenarioFile, loadScenarioLink, loadScenarioText, looksLikeScenarioLink } from './load';
 import { SCHEMA_VERSION } from './migrations';
-import { otherVersions, versionsNow } from './versions';
+import { hasDifferentVersions, getCurrentVersions } from './versions';
 
-interface Golden {
+interface GoldenLink {
   /** The format version in which the link was created. */
   readonly v: number;
   readonly link: string;
   readonly content: LinkContent;
 }
 
-const GOLDEN = JSON.parse(
+const GOLDEN_LINKS = JSON.parse(
   readFileSync(new URL('./testing/golden-links.json', import.meta.url), 'utf8'),
-) as readonly Golden[];
+) as readonly GoldenLink[];
 
 describe('golden links', () => {
-  it.each(GOLDEN)('opens version $v: $content.scenario.name', async ({ link, content }) => {
-    const loaded = await loadLink(`https://example.org/conclave/${link}`);
+  it.each(GOLDEN_LINKS)('opens version $v: $content.scenario.name', async ({ link, content }) => {
+    const loaded = await loadScenarioLink(`https://example.org/conclave/${link}`);
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     const { scenario, at, made, algorithm } = loaded.value;
     expect({ scenario, ...(at && { at }), made }).toEqual(content);
     expect(algorithm.id).toBe('raft');
-    expect(() => assemble(scenario, algorithm)).not.toThrow();
+    expect(() => buildRunSpec(scenario, algorithm)).not.toThrow();
   });
 
   it("still encodes current-format content to the same links", () => {
-    const today = GOLDEN.filter(({ v }) => v === SCHEMA_VERSION);
-    expect(today).not.toHaveLength(0);
-    for (const { link, content } of today) {
+    const currentFormat = GOLDEN_LINKS.filter(({ v }) => v === SCHEMA_VERSION);
+    expect(currentFormat).not.toHaveLength(0);
+    for (const { link, content } of currentFormat) {
       expect(encodeLink(content)).toMatchObject({ ok: true, value: link });
     }
   });
@@ -60,7 +60,7 @@ describe("comparison links", () => {
     made,
     beside: others.map((one) => ({ scenario: one, at, made })),
   });
-  const written = (given: LinkContent): string => {
+  const encodeOrThrow = (given: LinkContent): string => {
     const link = encodeLink(given);
     if (!link.ok) throw new Error(JSON.stringify(link.problems));
     return link.value;
@@ -68,7 +68,7 @@ describe("comparison links", () => {
 
   it("load every run with its algorithm", async () => {
     const given = content(scenario('bully'), scenario('zookeeper'));
-    const loaded = await loadLink(written(given));
+    const loaded = await loadScenarioLink(encodeOrThrow(given));
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     const { beside = [], ...first } = loaded.value;
     expect([first, ...beside].map(({ algorithm }) => algorithm.id)).toEqual([
@@ -81,12 +81,12 @@ describe("comparison links", () => {
   });
 
   it("identify the run that has a problem", async () => {
-    const unfit = { ...scenario('bully'), params: { heartbeatMs: 50 } };
-    expect(await loadLink(written(content(unfit)))).toMatchObject({
+    const incompatible = { ...scenario('bully'), params: { heartbeatMs: 50 } };
+    expect(await loadScenarioLink(encodeOrThrow(content(incompatible)))).toMatchObject({
       ok: false,
       problems: [{ path: 'beside[0].params.heartbeatMs' }],
     });
-    expect(await loadLink(written(content(scenario('bully'), scenario('raaft'))))).toMatchObject({
+    expect(await loadScenarioLink(encodeOrThrow(content(scenario('bully'), scenario('raaft'))))).toMatchObject({
       ok: false,
       problems: [{ path: 'beside[1].algorithm' }],
     });
@@ -105,7 +105,7 @@ describe('files and documents', () => {
   const text = '{"v": 2, "algorithm": "raft", "nodes": 5, "colour": "red"}';
 
   it("loads a file with its algorithm and notes the dropped keys", async () => {
-    const loaded = await loadFile(text);
+    const loaded = await loadScenarioFile(text);
     expect(loaded).toMatchObject({
       ok: true,
       value: { scenario: { nodes: 5 }, algorithm: { id: 'raft' }, made: null },
@@ -114,40 +114,40 @@ describe('files and documents', () => {
   });
 
   it("rejects unknown keys in link mode", async () => {
-    const loaded = await loadDocument(JSON.parse(text), 'link');
+    const loaded = await loadScenarioDocument(JSON.parse(text), 'link');
     expect(loaded).toMatchObject({ ok: false, problems: [{ path: 'colour' }] });
   });
 
   it("reports the problems of each loading stage", async () => {
-    expect(await loadFile('{')).toMatchObject({ ok: false, problems: [{ path: '' }] });
-    expect(await loadFile('{"v": 2}')).toMatchObject({ problems: [{ path: 'algorithm' }] });
-    expect(await loadFile(text.replace('5', '0'))).toMatchObject({ problems: [{ path: 'nodes' }] });
-    expect(await loadLink('#s=')).toMatchObject({ ok: false, problems: [{ path: 'link' }] });
+    expect(await loadScenarioFile('{')).toMatchObject({ ok: false, problems: [{ path: '' }] });
+    expect(await loadScenarioFile('{"v": 2}')).toMatchObject({ problems: [{ path: 'algorithm' }] });
+    expect(await loadScenarioFile(text.replace('5', '0'))).toMatchObject({ problems: [{ path: 'nodes' }] });
+    expect(await loadScenarioLink('#s=')).toMatchObject({ ok: false, problems: [{ path: 'link' }] });
   });
 
   it("distinguishes links from file names", () => {
     for (const link of ['#s=abc', ' #s=abc', 'http://127.0.0.1:4173/#s=abc', 'https://a.b/c#s=d']) {
-      expect(looksLikeLink(link), link).toBe(true);
+      expect(looksLikeScenarioLink(link), link).toBe(true);
     }
     for (const file of ['a.json', './x#s=.json', '-', '{"v": 2}', 'C:\\scenarios\\a.json']) {
-      expect(looksLikeLink(file), file).toBe(false);
+      expect(looksLikeScenarioLink(file), file).toBe(false);
     }
   });
 });
 
 describe('versions', () => {
   it("detects whether a link was created with the current versions", async () => {
-    const { algorithm } = await (registry[0]?.load() ?? Promise.reject(new Error('empty')));
-    const now = versionsNow(algorithm);
-    expect(otherVersions(now, algorithm)).toBe(false);
-    expect(otherVersions({ ...now, engine: now.engine + 1 }, algorithm)).toBe(true);
-    expect(otherVersions({ ...now, algorithm: now.algorithm + 1 }, algorithm)).toBe(true);
+    const { algorithm } = await (algorithmRegistry[0]?.load() ?? Promise.reject(new Error('empty')));
+    const now = getCurrentVersions(algorithm);
+    expect(hasDifferentVersions(now, algorithm)).toBe(false);
+    expect(hasDifferentVersions({ ...now, engine: now.engine + 1 }, algorithm)).toBe(true);
+    expect(hasDifferentVersions({ ...now, algorithm: now.algorithm + 1 }, algorithm)).toBe(true);
   });
 });
 
 describe('the library', () => {
   it("has at least eight scenarios, each with an ID, a title and a description", async () => {
-    const entries = await library();
+    const entries = await loadScenarioLibrary();
     expect(entries.length).toBeGreaterThanOrEqual(8);
     expect(new Set(entries.map((entry) => entry.id)).size).toBe(entries.length);
     for (const entry of entries) {
@@ -156,19 +156,19 @@ describe('the library', () => {
       const { scenario, algorithm } = opened.value;
       expect(scenario.algorithm).toBe(entry.algorithm);
       // A missing text would fall back to its key, which is a single word.
-      for (const said of [entry.title, entry.watch]) expect(said, entry.id).toMatch(/^\S+ \S/);
+      for (const label of [entry.title, entry.watch]) expect(label, entry.id).toMatch(/^\S+ \S/);
       // Every library scenario fits in a link short enough to need no warning.
-      const link = encodeLink({ scenario, made: versionsNow(algorithm) });
+      const link = encodeLink({ scenario, made: getCurrentVersions(algorithm) });
       expect(link.ok && link.notes, entry.id).toBeUndefined();
     }
   });
 });
 
 describe("file or clipboard text", () => {
-  const [{ link } = { link: '' }] = GOLDEN;
+  const [{ link } = { link: '' }] = GOLDEN_LINKS;
   const scenario = { v: 2, algorithm: 'raft', nodes: 3 };
   const opened = async (text: string): Promise<unknown> => {
-    const loaded = await loadText(text);
+    const loaded = await loadScenarioText(text);
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     return loaded.value.scenario;
   };
@@ -186,16 +186,16 @@ describe("file or clipboard text", () => {
       scenario: { ...scenario, v: 2 },
       made: { engine: 1, algorithm: 1 },
     });
-    const two = await loadText(`${link}\n${other.ok && other.value}`);
+    const two = await loadScenarioText(`${link}\n${other.ok && other.value}`);
     expect(two).toMatchObject({
       ok: true,
       notes: [{ problem: expect.stringMatching(/several links/) }],
     });
-    expect(await loadText(`${link} ${link}`)).not.toHaveProperty('notes');
+    expect(await loadScenarioText(`${link} ${link}`)).not.toHaveProperty('notes');
   });
 
   it("reports the line of a corrupted link", async () => {
-    const damaged = await loadText(`Hello,\nhere it is: https://example.org/${link.slice(0, 90)}.`);
+    const damaged = await loadScenarioText(`Hello,\nhere it is: https://example.org/${link.slice(0, 90)}.`);
     expect(damaged).toMatchObject({
       ok: false,
       problems: [{ path: 'line 2, link', problem: 'The link is corrupted or truncated.' }],

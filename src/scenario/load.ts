@@ -5,28 +5,28 @@
  */
 import * as z from 'zod/mini';
 import type { Algorithm } from '../engine/protocol';
-import type { AnswerTo, LinkContent, Problem, Versions, Result, Scenario } from './types';
-import type { Mode } from './schema';
-import { migrateEventCounts } from './bullyVersion1';
-import type { Run } from './bullyVersion1';
-import { parseFile, parseJson, unwrapped } from './document';
+import type { AnswerMetadata, LinkContent, Problem, Versions, Result, Scenario } from './types';
+import type { ValidationMode } from './schema';
+import { migrateBullyEventCounts } from './bullyVersion1';
+import type { MigratableRun } from './bullyVersion1';
+import { parseJsonFile, parseJson, stripTextAroundJson } from './document';
 import { findFirstToken } from './jsonParser';
-import { FILE_BYTES_MAX, PROBLEMS_MAX } from './limits';
+import { MAX_FILE_BYTES, MAX_REPORTED_PROBLEMS } from './limits';
 import type { DecodedLink } from './link';
-import { KEPT_PREFIX, LINK_PREFIX, allOk, decodeContent, decodeLink, openLink } from './link';
+import { LOCAL_RUN_LINK_PREFIX, SHARE_LINK_PREFIX, combineRunResults, decodeLinkContent, decodeLink, validateDecodedLink } from './link';
 import { migrateAlgorithm, migrateSchema } from './migrations';
-import { linkIn, linksIn } from './pasted';
+import { findFirstPastedLink, findPastedLinks } from './pasted';
 import type { PastedLink } from './pasted';
 import type { JsonObject } from './plain';
-import { isJsonObject, plainJson } from './plain';
-import { problemAt, refuseAt } from './problems';
-import { versionsShape } from './shape';
-import { spelt, speltParams } from './spelling';
-import { loadWithWorkload, workloadOf } from './withWorkload';
-import { algorithmOf, validate } from './schema';
+import { isJsonObject, copyAsPlainJson } from './plain';
+import { createProblem, failWithProblem } from './problems';
+import { versionsSchema } from './shape';
+import { normalizeScenarioSpelling, normalizeParamNames } from './spelling';
+import { loadAlgorithmWithWorkload, parseWorkloadKind } from './withWorkload';
+import { parseAlgorithmId, validateScenario } from './schema';
 
 /** A validated scenario with its algorithm, ready for `buildRunSpec`. */
-export interface Loaded {
+export interface LoadedScenario {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
   /** The playhead position at which the link was copied, if recorded. */
@@ -37,20 +37,20 @@ export interface Loaded {
    * The run with its original event counts, present only if they were migrated. Save this run
    * together with `made`.
    */
-  readonly saved?: Run;
+  readonly saved?: MigratableRun;
   /** True if the document had format version 1 before it was migrated. */
   readonly isFormat1?: true;
   /** The lesson task that the link claims to answer. */
-  readonly answer?: AnswerTo;
+  readonly answer?: AnswerMetadata;
   /** The comparison runs. */
-  readonly beside?: readonly Loaded[];
+  readonly beside?: readonly LoadedScenario[];
 }
 
 /** Loads the algorithm with the verified `id` and attaches the workload that the document names. */
-async function loaded(id: string, document: unknown): Promise<Result<Algorithm>> {
-  const kind = workloadOf(document);
+async function loadDocumentAlgorithm(id: string, document: unknown): Promise<Result<Algorithm>> {
+  const kind = parseWorkloadKind(document);
   if (!kind.ok) return kind;
-  const algorithm = await loadWithWorkload(id, kind.value);
+  const algorithm = await loadAlgorithmWithWorkload(id, kind.value);
   if (algorithm === null) throw new Error(`There is no algorithm ${id} in the registry`);
   return { ok: true, value: algorithm };
 }
@@ -59,16 +59,16 @@ async function loaded(id: string, document: unknown): Promise<Result<Algorithm>>
  * Validates a document against the algorithm it names, and reads the versions recorded under
  * `made`.
  */
-export async function loadDocument(document: unknown, mode: Mode): Promise<Result<Loaded>> {
-  const plain = plainJson(document);
-  if (!plain.ok || !isJsonObject(plain.value)) return loadWritten(document, mode, null);
+export async function loadScenarioDocument(document: unknown, mode: ValidationMode): Promise<Result<LoadedScenario>> {
+  const plain = copyAsPlainJson(document);
+  if (!plain.ok || !isJsonObject(plain.value)) return loadAsWritten(document, mode, null);
   const { made: recorded, ...scenario } = plain.value;
-  const made = z.safeParse(versionsShape, recorded).data ?? null;
+  const made = z.safeParse(versionsSchema, recorded).data ?? null;
   const read = await (mode === 'file'
-    ? loadTyped(scenario, made)
-    : loadWritten(scenario, mode, made));
+    ? loadWithCorrections(scenario, made)
+    : loadAsWritten(scenario, mode, made));
   if (!read.ok || recorded === undefined || made !== null) return read;
-  const note = problemAt(
+  const note = createProblem(
     'made',
     'The recorded version numbers are invalid and were ignored.',
     'Remove this key, or use the form {"engine": 2, "algorithm": 1}.',
@@ -80,42 +80,42 @@ export async function loadDocument(document: unknown, mode: Mode): Promise<Resul
  * Loads a file after correcting case and whitespace in its keys and names. Corrected keys are
  * listed in the notes.
  */
-async function loadTyped(document: JsonObject, made: Versions | null): Promise<Result<Loaded>> {
-  const { document: mended, notes } = spelt(document);
+async function loadWithCorrections(document: JsonObject, made: Versions | null): Promise<Result<LoadedScenario>> {
+  const { document: corrected, notes } = normalizeScenarioSpelling(document);
   const known = [...notes];
-  const read = await loadWritten(mended, 'file', made, (whole) => {
-    const { document: named, notes: more } = speltParams(mended, whole);
+  const read = await loadAsWritten(corrected, 'file', made, (whole) => {
+    const { document: named, notes: more } = normalizeParamNames(corrected, whole);
     known.push(...more);
     return named;
   });
   if (known.length === 0) return read;
   // List dropped keys before corrected ones, because they matter more.
-  if (read.ok) return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, PROBLEMS_MAX) };
+  if (read.ok) return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, MAX_REPORTED_PROBLEMS) };
   // A corrected key may hold a value that is invalid for it. Retry without corrections, which drops
   // that key as unknown.
-  const left = await loadWritten(document, 'file', made);
-  return left.ok ? left : read;
+  const uncorrected = await loadAsWritten(document, 'file', made);
+  return uncorrected.ok ? uncorrected : read;
 }
 
 /**
  * Loads a document without spelling corrections. `correct` can modify it once its algorithm is
  * loaded.
  */
-async function loadWritten(
+async function loadAsWritten(
   document: unknown,
-  mode: Mode,
+  mode: ValidationMode,
   made: Versions | null,
-  mend: (whole: Algorithm) => unknown = () => document,
-): Promise<Result<Loaded>> {
-  const id = algorithmOf(document);
+  correct: (whole: Algorithm) => unknown = () => document,
+): Promise<Result<LoadedScenario>> {
+  const id = parseAlgorithmId(document);
   if (!id.ok) return id;
-  const algorithm = await loaded(id.value, document);
+  const algorithm = await loadDocumentAlgorithm(id.value, document);
   if (!algorithm.ok) return algorithm;
   // The cast is safe because `parseAlgorithmId` rejects anything but an object.
-  const written = mend(algorithm.value) as JsonObject;
-  const scenario = validate(migrate(written, made, algorithm.value), algorithm.value, mode);
+  const written = correct(algorithm.value) as JsonObject;
+  const scenario = validateScenario(migrate(written, made, algorithm.value), algorithm.value, mode);
   if (!scenario.ok) return scenario;
-  const run = migrateEventCounts({ scenario: scenario.value }, made, algorithm.value);
+  const run = migrateBullyEventCounts({ scenario: scenario.value }, made, algorithm.value);
   const value = { ...run, algorithm: algorithm.value, made };
   return { ...scenario, value: { ...value, ...markFormat(written) } };
 }
@@ -130,38 +130,38 @@ function migrate(document: JsonObject, made: Versions | null, { version }: Algor
   return current.ok ? migrateAlgorithm(current.value, made.algorithm, version) : document;
 }
 
-function markFormat(document: JsonObject): Pick<Loaded, 'isFormat1'> {
+function markFormat(document: JsonObject): Pick<LoadedScenario, 'isFormat1'> {
   return document['v'] === 1 ? { isFormat1: true } : {};
 }
 
-const openFragment = (fragment: string): Promise<Result<Loaded>> =>
+const openFragment = (fragment: string): Promise<Result<LoadedScenario>> =>
   openDecoded(decodeLink(fragment));
 
 /**
  * Loads link content from uncompressed JSON, the format in which runs too large for a link are
  * stored.
  */
-export async function loadContent(text: string): Promise<Result<Loaded>> {
+export async function loadLinkContentJson(text: string): Promise<Result<LoadedScenario>> {
   const json = parseJson(text);
-  const plain = json.ok ? plainJson(json.value) : json;
-  return plain.ok ? openDecoded(decodeContent(plain.value)) : plain;
+  const plain = json.ok ? copyAsPlainJson(json.value) : json;
+  return plain.ok ? openDecoded(decodeLinkContent(plain.value)) : plain;
 }
 
-async function openDecoded(decoded: Result<DecodedLink>): Promise<Result<Loaded>> {
+async function openDecoded(decoded: Result<DecodedLink>): Promise<Result<LoadedScenario>> {
   if (!decoded.ok) return decoded;
   const { beside = [], ...first } = decoded.value;
-  const runs = allOk(await Promise.all([first, ...beside].map(loadRun)));
+  const runs = combineRunResults(await Promise.all([first, ...beside].map(loadRun)));
   if (!runs.ok) return runs;
   const [run, ...others] = runs.value;
-  return { ok: true, value: { ...(run as Loaded), ...(others.length > 0 && { beside: others }) } };
+  return { ok: true, value: { ...(run as LoadedScenario), ...(others.length > 0 && { beside: others }) } };
 }
 
-async function loadRun(decoded: Omit<DecodedLink, 'beside'>): Promise<Result<Loaded>> {
-  const algorithm = await loaded(decoded.algorithm, decoded.document);
+async function loadRun(decoded: Omit<DecodedLink, 'beside'>): Promise<Result<LoadedScenario>> {
+  const algorithm = await loadDocumentAlgorithm(decoded.algorithm, decoded.document);
   if (!algorithm.ok) return algorithm;
-  const run = openLink(decoded, algorithm.value);
+  const run = validateDecodedLink(decoded, algorithm.value);
   if (!run.ok) return run;
-  const migrated = migrateEventCounts(run.value, decoded.made, algorithm.value);
+  const migrated = migrateBullyEventCounts(run.value, decoded.made, algorithm.value);
   return {
     ok: true,
     value: {
@@ -174,32 +174,32 @@ async function loadRun(decoded: Omit<DecodedLink, 'beside'>): Promise<Result<Loa
 }
 
 /** Prefixes a link's problems with its line number, unless the link is on the first line. */
-function inItsLine(problems: readonly Problem[], text: string, link: PastedLink): Result<never> {
+function failWithLineNumber(problems: readonly Problem[], text: string, link: PastedLink): Result<never> {
   const line = text.slice(0, link.from).split('\n').length;
   if (line === 1) return { ok: false, problems };
   const where = `line ${line}`;
   return {
     ok: false,
     problems: problems.map(({ path, problem, hint }) =>
-      problemAt(path === '' ? where : `${where}, ${path}`, problem, hint),
+      createProblem(path === '' ? where : `${where}, ${path}`, problem, hint),
     ),
   };
 }
 
 /** Returns a note if the text contains another, different link after this one. */
-function othersBeside(text: string, link: PastedLink): readonly Problem[] {
-  for (const { whole, fragment } of linksIn(text.slice(link.to))) {
+function warnAboutOtherLinks(text: string, link: PastedLink): readonly Problem[] {
+  for (const { whole, fragment } of findPastedLinks(text.slice(link.to))) {
     if (!whole || fragment === link.fragment) continue;
     const problem = 'The text contains several links. Only the first one was opened.';
-    return [problemAt('link', problem, 'Open the other links separately.')];
+    return [createProblem('link', problem, 'Open the other links separately.')];
   }
   return [];
 }
 
 /** Returns the error for a `#kept=` link whose run is not stored on this device. */
-export function refuseKept(): Result<never> {
+export function failWithMissingLocalRun(): Result<never> {
   const problem = 'This run was too large to fit in a link, and it is not stored on this device.';
-  return refuseAt(
+  return failWithProblem(
     'link',
     problem,
     'Ask for the run as a file, or open the link on the device where it was created.',
@@ -207,12 +207,12 @@ export function refuseKept(): Result<never> {
 }
 
 /** Loads a scenario from a URL fragment, a full URL, or any text that contains a link. */
-export async function loadLink(text: string): Promise<Result<Loaded>> {
-  const link = linkIn(text);
-  if (link === null) return text.includes(KEPT_PREFIX) ? refuseKept() : openFragment(text);
+export async function loadScenarioLink(text: string): Promise<Result<LoadedScenario>> {
+  const link = findFirstPastedLink(text);
+  if (link === null) return text.includes(LOCAL_RUN_LINK_PREFIX) ? failWithMissingLocalRun() : openFragment(text);
   const opened = await openFragment(link.fragment);
-  if (!opened.ok) return inItsLine(opened.problems, text, link);
-  const notes = othersBeside(text, link);
+  if (!opened.ok) return failWithLineNumber(opened.problems, text, link);
+  const notes = warnAboutOtherLinks(text, link);
   return { ...opened, ...(notes.length > 0 && { notes }) };
 }
 
@@ -220,42 +220,42 @@ export async function loadLink(text: string): Promise<Result<Loaded>> {
  * Loads the contents of a scenario file, or of a run report, which includes the scenario that was
  * run.
  */
-export async function loadFile(text: string): Promise<Result<Loaded>> {
-  const document = parseFile(text);
+export async function loadScenarioFile(text: string): Promise<Result<LoadedScenario>> {
+  const document = parseJsonFile(text);
   if (!document.ok) return document;
   const { value } = document;
   const { v: version, scenario: within, made, points, clusters } = isJsonObject(value) ? value : {};
   if (version === undefined && (points ?? clusters) !== undefined) {
-    return refuseAt(
+    return failWithProblem(
       '',
       'This report contains several scenarios.',
       'Copy one of the scenarios into a separate file.',
     );
   }
-  if (version !== undefined || !isJsonObject(within)) return loadDocument(value, 'file');
-  const read = await loadDocument({ ...within, ...(made !== undefined && { made }) }, 'file');
+  if (version !== undefined || !isJsonObject(within)) return loadScenarioDocument(value, 'file');
+  const read = await loadScenarioDocument({ ...within, ...(made !== undefined && { made }) }, 'file');
   if (!read.ok) return read;
   const problem = 'This file is a report. Opened the scenario that it contains.';
-  const note = problemAt('scenario', problem, 'The results in the report are ignored.');
+  const note = createProblem('scenario', problem, 'The results in the report are ignored.');
   return { ...read, notes: [note, ...(read.notes ?? [])] };
 }
 
 /** True if the text starts with a JSON object, other than the output of `sim link`. */
 function isDocument(text: string): boolean {
-  const document = unwrapped(text);
+  const document = stripTextAroundJson(text);
   return /^\{(?!\s*"link")/.test(document.slice(findFirstToken(document)));
 }
 
 /**
  * Loads file or clipboard contents, which may be a scenario document or text that contains a link.
  */
-export async function loadText(text: string): Promise<Result<Loaded>> {
-  const isLink = text.length <= FILE_BYTES_MAX && !isDocument(text) && linkIn(text) !== null;
-  return isLink ? loadLink(text) : loadFile(text);
+export async function loadScenarioText(text: string): Promise<Result<LoadedScenario>> {
+  const isLink = text.length <= MAX_FILE_BYTES && !isDocument(text) && findFirstPastedLink(text) !== null;
+  return isLink ? loadScenarioLink(text) : loadScenarioFile(text);
 }
 
 /** True if `text` is meant as a link rather than a file name. */
-export function looksLikeLink(text: string): boolean {
-  const isAddress = /[a-z]+:\/\/[^\s]*(?:#|%23)(?:s|kept=)/i.test(text);
-  return text.trimStart().startsWith(LINK_PREFIX) || isAddress || linkIn(text)?.whole === true;
+export function looksLikeScenarioLink(text: string): boolean {
+  const isUrl = /[a-z]+:\/\/[^\s]*(?:#|%23)(?:s|kept=)/i.test(text);
+  return text.trimStart().startsWith(SHARE_LINK_PREFIX) || isUrl || findFirstPastedLink(text)?.whole === true;
 }

@@ -4,22 +4,22 @@
  * checked separately.
  */
 import type { NodeId } from '../engine/protocol';
-import type { Command, LinkRules, Network, Problem, Scenario, Targets } from './types';
-import type { PathStep } from './problems';
-import { NODES_MAX, PROBLEMS_MAX } from './limits';
-import { oneOf, problemAt, quote } from './problems';
-import { ROLES, STORE_LEADER } from './fields';
-import { misfitOf } from './conditionShape';
-import { askNearest } from './nearest';
-import { messageEnds } from './linkShape';
-import { nodeIds, nodePriorities } from './nodes';
+import type { Command, LinkRules, NetworkConfig, Problem, Scenario, CommandTargets } from './types';
+import type { PathSegment } from './problems';
+import { MAX_NODES, MAX_REPORTED_PROBLEMS } from './limits';
+import { formatAlternatives, createProblem, quoteValue } from './problems';
+import { TARGET_ROLES, STORE_LEADER_ROLE } from './fields';
+import { findConditionKeyProblem } from './conditionShape';
+import { formatDidYouMeanHint } from './nearest';
+import { parseMessageEndpoints } from './linkShape';
+import { getCandidateIds, getCandidatePriorities } from './nodes';
 
 /** Collects validation problems, up to the reporting limit. */
-export class Findings {
+export class ProblemCollector {
   readonly problems: Problem[] = [];
 
-  add(path: readonly PathStep[], problem: string, hint: string): void {
-    if (this.problems.length < PROBLEMS_MAX) this.problems.push(problemAt(path, problem, hint));
+  add(path: readonly PathSegment[], problem: string, hint: string): void {
+    if (this.problems.length < MAX_REPORTED_PROBLEMS) this.problems.push(createProblem(path, problem, hint));
   }
 }
 
@@ -27,28 +27,28 @@ export class Findings {
  * Matches IDs that an algorithm might give to its additional nodes. Used when the algorithm is not
  * loaded yet.
  */
-const OTHER_NODE = /^[a-mo-z]\d{1,2}$/;
+const AUXILIARY_NODE_ID = /^[a-mo-z]\d{1,2}$/;
 
-class Checker {
+class ScenarioChecker {
   private readonly candidates: ReadonlySet<string>;
   private readonly known: ReadonlySet<string>;
   private readonly hint: string;
 
   constructor(
     private readonly scenario: Scenario,
-    private readonly found: Findings,
+    private readonly found: ProblemCollector,
     private readonly otherNodes: readonly NodeId[] | null,
   ) {
-    const ids = nodeIds(scenario.nodes);
+    const ids = getCandidateIds(scenario.nodes);
     this.candidates = new Set(ids);
     this.known = new Set([...ids, ...(otherNodes ?? [])]);
-    this.hint = `Use ${oneOf([...this.known])}.`;
+    this.hint = `Use ${formatAlternatives([...this.known])}.`;
   }
 
-  all(): void {
+  checkAll(): void {
     const { network, disk, clocks, initial, commands, view } = this.scenario;
     this.nodes();
-    this.guests();
+    this.auxiliaryNodes();
     if (network !== undefined) this.network(network);
     this.keys(clocks, ['clocks']);
     this.keys(disk?.nodes, ['disk', 'nodes']);
@@ -63,7 +63,7 @@ class Checker {
       const problem = 'The time window must end after it starts.';
       this.found.add(['view', 'windowMs'], problem, 'Put the earlier time first.');
     }
-    this.point();
+    this.highlight();
     this.commandIds();
     for (const [index, command] of (commands ?? []).entries()) {
       this.command(command, ['commands', index]);
@@ -74,7 +74,7 @@ class Checker {
    * Checks that the nodes added by the algorithm or workload have unused IDs and fit within the
    * node limit.
    */
-  private guests(): void {
+  private auxiliaryNodes(): void {
     const otherNodes = this.otherNodes ?? [];
     const who =
       this.scenario.workload === undefined ? 'the algorithm' : 'the algorithm or its workload';
@@ -84,9 +84,9 @@ class Checker {
       this.found.add(['nodes'], problem, 'Rename your node.');
     }
     const count = this.candidates.size + otherNodes.length;
-    if (otherNodes.length > 0 && count > NODES_MAX) {
+    if (otherNodes.length > 0 && count > MAX_NODES) {
       const problem = `The scenario has ${count} nodes, including those added by ${who}.`;
-      this.found.add(['nodes'], problem, `Use at most ${NODES_MAX} nodes in total.`);
+      this.found.add(['nodes'], problem, `Use at most ${MAX_NODES} nodes in total.`);
     }
   }
 
@@ -95,7 +95,7 @@ class Checker {
     if (typeof nodes === 'number') return;
     const ids = new Set<string>();
     const priorities = new Map<number, NodeId>();
-    for (const [index, priority] of nodePriorities(nodes).entries()) {
+    for (const [index, priority] of getCandidatePriorities(nodes).entries()) {
       const id = nodes[index]?.id ?? '';
       if (ids.has(id)) {
         this.found.add(
@@ -116,18 +116,18 @@ class Checker {
     }
   }
 
-  private point(): void {
+  private highlight(): void {
     const { point } = this.scenario;
     if (point === undefined) return;
     const { node = [] } = point;
     if (typeof node === 'string') this.node(node, ['point', 'node']);
     else for (const [index, id] of node.entries()) this.node(id, ['point', 'node', index]);
-    const misfit = misfitOf(point);
-    if (misfit !== null) this.found.add(['point', misfit.key], misfit.problem, misfit.hint);
+    const mismatch = findConditionKeyProblem(point);
+    if (mismatch !== null) this.found.add(['point', mismatch.key], mismatch.problem, mismatch.hint);
   }
 
-  private network(network: Network): void {
-    this.curve(network, ['network']);
+  private network(network: NetworkConfig): void {
+    this.delayDistribution(network, ['network']);
     for (const [name, rules] of Object.entries(network.links ?? {})) {
       const path = ['network', 'links', name];
       const [from = '', to = ''] = name.split('>');
@@ -140,11 +140,11 @@ class Checker {
           'Remove this link.',
         );
       }
-      this.curve(rules, path);
+      this.delayDistribution(rules, path);
     }
   }
 
-  private curve({ delayMs }: LinkRules, path: readonly PathStep[]): void {
+  private delayDistribution({ delayMs }: LinkRules, path: readonly PathSegment[]): void {
     if (typeof delayMs !== 'object' || !('dist' in delayMs)) return;
     const { p50, p99, min } = delayMs;
     if (p99 <= p50) {
@@ -194,13 +194,13 @@ class Checker {
       if (first === undefined) {
         seen.set(id, index);
       } else {
-        const problem = `The ID ${quote(id)} is already used by commands[${first}].`;
+        const problem = `The ID ${quoteValue(id)} is already used by commands[${first}].`;
         this.found.add(['commands', index, 'id'], problem, 'Rename one of the two commands.');
       }
     }
   }
 
-  private command(command: Command, path: readonly PathStep[]): void {
+  private command(command: Command, path: readonly PathSegment[]): void {
     switch (command.do) {
       case 'heal':
       case 'unhold':
@@ -209,7 +209,7 @@ class Checker {
         return this.groups(command.groups, [...path, 'groups']);
       case 'cut':
       case 'join':
-        return this.ends(command, path);
+        return this.endpoints(command, path);
       case 'block':
       case 'unblock':
         if (command.from !== undefined) this.targets(command.from, [...path, 'from']);
@@ -234,15 +234,15 @@ class Checker {
     }
   }
 
-  private set(command: Command & { do: 'set' }, path: readonly PathStep[]): void {
-    if ('network' in command) this.curve(command.network, [...path, 'network']);
+  private set(command: Command & { do: 'set' }, path: readonly PathSegment[]): void {
+    if ('network' in command) this.delayDistribution(command.network, [...path, 'network']);
     if ('disk' in command) this.targets(command.disk.node, [...path, 'disk', 'node']);
     if (!('link' in command)) return;
-    this.ends(command.link, [...path, 'link']);
-    this.curve(command.link, [...path, 'link']);
+    this.endpoints(command.link, [...path, 'link']);
+    this.delayDistribution(command.link, [...path, 'link']);
   }
 
-  private ends({ from, to }: { from: Targets; to: Targets }, path: readonly PathStep[]): void {
+  private endpoints({ from, to }: { from: CommandTargets; to: CommandTargets }, path: readonly PathSegment[]): void {
     this.targets(from, [...path, 'from']);
     this.targets(to, [...path, 'to']);
     if (typeof from === 'string' && from === to && this.known.has(from)) {
@@ -250,8 +250,8 @@ class Checker {
     }
   }
 
-  private message(name: string, path: readonly PathStep[]): void {
-    const [from, to] = messageEnds(name) ?? [];
+  private message(name: string, path: readonly PathSegment[]): void {
+    const [from, to] = parseMessageEndpoints(name) ?? [];
     this.node(from, path);
     this.node(to, path);
     if (from === to) {
@@ -264,7 +264,7 @@ class Checker {
    * A node cannot be in two partition groups. `any` and `follower` are drawn at random each time,
    * so they may repeat.
    */
-  private groups(groups: readonly (readonly string[])[], path: readonly PathStep[]): void {
+  private groups(groups: readonly (readonly string[])[], path: readonly PathSegment[]): void {
     const once = new Set<string>();
     for (const [index, group] of groups.entries()) {
       for (const [place, target] of group.entries()) {
@@ -274,7 +274,7 @@ class Checker {
         if (once.has(target)) {
           this.found.add(
             here,
-            `${quote(target)} is listed twice in the groups.`,
+            `${quoteValue(target)} is listed twice in the groups.`,
             'List it only once.',
           );
         }
@@ -283,32 +283,32 @@ class Checker {
     }
   }
 
-  private targets(targets: Targets, path: readonly PathStep[]): void {
+  private targets(targets: CommandTargets, path: readonly PathSegment[]): void {
     if (typeof targets === 'string') return this.target(targets, path);
     for (const [index, target] of targets.entries()) this.target(target, [...path, index]);
   }
 
-  private target(target: string, path: readonly PathStep[]): void {
-    const isRole = target === STORE_LEADER || ROLES.some((role) => role === target);
+  private target(target: string, path: readonly PathSegment[]): void {
+    const isRole = target === STORE_LEADER_ROLE || TARGET_ROLES.some((role) => role === target);
     if (!isRole) this.node(target, path);
   }
 
-  private keys(object: object | undefined, path: readonly PathStep[]): void {
+  private keys(object: object | undefined, path: readonly PathSegment[]): void {
     for (const id of Object.keys(object ?? {})) this.node(id, [...path, id]);
   }
 
-  private candidate(id: string | undefined, path: readonly PathStep[]): void {
+  private candidate(id: string | undefined, path: readonly PathSegment[]): void {
     if (id === undefined || this.candidates.has(id)) return;
     if (!this.known.has(id)) return this.node(id, path);
-    const hint = `Use a node that can be elected: ${oneOf([...this.candidates])}.`;
+    const hint = `Use a node that can be elected: ${formatAlternatives([...this.candidates])}.`;
     this.found.add(path, `${id} cannot become the leader.`, hint);
   }
 
-  private node(id: string | undefined, path: readonly PathStep[]): void {
+  private node(id: string | undefined, path: readonly PathSegment[]): void {
     if (id === undefined || this.known.has(id)) return;
-    if (this.otherNodes === null && OTHER_NODE.test(id)) return;
-    const hint = askNearest(id, [...this.known, ...ROLES], this.hint);
-    this.found.add(path, `There is no node ${quote(id)}.`, hint);
+    if (this.otherNodes === null && AUXILIARY_NODE_ID.test(id)) return;
+    const hint = formatDidYouMeanHint(id, [...this.known, ...TARGET_ROLES], this.hint);
+    this.found.add(path, `There is no node ${quoteValue(id)}.`, hint);
   }
 }
 
@@ -316,10 +316,10 @@ class Checker {
  * Adds the semantic problems of a structurally valid scenario to `found`. `otherNodes` lists the
  * nodes that the algorithm adds, or is null if they are not known yet.
  */
-export function checkMeaning(
+export function checkScenarioSemantics(
   scenario: Scenario,
-  found: Findings,
+  found: ProblemCollector,
   otherNodes: readonly NodeId[] | null,
 ): void {
-  new Checker(scenario, found, otherNodes).all();
+  new ScenarioChecker(scenario, found, otherNodes).checkAll();
 }

@@ -5,11 +5,11 @@
 import { describe, expect, it } from 'vitest';
 import type { JsonObject } from './plain';
 import type { AlgorithmMigration, SchemaMigration } from './migrations';
-import { migrateAlgorithm, migrateSchema, withParam } from './migrations';
+import { migrateAlgorithm, migrateSchema, withDefaultParam } from './migrations';
 
-function frozen(document: JsonObject): JsonObject {
+function deepFreeze(document: JsonObject): JsonObject {
   for (const value of Object.values(document)) {
-    if (typeof value === 'object' && value !== null) frozen(value as JsonObject);
+    if (typeof value === 'object' && value !== null) deepFreeze(value as JsonObject);
   }
   return Object.freeze(document);
 }
@@ -23,7 +23,7 @@ const CHAIN: readonly SchemaMigration[] = [
   { from: 2, change: (document) => ({ ...document, nodes: [document['nodes'] ?? null] }) },
 ];
 
-function migrated(document: JsonObject): JsonObject {
+function migrateOrThrow(document: JsonObject): JsonObject {
   const result = migrateSchema(document, CHAIN, 3);
   if (!result.ok) throw new Error(result.problems[0]?.problem);
   return result.value;
@@ -31,12 +31,12 @@ function migrated(document: JsonObject): JsonObject {
 
 describe('schema migrations', () => {
   it("apply every step up to the current version", () => {
-    expect(migrated(frozen({ v: 1, title: 'a', nodes: 5 }))).toEqual({
+    expect(migrateOrThrow(deepFreeze({ v: 1, title: 'a', nodes: 5 }))).toEqual({
       v: 3,
       name: 'a',
       nodes: [5],
     });
-    expect(migrated(frozen({ v: 2, name: 'b', nodes: 5 }))).toEqual({
+    expect(migrateOrThrow(deepFreeze({ v: 2, name: 'b', nodes: 5 }))).toEqual({
       v: 3,
       name: 'b',
       nodes: [5],
@@ -44,8 +44,8 @@ describe('schema migrations', () => {
   });
 
   it("leave a current document unchanged", () => {
-    const once = migrated(frozen({ v: 1, title: 'a', nodes: 5 }));
-    expect(migrated(frozen(once))).toBe(once);
+    const once = migrateOrThrow(deepFreeze({ v: 1, title: 'a', nodes: 5 }));
+    expect(migrateOrThrow(deepFreeze(once))).toBe(once);
   });
 
   it("reject a newer version with a hint, and reject invalid versions", () => {
@@ -69,13 +69,13 @@ describe('schema migrations', () => {
 describe('algorithm migrations', () => {
   /** Migrations for an algorithm whose default was 5, 6 and 7 in versions 1, 2 and 3. */
   const table: readonly AlgorithmMigration[] = [
-    { algorithm: 'toy', from: 1, change: (document) => withParam(document, 'tries', 5) },
-    { algorithm: 'toy', from: 2, change: (document) => withParam(document, 'tries', 6) },
+    { algorithm: 'toy', from: 1, change: (document) => withDefaultParam(document, 'tries', 5) },
+    { algorithm: 'toy', from: 2, change: (document) => withDefaultParam(document, 'tries', 6) },
     { algorithm: 'other', from: 1, change: () => ({}) },
   ];
 
   it("write the saved version's default into an older document", () => {
-    const document = frozen({ v: 1, algorithm: 'toy', nodes: 3 });
+    const document = deepFreeze({ v: 1, algorithm: 'toy', nodes: 3 });
     expect(migrateAlgorithm(document, 1, 3, table)['params']).toEqual({ tries: 5 });
     expect(migrateAlgorithm(document, 2, 3, table)['params']).toEqual({ tries: 6 });
     expect(migrateAlgorithm(document, 3, 3, table)).toBe(document);
@@ -87,23 +87,23 @@ describe('algorithm migrations', () => {
       from,
       change: (document) => ({ ...document, notes: `${String(document['notes'])}${from}` }),
     }));
-    const document = frozen({ v: 1, algorithm: 'toy', notes: '' });
+    const document = deepFreeze({ v: 1, algorithm: 'toy', notes: '' });
     expect(migrateAlgorithm(document, 1, 4, steps)['notes']).toBe('123');
     expect(migrateAlgorithm(document, 2, 3, steps)['notes']).toBe('2');
   });
 
   it("keep explicit values", () => {
-    const document = frozen({ v: 1, algorithm: 'toy', params: { tries: 1, winner: 'min' } });
+    const document = deepFreeze({ v: 1, algorithm: 'toy', params: { tries: 1, winner: 'min' } });
     expect(migrateAlgorithm(document, 1, 3, table)).toEqual(document);
   });
 
   it("are idempotent", () => {
-    const once = migrateAlgorithm(frozen({ v: 1, algorithm: 'toy' }), 1, 3, table);
-    expect(migrateAlgorithm(frozen(once), 1, 3, table)).toEqual(once);
+    const once = migrateAlgorithm(deepFreeze({ v: 1, algorithm: 'toy' }), 1, 3, table);
+    expect(migrateAlgorithm(deepFreeze(once), 1, 3, table)).toEqual(once);
   });
 
   it("leave a document from a newer version unchanged", () => {
-    const document = frozen({ v: 1, algorithm: 'toy' });
+    const document = deepFreeze({ v: 1, algorithm: 'toy' });
     expect(migrateAlgorithm(document, 9, 3, table)).toBe(document);
   });
 });

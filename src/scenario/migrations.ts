@@ -5,10 +5,10 @@
  */
 import type { Json } from '../engine/protocol';
 import type { Result } from './types';
-import { fromVersion1 } from './fromVersion1';
+import { migrateFormatV1ToV2 } from './fromVersion1';
 import type { JsonObject } from './plain';
 import { isJsonObject } from './plain';
-import { quote, refuseAt } from './problems';
+import { quoteValue, failWithProblem } from './problems';
 
 /** The current scenario format version. */
 export const SCHEMA_VERSION = 2;
@@ -20,7 +20,7 @@ export interface SchemaMigration {
 }
 
 /** All schema migrations, oldest first, with no gaps. */
-const SCHEMA_MIGRATIONS: readonly SchemaMigration[] = [{ from: 1, change: fromVersion1 }];
+const SCHEMA_MIGRATIONS: readonly SchemaMigration[] = [{ from: 1, change: migrateFormatV1ToV2 }];
 
 /**
  * Migrates a document to the current schema. Rejects a missing or invalid `v`, and advises updating
@@ -33,17 +33,17 @@ export function migrateSchema(
 ): Result<JsonObject> {
   const version = document['v'];
   if (version === undefined) {
-    return refuseAt('v', 'The format version is missing.', `Add "v": ${current}.`);
+    return failWithProblem('v', 'The format version is missing.', `Add "v": ${current}.`);
   }
   if (typeof version !== 'number' || !Number.isInteger(version) || version < 1) {
-    return refuseAt(
+    return failWithProblem(
       'v',
-      `${quote(version)} is not a valid format version.`,
+      `${quoteValue(version)} is not a valid format version.`,
       `Use "v": ${current}.`,
     );
   }
   if (version > current) {
-    return refuseAt(
+    return failWithProblem(
       'v',
       `This scenario was saved by a newer version of Conclave (format version ${version}; the latest supported is ${current}).`,
       'Reload the page to update Conclave, then open the scenario again.',
@@ -53,7 +53,7 @@ export function migrateSchema(
   for (let from = version; from < current; from++) {
     const step = migrations.find((migration) => migration.from === from);
     if (step === undefined)
-      return refuseAt('v', `Format version ${from} is not supported.`, 'Recreate the scenario.');
+      return failWithProblem('v', `Format version ${from} is not supported.`, 'Recreate the scenario.');
     migrated = { ...step.change(migrated), v: from + 1 };
   }
   return { ok: true, value: migrated };
@@ -81,13 +81,13 @@ const ALGORITHM_MIGRATIONS: readonly AlgorithmMigration[] = [];
  */
 export function migrateAlgorithm(
   document: JsonObject,
-  made: number,
+  savedVersion: number,
   current: number,
   migrations: readonly AlgorithmMigration[] = ALGORITHM_MIGRATIONS,
 ): JsonObject {
   const id = document['algorithm'];
   let migrated = document;
-  for (let from = made; from < current; from++) {
+  for (let from = savedVersion; from < current; from++) {
     for (const migration of migrations) {
       if (migration.algorithm === id && migration.from === from) {
         migrated = migration.change(migrated);
@@ -98,7 +98,7 @@ export function migrateAlgorithm(
 }
 
 /** Helper for migrations: sets a parameter unless the document already specifies it. */
-export function withParam(document: JsonObject, name: string, value: Json): JsonObject {
+export function withDefaultParam(document: JsonObject, name: string, value: Json): JsonObject {
   const params = isJsonObject(document['params']) ? document['params'] : {};
   if (Object.hasOwn(params, name)) return document;
   return { ...document, params: { ...params, [name]: value } };

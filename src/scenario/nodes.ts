@@ -7,16 +7,16 @@ import type { NodeId } from '../engine/protocol';
 import type { Scenario } from './types';
 
 /** Returns the node IDs in list order. A count of N expands to n1..nN. */
-export function nodeIds(nodes: Scenario['nodes']): NodeId[] {
+export function getCandidateIds(nodes: Scenario['nodes']): NodeId[] {
   if (typeof nodes !== 'number') return nodes.map((node) => node.id);
-  return Array.from({ length: nodes }, (_, index) => interned(`n${index + 1}`));
+  return Array.from({ length: nodes }, (_, index) => internString(`n${index + 1}`));
 }
 
 /**
  * Using a string as a property key makes V8 intern it, so that comparisons and lookups use its
  * pointer.
  */
-function interned(text: string): string {
+function internString(text: string): string {
   return Object.keys({ [text]: true })[0] ?? text;
 }
 
@@ -24,7 +24,7 @@ function interned(text: string): string {
  * Returns the node priorities in list order. The default is the 1-based position, and a larger
  * value ranks higher.
  */
-export function nodePriorities(nodes: Scenario['nodes']): number[] {
+export function getCandidatePriorities(nodes: Scenario['nodes']): number[] {
   if (typeof nodes !== 'number') return nodes.map((node, index) => node.priority ?? index + 1);
   return Array.from({ length: nodes }, (_, index) => index + 1);
 }

@@ -6,24 +6,24 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as chubby } from '../algorithms/chubby/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
-import { assemble } from './assemble';
-import { actionNames, timerNames } from './fitting';
-import { validate } from './schema';
+import { buildRunSpec } from './assemble';
+import { getActionNames, getTimerNames } from './fitting';
+import { validateScenario } from './schema';
 
-function document(more: object): object {
+function createDocument(more: object): object {
   return { v: 2, algorithm: 'chubby', nodes: 3, params: { clients: 2 }, ...more };
 }
 
-function problemsOf(more: object): readonly string[] {
-  const checked = validate(document(more), chubby, 'link');
+function getProblems(more: object): readonly string[] {
+  const checked = validateScenario(createDocument(more), chubby, 'link');
   return checked.ok ? [] : checked.problems.map(({ path, problem }) => `${path}: ${problem}`);
 }
 
 describe("auxiliary nodes", () => {
   it("follow the candidates, cannot lead, and have their own kind", () => {
-    const checked = validate(document({}), chubby, 'link');
+    const checked = validateScenario(createDocument({}), chubby, 'link');
     if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
-    const spec = assemble(checked.value, chubby);
+    const spec = buildRunSpec(checked.value, chubby);
     expect(spec.actors.map(({ id, kind, candidate }) => [id, kind, candidate])).toEqual([
       ['n1', 'replica', true],
       ['n2', 'replica', true],
@@ -47,31 +47,31 @@ describe("auxiliary nodes", () => {
         { atMs: 8, do: 'act', node: 'c2', action: 'release' },
       ],
     };
-    expect(problemsOf(named)).toEqual([]);
-    const checked = validate(document(named), chubby, 'link');
+    expect(getProblems(named)).toEqual([]);
+    const checked = validateScenario(createDocument(named), chubby, 'link');
     expect(checked.ok && Object.keys(checked.value.clocks ?? {})).toEqual(['n1', 'c2']);
-    expect(timerNames(chubby)).toContain('grace');
-    expect(actionNames(chubby)).toEqual(['release']);
+    expect(getTimerNames(chubby)).toContain('grace');
+    expect(getActionNames(chubby)).toEqual(['release']);
   });
 
   it("are rejected if unknown, used as the leader, duplicated or too many", () => {
-    expect(problemsOf({ commands: [{ atMs: 5, do: 'crash', node: 'c3' }] })).toEqual([
+    expect(getProblems({ commands: [{ atMs: 5, do: 'crash', node: 'c3' }] })).toEqual([
       'commands[0].node: There is no node "c3".',
     ]);
-    expect(problemsOf({ initial: { leader: 'c1' } })).toEqual([
+    expect(getProblems({ initial: { leader: 'c1' } })).toEqual([
       'initial.leader: c1 cannot become the leader.',
     ]);
-    expect(problemsOf({ nodes: [{ id: 'c1' }, { id: 'n2' }] })).toEqual([
+    expect(getProblems({ nodes: [{ id: 'c1' }, { id: 'n2' }] })).toEqual([
       'nodes: The ID c1 is already used by a node that the algorithm adds.',
     ]);
-    expect(problemsOf({ nodes: 40, params: { clients: 15 } })).toEqual([
+    expect(getProblems({ nodes: 40, params: { clients: 15 } })).toEqual([
       'nodes: The scenario has 55 nodes, including those added by the algorithm.',
     ]);
   });
 
   it("are rejected if the algorithm adds none, but accepted if the algorithm is not loaded", () => {
     const crash = { v: 2, nodes: 3, commands: [{ atMs: 5, do: 'crash', node: 'c1' }] };
-    expect(validate({ ...crash, algorithm: 'raft' }, raft, 'link').ok).toBe(false);
-    expect(validate({ ...crash, algorithm: 'chubby' }, null, 'link').ok).toBe(true);
+    expect(validateScenario({ ...crash, algorithm: 'raft' }, raft, 'link').ok).toBe(false);
+    expect(validateScenario({ ...crash, algorithm: 'chubby' }, null, 'link').ok).toBe(true);
   });
 });

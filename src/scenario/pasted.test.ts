@@ -5,11 +5,11 @@
 import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeLink, encodeLink, unpack } from './link';
-import { linkIn, linksIn } from './pasted';
-import { linkContents } from './testing/scenarios';
+import { decodeLink, encodeLink, unpackScenarioFragment } from './link';
+import { findFirstPastedLink, findPastedLinks } from './pasted';
+import { arbitraryLinkContent } from './testing/scenarios';
 
-function linkTo(seed: string, crashes = 0): string {
+function createLink(seed: string, crashes = 0): string {
   const commands = Array.from({ length: crashes }, (_, at) => ({
     atMs: ((at * 7919) % 9973) + at / 1000,
     do: 'crash' as const,
@@ -21,100 +21,100 @@ function linkTo(seed: string, crashes = 0): string {
   return link.value;
 }
 
-const LINK = linkTo('7', 30);
+const LINK = createLink('7', 30);
 const HOST = 'http://127.0.0.1:4400/';
-const ADDRESS = HOST + LINK;
+const FULL_URL = HOST + LINK;
 
 /** Inserts `between` after every `every` characters. */
-function broken(text: string, every: number, between: string): string {
+function wrapLines(text: string, every: number, between: string): string {
   return text.match(new RegExp(`[^]{1,${every}}`, 'g'))?.join(between) ?? '';
 }
 
 /** Escapes `=` and wraps long lines, as quoted-printable email does. */
-const quotedPrintable = (text: string): string => broken(text.replaceAll('=', '=3D'), 75, '=\r\n');
+const quotedPrintable = (text: string): string => wrapLines(text.replaceAll('=', '=3D'), 75, '=\r\n');
 
-const SHAPES: readonly (readonly [name: string, text: string])[] = [
+const PASTE_FORMATS: readonly (readonly [name: string, text: string])[] = [
   ['a fragment', LINK],
-  ['an address', ADDRESS],
+  ['an address', FULL_URL],
   ['without http://', `conclave.example.org/${LINK}`],
-  ['spaces and lines around it', ` \n\t${ADDRESS}  \n`],
-  ['the end of a sentence', `Here it is: ${ADDRESS}.`],
-  ['a sentence that goes on', `I think ${ADDRESS}, but who knows?`],
-  ['brackets', `(${ADDRESS})`],
-  ['a bracket that was copied along', `${ADDRESS})`],
-  ['pointed brackets', `<${ADDRESS}>`],
-  ['quotes', `"${ADDRESS}"`],
-  ['typographic quotes', `„${ADDRESS}“ and ’`],
-  ['Markdown', `[Crash the **leader**](${ADDRESS})`],
-  ['Markdown, leaning', `_${ADDRESS}_`],
-  ['Markdown, escaped', ADDRESS.replaceAll('_', '\\_').replaceAll('-', '\\-')],
-  ['HTML', `<p>See <a href="${ADDRESS}&amp;x=1">this</a></p>`],
-  ['what a mailer counts by', `${ADDRESS}&amp;utm_source=mail`],
-  ['the same, not escaped', `${ADDRESS}&utm_source=mail`],
-  ['%23', ADDRESS.replace('#', '%23')],
-  ['%23 and %3D', ADDRESS.replace('#s=', '%23s%3D')],
+  ['spaces and lines around it', ` \n\t${FULL_URL}  \n`],
+  ['the end of a sentence', `Here it is: ${FULL_URL}.`],
+  ['a sentence that goes on', `I think ${FULL_URL}, but who knows?`],
+  ['brackets', `(${FULL_URL})`],
+  ['a bracket that was copied along', `${FULL_URL})`],
+  ['pointed brackets', `<${FULL_URL}>`],
+  ['quotes', `"${FULL_URL}"`],
+  ['typographic quotes', `„${FULL_URL}“ and ’`],
+  ['Markdown', `[Crash the **leader**](${FULL_URL})`],
+  ['Markdown, leaning', `_${FULL_URL}_`],
+  ['Markdown, escaped', FULL_URL.replaceAll('_', '\\_').replaceAll('-', '\\-')],
+  ['HTML', `<p>See <a href="${FULL_URL}&amp;x=1">this</a></p>`],
+  ['what a mailer counts by', `${FULL_URL}&amp;utm_source=mail`],
+  ['the same, not escaped', `${FULL_URL}&utm_source=mail`],
+  ['%23', FULL_URL.replace('#', '%23')],
+  ['%23 and %3D', FULL_URL.replace('#s=', '%23s%3D')],
   [
     'an address in an address',
-    `https://safe.example.org/?url=${encodeURIComponent(ADDRESS)}&data=05%7C01&reserved=0`,
+    `https://safe.example.org/?url=${encodeURIComponent(FULL_URL)}&data=05%7C01&reserved=0`,
   ],
-  ['twice escaped', `https://a.example/?u=${encodeURIComponent(encodeURIComponent(ADDRESS))}`],
-  ['lines of 72', broken(ADDRESS, 72, '\n')],
-  ['lines of 72, quoted', `> ${broken(ADDRESS, 72, '\n> ')}`],
-  ['lines of 60, quoted twice', `>> ${broken(ADDRESS, 60, '\r\n>> ')}\n>> \n>> Ada`],
-  ['lines that became spaces', broken(ADDRESS, 76, ' ')],
-  ['quoted-printable', quotedPrintable(`${ADDRESS}\r\n`)],
-  ['quoted-printable, a word after it', quotedPrintable(`Hello ${ADDRESS} and goodbye`)],
-  ['soft hyphens', broken(ADDRESS, 40, '\u00ad')],
-  ['zero-width spaces', broken(ADDRESS, 40, '\u200b')],
-  ['a byte order mark', `\ufeff${ADDRESS}`],
-  ['a word right behind its last line', `${broken(ADDRESS, 72, '\n')}\nThanks\n-- \nAda`],
-  ['a damaged one before it', `${ADDRESS.slice(0, -30)}\nSorry, this one: ${ADDRESS}`],
+  ['twice escaped', `https://a.example/?u=${encodeURIComponent(encodeURIComponent(FULL_URL))}`],
+  ['lines of 72', wrapLines(FULL_URL, 72, '\n')],
+  ['lines of 72, quoted', `> ${wrapLines(FULL_URL, 72, '\n> ')}`],
+  ['lines of 60, quoted twice', `>> ${wrapLines(FULL_URL, 60, '\r\n>> ')}\n>> \n>> Ada`],
+  ['lines that became spaces', wrapLines(FULL_URL, 76, ' ')],
+  ['quoted-printable', quotedPrintable(`${FULL_URL}\r\n`)],
+  ['quoted-printable, a word after it', quotedPrintable(`Hello ${FULL_URL} and goodbye`)],
+  ['soft hyphens', wrapLines(FULL_URL, 40, '\u00ad')],
+  ['zero-width spaces', wrapLines(FULL_URL, 40, '\u200b')],
+  ['a byte order mark', `\ufeff${FULL_URL}`],
+  ['a word right behind its last line', `${wrapLines(FULL_URL, 72, '\n')}\nThanks\n-- \nAda`],
+  ['a damaged one before it', `${FULL_URL.slice(0, -30)}\nSorry, this one: ${FULL_URL}`],
   ['JSON', JSON.stringify({ link: LINK })],
 ];
 
-it.each(SHAPES)("finds a link in %s", (_name, text) => {
-  expect(linkIn(text)).toMatchObject({ fragment: LINK, whole: true });
+it.each(PASTE_FORMATS)("finds a link in %s", (_name, text) => {
+  expect(findFirstPastedLink(text)).toMatchObject({ fragment: LINK, whole: true });
 });
 
 it("finds a line-wrapped link that another program compressed", () => {
-  const opened = unpack(LINK);
+  const opened = unpackScenarioFragment(LINK);
   const packed = deflateRawSync(opened.ok ? opened.value : '', { level: 1 }).toString('base64url');
   expect(LINK).not.toContain(packed);
-  const text = `${broken(`#s=${packed}`, 72, '\n')}\nThanks`;
-  expect(linkIn(text)).toMatchObject({ fragment: `#s=${packed}`, whole: true });
+  const text = `${wrapLines(`#s=${packed}`, 72, '\n')}\nThanks`;
+  expect(findFirstPastedLink(text)).toMatchObject({ fragment: `#s=${packed}`, whole: true });
 });
 
 it("recovers the exact link for any line wrapping and trailing text", () => {
   const between = fc.constantFrom('\n', '\r\n> ', ' ', '=\r\n', '\u00ad');
   const after = fc.constantFrom('', '-', '__', '\nYours', ' and more', '.', '-- Ada');
   const property = fc.property(
-    linkContents,
+    arbitraryLinkContent,
     fc.integer({ min: 20, max: 90 }),
     between,
     after,
     (content, every, gap, more) => {
       const link = encodeLink(content);
       fc.pre(link.ok && link.value.length < 3000);
-      const text = broken(HOST + link.value, every, gap) + more;
-      expect(linkIn(text)).toMatchObject({ fragment: link.value, whole: true });
+      const text = wrapLines(HOST + link.value, every, gap) + more;
+      expect(findFirstPastedLink(text)).toMatchObject({ fragment: link.value, whole: true });
     },
   );
   fc.assert(property, { seed: 5, numRuns: 40 });
 });
 
 describe("multiple links", () => {
-  const other = linkTo('8');
+  const other = createLink('8');
 
   it("are found in order, each with the text that precedes it", () => {
     const text = [
-      `Ada Lovelace: ${ADDRESS}`,
-      `> - Bob <bob@example.org> — ${broken(HOST + other, 72, '\n> ')}`,
-      `"Cy","${ADDRESS}"; Dee ${HOST}${other}`,
-      `<li>Eve: <a href="${ADDRESS}">${ADDRESS}</a></li>`,
+      `Ada Lovelace: ${FULL_URL}`,
+      `> - Bob <bob@example.org> — ${wrapLines(HOST + other, 72, '\n> ')}`,
+      `"Cy","${FULL_URL}"; Dee ${HOST}${other}`,
+      `<li>Eve: <a href="${FULL_URL}">${FULL_URL}</a></li>`,
       `Finn:${LINK}`,
-      ADDRESS,
+      FULL_URL,
     ].join('\n');
-    const found = [...linksIn(text)];
+    const found = [...findPastedLinks(text)];
     expect(found.map(({ note }) => note)).toEqual([
       'Ada Lovelace',
       'Bob',
@@ -132,15 +132,15 @@ describe("multiple links", () => {
   });
 
   it("are found correctly when two texts are scanned concurrently", () => {
-    const [one, two] = [linksIn(`${LINK} ${other}`), linksIn(`....... ${other} ${LINK}`)];
+    const [one, two] = [findPastedLinks(`${LINK} ${other}`), findPastedLinks(`....... ${other} ${LINK}`)];
     const take = (links: typeof one): string => (links.next().value ?? { fragment: '' }).fragment;
     expect([take(one), take(two), take(one), take(two)]).toEqual([LINK, other, other, LINK]);
   });
 });
 
 describe("text without an intact link", () => {
-  const problemIn = (text: string): string | undefined => {
-    const found = linkIn(text);
+  const getProblem = (text: string): string | undefined => {
+    const found = findFirstPastedLink(text);
     expect(found?.whole).toBe(false);
     const decoded = decodeLink(found?.fragment ?? '');
     return decoded.ok ? undefined : decoded.problems[0]?.problem;
@@ -148,24 +148,24 @@ describe("text without an intact link", () => {
 
   it("returns null if there is no link", () => {
     for (const text of ['', 'Hello', HOST, 'n1>n2#14', 'colour #sea=1', '{"v": 2}']) {
-      expect(linkIn(text)).toBeNull();
+      expect(findFirstPastedLink(text)).toBeNull();
     }
   });
 
   it("reports the corruption rather than the trailing punctuation", () => {
-    expect(problemIn(`See (${ADDRESS.slice(0, -20)}).`)).toMatch(/corrupted or truncated/);
-    expect(problemIn(`${ADDRESS.slice(0, 60)}*${ADDRESS.slice(61)}`)).toMatch(
+    expect(getProblem(`See (${FULL_URL.slice(0, -20)}).`)).toMatch(/corrupted or truncated/);
+    expect(getProblem(`${FULL_URL.slice(0, 60)}*${FULL_URL.slice(61)}`)).toMatch(
       /^The link has an invalid character at position 39/,
     );
-    expect(problemIn(`${HOST}#s=`)).toMatch(/does not contain a scenario/);
-    expect(problemIn(`${HOST}#s=${'A'.repeat(40_000)}`)).toMatch(/40003 characters/);
+    expect(getProblem(`${HOST}#s=`)).toMatch(/does not contain a scenario/);
+    expect(getProblem(`${HOST}#s=${'A'.repeat(40_000)}`)).toMatch(/40003 characters/);
   });
 });
 
 it("scans a text full of corrupted links quickly", () => {
-  const damaged = broken(`${LINK.slice(0, 200)}${'x'.repeat(9000)}`, 76, '\n');
+  const damaged = wrapLines(`${LINK.slice(0, 200)}${'x'.repeat(9000)}`, 76, '\n');
   const text = `${damaged}\n`.repeat(100);
-  expect([...linksIn(text)]).toHaveLength(100);
+  expect([...findPastedLinks(text)]).toHaveLength(100);
   const closing = `#s=${')'.repeat(60_000)}a `;
-  expect([...linksIn(closing.repeat(20) + `#s${' '.repeat(9_000_000)}`)]).toHaveLength(20);
+  expect([...findPastedLinks(closing.repeat(20) + `#s${' '.repeat(9_000_000)}`)]).toHaveLength(20);
 });

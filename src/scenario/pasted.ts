@@ -4,9 +4,9 @@
  * or how it was wrapped.
  */
 import { parseJson } from './document';
-import { LINK_PREFIX, pack, unpack } from './link';
-import { FRAGMENT_CHARACTERS_MAX } from './limits';
-import { clip } from './problems';
+import { SHARE_LINK_PREFIX, packScenarioFragment, unpackScenarioFragment } from './link';
+import { MAX_ACCEPTED_FRAGMENT_LENGTH } from './limits';
+import { truncateWithEllipsis } from './problems';
 
 export interface PastedLink {
   /**
@@ -26,29 +26,29 @@ export interface PastedLink {
   readonly to: number;
 }
 
-const NOTE_CHARACTERS_MAX = 80;
+const MAX_NOTE_LENGTH = 80;
 /**
  * Number of characters to search backward for the note and the start of the URL. Some email
  * gateways wrap a link in a much longer URL.
  */
-const BEFORE_CHARACTERS_MAX = 500;
+const MAX_LOOKBEHIND_LENGTH = 500;
 
 /**
  * Matches filler that may have been inserted into a link: whitespace, email quote markers,
  * invisible characters, backslashes and quoted-printable soft line breaks.
  */
-const BETWEEN = String.raw`(?:[\s>\\\u00AD\u200B-\u200D\u2060\uFEFF]|=(?=\r?\n)|%0[AD]|%20){0,99}`;
+const FILLER = String.raw`(?:[\s>\\\u00AD\u200B-\u200D\u2060\uFEFF]|=(?=\r?\n)|%0[AD]|%20){0,99}`;
 /** Matches `#s=` in literal, percent-encoded or HTML-escaped form. */
 const PREFIX = new RegExp(
-  `(?:#|%(?:25)*23|&#35;|&#[xX]23;)${BETWEEN}s${BETWEEN}(?:%(?:25)*3[dD]|&#61;|=)${BETWEEN}`,
+  `(?:#|%(?:25)*23|&#35;|&#[xX]23;)${FILLER}s${FILLER}(?:%(?:25)*3[dD]|&#61;|=)${FILLER}`,
   'g',
 );
-const LETTERS = /[\w-]+/y;
-const GAP = new RegExp(BETWEEN, 'y');
+const BASE64URL_RUN = /[\w-]+/y;
+const GAP = new RegExp(FILLER, 'y');
 /** Quoted-printable email encodes `=` as `=3D`. */
-const EQUALS_NUMBER = '3D';
+const QUOTED_PRINTABLE_EQUALS = '3D';
 /** Matches parameters that an email client appends to a URL. */
-const TAIL = /[&?%][^\s<>"'()[\]]*/y;
+const APPENDED_PARAMS = /[&?%][^\s<>"'()[\]]*/y;
 
 function matchAt(pattern: RegExp, text: string, at: number): string {
   pattern.lastIndex = at;
@@ -59,16 +59,16 @@ function matchAt(pattern: RegExp, text: string, at: number): string {
  * A link's base64url characters with the filler removed, and the position of each unbroken run in
  * the text.
  */
-interface Joined {
+interface JoinedPayload {
   readonly letters: string;
   readonly runs: readonly { readonly from: number; readonly length: number }[];
 }
 
-function joinedAt(text: string, start: number): Joined {
+function joinPayload(text: string, start: number): JoinedPayload {
   let letters = '';
   const runs = [];
-  for (let at = start; letters.length < FRAGMENT_CHARACTERS_MAX;) {
-    const run = matchAt(LETTERS, text, at).slice(0, FRAGMENT_CHARACTERS_MAX - letters.length);
+  for (let at = start; letters.length < MAX_ACCEPTED_FRAGMENT_LENGTH;) {
+    const run = matchAt(BASE64URL_RUN, text, at).slice(0, MAX_ACCEPTED_FRAGMENT_LENGTH - letters.length);
     if (run === '') break;
     runs.push({ from: at, length: run.length });
     letters += run;
@@ -79,7 +79,7 @@ function joinedAt(text: string, start: number): Joined {
 }
 
 /** Returns the text offset just after the first `count` payload characters. */
-function endOf({ runs }: Joined, count: number): number {
+function findPayloadEnd({ runs }: JoinedPayload, count: number): number {
   let left = count;
   for (const { from, length } of runs) {
     if (left <= length) return from + left;
@@ -89,59 +89,59 @@ function endOf({ runs }: Joined, count: number): number {
 }
 
 /** Decompresses a base64url payload. Returns null unless the result is valid JSON. */
-function jsonIn(letters: string): string | null {
-  const text = unpack(LINK_PREFIX + letters);
+function unpackJson(letters: string): string | null {
+  const text = unpackScenarioFragment(SHARE_LINK_PREFIX + letters);
   return text.ok && parseJson(text.value).ok ? text.value : null;
 }
 
 /** Like `unpackJson`, but ignores extra characters after the end of the deflate stream. */
-const jsonBefore = (letters: string): string | null =>
-  jsonIn(letters.padEnd(Math.ceil(letters.length / 4) * 4, 'A'));
+const unpackJsonPrefix = (letters: string): string | null =>
+  unpackJson(letters.padEnd(Math.ceil(letters.length / 4) * 4, 'A'));
 
 /** Returns how many leading characters form a valid link payload, or 0 if no prefix does. */
-function lengthOf(letters: string): number {
-  const json = jsonBefore(letters);
+function findPayloadLength(letters: string): number {
+  const json = unpackJsonPrefix(letters);
   if (json === null) return 0;
-  const own = pack(json).slice(LINK_PREFIX.length);
-  if (letters.startsWith(own)) return own.length;
+  const repacked = packScenarioFragment(json).slice(SHARE_LINK_PREFIX.length);
+  if (letters.startsWith(repacked)) return repacked.length;
   // The link was compressed by another program, so find its end by binary search.
-  let [none, enough] = [0, letters.length];
-  while (enough - none > 1) {
-    const middle = Math.floor((none + enough) / 2);
-    if (jsonBefore(letters.slice(0, middle)) === null) none = middle;
+  let [tooShort, enough] = [0, letters.length];
+  while (enough - tooShort > 1) {
+    const middle = Math.floor((tooShort + enough) / 2);
+    if (unpackJsonPrefix(letters.slice(0, middle)) === null) tooShort = middle;
     else enough = middle;
   }
   // Padding may have substituted for the last characters, so also try slightly longer prefixes.
   for (let length = enough; length <= Math.min(enough + 2, letters.length); length++) {
-    if (jsonIn(letters.slice(0, length)) !== null) return length;
+    if (unpackJson(letters.slice(0, length)) !== null) return length;
   }
   return 0;
 }
 
-interface Found {
+interface PayloadMatch {
   readonly letters: string;
   readonly to: number;
 }
 
 /** Matches an intact link payload at `start`. Returns null if there is none. */
-function wholeAt(text: string, start: number): Found | null {
-  const first = matchAt(LETTERS, text, start);
+function matchIntactPayload(text: string, start: number): PayloadMatch | null {
+  const first = matchAt(BASE64URL_RUN, text, start);
   // Fast path: most links contain no filler and end at the last base64url character.
-  if (first.length > FRAGMENT_CHARACTERS_MAX) return null;
-  if (/[^_-]$/.test(first) && jsonIn(first) !== null)
+  if (first.length > MAX_ACCEPTED_FRAGMENT_LENGTH) return null;
+  if (/[^_-]$/.test(first) && unpackJson(first) !== null)
     return { letters: first, to: start + first.length };
-  const joined = joinedAt(text, start);
-  const length = lengthOf(joined.letters);
+  const joined = joinPayload(text, start);
+  const length = findPayloadLength(joined.letters);
   if (length === 0) return null;
-  return { letters: joined.letters.slice(0, length), to: endOf(joined, length) };
+  return { letters: joined.letters.slice(0, length), to: findPayloadEnd(joined, length) };
 }
 
 /**
  * Matches the remains of a corrupted link: everything up to the next space or URL delimiter,
  * without trailing punctuation.
  */
-function restAt(text: string, start: number): Found {
-  const rest = text.slice(start, start + 2 * FRAGMENT_CHARACTERS_MAX);
+function matchCorruptedPayload(text: string, start: number): PayloadMatch {
+  const rest = text.slice(start, start + 2 * MAX_ACCEPTED_FRAGMENT_LENGTH);
   const [word = ''] = /^[^\s<>"&]*/.exec(rest) ?? [];
   let length = word.length;
   while (length > 0 && !/[\w-]/.test(word.charAt(length - 1))) length--;
@@ -149,9 +149,9 @@ function restAt(text: string, start: number): Found {
 }
 
 /** Returns the start offset of the URL whose fragment begins at `at`. */
-function addressBefore(text: string, at: number, least: number): number {
+function findUrlStart(text: string, at: number, minIndex: number): number {
   let from = at;
-  const first = Math.max(least, at - BEFORE_CHARACTERS_MAX);
+  const first = Math.max(minIndex, at - MAX_LOOKBEHIND_LENGTH);
   while (from > first && !/[\s<>"'()[\]{}|,;]/.test(text.charAt(from - 1))) from--;
   const word = text.slice(from, at);
   const scheme = /[a-z][a-z0-9+.-]*(?::|%3A)(?:\/|%2F){2}/i.exec(word);
@@ -160,39 +160,39 @@ function addressBefore(text: string, at: number, least: number): number {
 }
 
 /** Strips quotes, tags, bullets and separators from the text that precedes a link. */
-function noteIn(text: string): string {
+function cleanNote(text: string): string {
   const plain = text
     .replace(/<[^<>]*>?/g, ' ')
     .replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ')
     .replace(/^[\s>*•"'([\];:,.|-]+/, '')
     .replace(/[\s:;,|"'(<[\]*_=–—-]+$/, '');
-  return clip(plain, NOTE_CHARACTERS_MAX);
+  return truncateWithEllipsis(plain, MAX_NOTE_LENGTH);
 }
 
 /** Lazily yields every share link in `text`, in order. */
-export function* linksIn(text: string): Generator<PastedLink, void> {
-  let behind = 0;
+export function* findPastedLinks(text: string): Generator<PastedLink, void> {
+  let previousEnd = 0;
   PREFIX.lastIndex = 0;
   for (let found = PREFIX.exec(text); found !== null; found = PREFIX.exec(text)) {
     const start = found.index + found[0].length;
-    const isNumbered = text.startsWith(EQUALS_NUMBER, start);
-    const whole =
-      (isNumbered ? wholeAt(text, start + EQUALS_NUMBER.length) : null) ?? wholeAt(text, start);
+    const isQuotedPrintable = text.startsWith(QUOTED_PRINTABLE_EQUALS, start);
+    const intact =
+      (isQuotedPrintable ? matchIntactPayload(text, start + QUOTED_PRINTABLE_EQUALS.length) : null) ?? matchIntactPayload(text, start);
     // A prefix that contains whitespace counts as a link only if an intact payload follows.
-    if (whole === null && /\s/.test(found[0])) continue;
-    const { letters, to } = whole ?? restAt(text, start);
-    const line = Math.max(behind, text.lastIndexOf('\n', found.index) + 1);
-    const from = addressBefore(text, found.index, line);
-    behind = to + matchAt(TAIL, text, to).length;
+    if (intact === null && /\s/.test(found[0])) continue;
+    const { letters, to } = intact ?? matchCorruptedPayload(text, start);
+    const line = Math.max(previousEnd, text.lastIndexOf('\n', found.index) + 1);
+    const from = findUrlStart(text, found.index, line);
+    previousEnd = to + matchAt(APPENDED_PARAMS, text, to).length;
     yield {
-      fragment: LINK_PREFIX + letters,
-      whole: whole !== null,
-      note: noteIn(text.slice(Math.max(line, from - BEFORE_CHARACTERS_MAX), from)),
+      fragment: SHARE_LINK_PREFIX + letters,
+      whole: intact !== null,
+      note: cleanNote(text.slice(Math.max(line, from - MAX_LOOKBEHIND_LENGTH), from)),
       from,
-      to: behind,
+      to: previousEnd,
     };
     // Another generator may have used the shared regex while this one was suspended.
-    PREFIX.lastIndex = behind;
+    PREFIX.lastIndex = previousEnd;
   }
 }
 
@@ -200,9 +200,9 @@ export function* linksIn(text: string): Generator<PastedLink, void> {
  * Returns the first intact link in `text`, or else the first corrupted one. Returns null if there
  * is no link.
  */
-export function linkIn(text: string): PastedLink | null {
+export function findFirstPastedLink(text: string): PastedLink | null {
   let first: PastedLink | null = null;
-  for (const link of linksIn(text)) {
+  for (const link of findPastedLinks(text)) {
     if (link.whole) return link;
     first ??= link;
   }

@@ -5,29 +5,29 @@
  */
 import type { Json } from '../engine/protocol';
 import type { Problem, Result } from './types';
-import type { PathStep } from './problems';
-import { DEPTH_MAX, FORBIDDEN_KEYS, LIST_ITEMS_MAX, OBJECT_KEYS_MAX, PROBLEMS_MAX } from './limits';
-import { problemAt, quote, refuse } from './problems';
+import type { PathSegment } from './problems';
+import { MAX_JSON_DEPTH, PROTOTYPE_POLLUTION_KEYS, MAX_LIST_ITEMS, MAX_OBJECT_KEYS, MAX_REPORTED_PROBLEMS } from './limits';
+import { createProblem, quoteValue, failWithProblems } from './problems';
 
-const LONE_HALF = /\p{Cs}/u;
+const LONE_SURROGATE = /\p{Cs}/u;
 
-class Copier {
+class JsonCopier {
   readonly problems: Problem[] = [];
-  private readonly path: PathStep[] = [];
+  private readonly path: PathSegment[] = [];
 
   copy(value: unknown, depth: number): Json {
     if (typeof value === 'string') return this.text(value);
     if (typeof value === 'number') return this.number(value);
     if (typeof value === 'boolean' || value === null) return value;
     if (typeof value !== 'object') {
-      return this.refuse(
+      return this.report(
         'This value cannot be represented in JSON.',
         'Use only strings, numbers, lists and objects.',
       );
     }
-    if (depth >= DEPTH_MAX) {
-      return this.refuse(
-        `The data is nested more than ${DEPTH_MAX} levels deep.`,
+    if (depth >= MAX_JSON_DEPTH) {
+      return this.report(
+        `The data is nested more than ${MAX_JSON_DEPTH} levels deep.`,
         'Reduce the nesting.',
       );
     }
@@ -35,9 +35,9 @@ class Copier {
   }
 
   private text(value: string): Json {
-    if (!LONE_HALF.test(value)) return value;
-    return this.refuse(
-      `${quote(value)} contains an incomplete Unicode character.`,
+    if (!LONE_SURROGATE.test(value)) return value;
+    return this.report(
+      `${quoteValue(value)} contains an incomplete Unicode character.`,
       'The text may have been truncated. Type it again.',
     );
   }
@@ -45,15 +45,15 @@ class Copier {
   private number(value: number): Json {
     // JSON serializes negative zero as 0, so normalize it to keep round trips lossless.
     if (Number.isFinite(value)) return value === 0 ? 0 : value;
-    return this.refuse(`${quote(value)} is not a finite number.`, 'Use a finite number.');
+    return this.report(`${quoteValue(value)} is not a finite number.`, 'Use a finite number.');
   }
 
   private list(value: readonly unknown[], depth: number): Json {
-    if (value.length > LIST_ITEMS_MAX) {
-      return this.refuse(`The list has more than ${LIST_ITEMS_MAX} items.`, 'Shorten the list.');
+    if (value.length > MAX_LIST_ITEMS) {
+      return this.report(`The list has more than ${MAX_LIST_ITEMS} items.`, 'Shorten the list.');
     }
     const copy: Json[] = [];
-    for (let index = 0; index < value.length && this.room(); index++) {
+    for (let index = 0; index < value.length && this.isBelowProblemLimit(); index++) {
       copy.push(this.within(index, () => this.copy(value[index], depth)));
     }
     return copy;
@@ -62,14 +62,14 @@ class Copier {
   private object(value: object, depth: number): Json {
     const copy: { [key: string]: Json } = {};
     const entries = Object.entries(value);
-    if (entries.length > OBJECT_KEYS_MAX) {
-      return this.refuse(`The object has more than ${OBJECT_KEYS_MAX} keys.`, 'Remove some keys.');
+    if (entries.length > MAX_OBJECT_KEYS) {
+      return this.report(`The object has more than ${MAX_OBJECT_KEYS} keys.`, 'Remove some keys.');
     }
     for (const [key, item] of entries) {
-      if (!this.room()) break;
+      if (!this.isBelowProblemLimit()) break;
       this.within(key, () => {
-        if (FORBIDDEN_KEYS.includes(key)) {
-          return this.refuse(`The key ${quote(key)} is not allowed.`, 'Remove this key.');
+        if (PROTOTYPE_POLLUTION_KEYS.includes(key)) {
+          return this.report(`The key ${quoteValue(key)} is not allowed.`, 'Remove this key.');
         }
         // Treat an undefined value as an absent key. Only objects built in memory can have one.
         if (item !== undefined) copy[key] = this.copy(item, depth);
@@ -79,19 +79,19 @@ class Copier {
     return copy;
   }
 
-  private within<T>(step: PathStep, look: () => T): T {
+  private within<T>(step: PathSegment, visit: () => T): T {
     this.path.push(step);
-    const result = look();
+    const result = visit();
     this.path.pop();
     return result;
   }
 
-  private room(): boolean {
-    return this.problems.length < PROBLEMS_MAX;
+  private isBelowProblemLimit(): boolean {
+    return this.problems.length < MAX_REPORTED_PROBLEMS;
   }
 
-  private refuse(problem: string, hint: string): null {
-    this.problems.push(problemAt(this.path, problem, hint));
+  private report(problem: string, hint: string): null {
+    this.problems.push(createProblem(this.path, problem, hint));
     return null;
   }
 }
@@ -100,10 +100,10 @@ class Copier {
  * Returns a deep copy of `value` as plain JSON, or the problems that prevent it. Never mutates
  * `value`.
  */
-export function plainJson(value: unknown): Result<Json> {
-  const copier = new Copier();
+export function copyAsPlainJson(value: unknown): Result<Json> {
+  const copier = new JsonCopier();
   const copy = copier.copy(value, 0);
-  return copier.problems.length > 0 ? refuse(copier.problems) : { ok: true, value: copy };
+  return copier.problems.length > 0 ? failWithProblems(copier.problems) : { ok: true, value: copy };
 }
 
 export type JsonObject = { readonly [key: string]: Json };

@@ -3,9 +3,9 @@
  * are in a separate module in each folder because only the scenario library needs them.
  */
 import { findInFolder } from '../lib/findInFolder';
-import type { Point, Points } from './types';
+import type { ScenarioHighlight, PresetHighlights } from './types';
 
-const files = import.meta.glob<{ readonly points: Points }>(
+const files = import.meta.glob<{ readonly highlights: PresetHighlights }>(
   '../{algorithms,workloads}/*/highlights.ts',
   { eager: true },
 );
@@ -13,15 +13,15 @@ const files = import.meta.glob<{ readonly points: Points }>(
 /**
  * Returns the preset highlights of `owner`, which is the folder name of an algorithm or a workload.
  */
-export function pointsOf(owner: string): Points {
-  return findInFolder(files, owner)?.points ?? {};
+export function getPresetHighlights(owner: string): PresetHighlights {
+  return findInFolder(files, owner)?.highlights ?? {};
 }
 
 /**
  * Returns `{ point }` for spreading into a preset's scenario, or an empty object if the preset has
  * no highlight.
  */
-export function pointOf(owner: string, example: string): { readonly point?: Point } {
-  const point = pointsOf(owner)[example];
+export function getPresetHighlightField(owner: string, presetId: string): { readonly point?: ScenarioHighlight } {
+  const point = getPresetHighlights(owner)[presetId];
   return point === undefined ? {} : { point };
 }

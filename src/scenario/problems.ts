@@ -3,19 +3,19 @@
  * Text quoted from a document is truncated, and its invisible characters are escaped.
  */
 import type { Problem, Result } from './types';
-import { PROBLEM_CHARACTERS_MAX, PROBLEMS_MAX } from './limits';
+import { MAX_PROBLEM_LENGTH, MAX_REPORTED_PROBLEMS } from './limits';
 
-const PATH_CHARACTERS_MAX = 60;
-const HINT_CHARACTERS_MAX = 100;
-const QUOTE_CHARACTERS_MAX = 24;
+const MAX_PATH_LENGTH = 60;
+const MAX_HINT_LENGTH = 100;
+const MAX_QUOTE_LENGTH = 24;
 
 /** An object key or a zero-based list index. */
-export type PathStep = string | number;
+export type PathSegment = string | number;
 
 /**
  * Truncates text to `max` characters, including the ellipsis, without splitting a surrogate pair.
  */
-export function clip(text: string, max: number): string {
+export function truncateWithEllipsis(text: string, max: number): string {
   if (text.length <= max) return text;
   const end = /[\ud800-\udbff]/.test(text.charAt(max - 2)) ? max - 2 : max - 1;
   return `${text.slice(0, end)}…`;
@@ -25,23 +25,23 @@ export function clip(text: string, max: number): string {
  * Matches characters that are invisible or change the text direction. Messages show them as code
  * point escapes.
  */
-const UNSEEN = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}]/gu;
+const INVISIBLE_CHARACTER = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}]/gu;
 
 /** Truncates untrusted text and escapes its invisible characters, for use in an error message. */
-export function shown(text: string): string {
-  const spelt = clip(text, QUOTE_CHARACTERS_MAX).replace(
-    UNSEEN,
-    (letter) => `\\u{${(letter.codePointAt(0) ?? 0).toString(16)}}`,
+export function sanitizeForMessage(text: string): string {
+  const escaped = truncateWithEllipsis(text, MAX_QUOTE_LENGTH).replace(
+    INVISIBLE_CHARACTER,
+    (character) => `\\u{${(character.codePointAt(0) ?? 0).toString(16)}}`,
   );
-  return clip(spelt, 2 * QUOTE_CHARACTERS_MAX);
+  return truncateWithEllipsis(escaped, 2 * MAX_QUOTE_LENGTH);
 }
 
 /**
  * Formats a document value for an error message. Strings are truncated and quoted, and lists and
  * objects are named by type.
  */
-export function quote(value: unknown): string {
-  if (typeof value === 'string') return `"${shown(value)}"`;
+export function quoteValue(value: unknown): string {
+  if (typeof value === 'string') return `"${sanitizeForMessage(value)}"`;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   if (value === null) return 'null';
   if (value === undefined) return 'nothing';
@@ -52,12 +52,12 @@ export function quote(value: unknown): string {
  * Formats a path such as `commands[2].node`. Keys that are not identifiers are quoted:
  * `links["n1>n2"]`.
  */
-export function pathText(path: readonly PathStep[]): string {
+export function formatJsonPath(path: readonly PathSegment[]): string {
   let text = '';
   for (const step of path) {
     if (typeof step === 'number') text += `[${step}]`;
     else if (/^[A-Za-z][A-Za-z0-9_]{0,23}$/.test(step)) text += text === '' ? step : `.${step}`;
-    else text += `["${shown(step)}"]`;
+    else text += `["${sanitizeForMessage(step)}"]`;
   }
   return text;
 }
@@ -66,35 +66,35 @@ export function pathText(path: readonly PathStep[]): string {
  * Creates a problem, truncated to the length limit. `problem` says what is wrong and `hint` how to
  * fix it.
  */
-export function problemAt(
-  path: readonly PathStep[] | string,
+export function createProblem(
+  path: readonly PathSegment[] | string,
   problem: string,
   hint: string,
 ): Problem {
-  const where = clip(typeof path === 'string' ? path : pathText(path), PATH_CHARACTERS_MAX);
-  const advice = clip(hint, HINT_CHARACTERS_MAX);
-  const room = PROBLEM_CHARACTERS_MAX - where.length - advice.length;
-  return { path: where, problem: clip(problem, room), hint: advice };
+  const where = truncateWithEllipsis(typeof path === 'string' ? path : formatJsonPath(path), MAX_PATH_LENGTH);
+  const advice = truncateWithEllipsis(hint, MAX_HINT_LENGTH);
+  const remainingLength = MAX_PROBLEM_LENGTH - where.length - advice.length;
+  return { path: where, problem: truncateWithEllipsis(problem, remainingLength), hint: advice };
 }
 
 /** Returns a failed result with at most `MAX_REPORTED_PROBLEMS` problems. */
-export function refuse<T>(problems: readonly Problem[]): Result<T> {
-  return { ok: false, problems: problems.slice(0, PROBLEMS_MAX) };
+export function failWithProblems<T>(problems: readonly Problem[]): Result<T> {
+  return { ok: false, problems: problems.slice(0, MAX_REPORTED_PROBLEMS) };
 }
 
 /** Returns a failed result with a single problem. */
-export function refuseAt<T>(
-  path: readonly PathStep[] | string,
+export function failWithProblem<T>(
+  path: readonly PathSegment[] | string,
   problem: string,
   hint: string,
 ): Result<T> {
-  return refuse([problemAt(path, problem, hint)]);
+  return failWithProblems([createProblem(path, problem, hint)]);
 }
 
 /** Formats up to eight words as `a, b or c`, for use in hints. */
-export function oneOf(words: readonly string[]): string {
-  const few = words.slice(0, 8).map(shown);
-  if (words.length > few.length) return `${few.join(', ')}, among others`;
-  const last = few.pop() ?? '';
-  return few.length === 0 ? last : `${few.join(', ')} or ${last}`;
+export function formatAlternatives(words: readonly string[]): string {
+  const listed = words.slice(0, 8).map(sanitizeForMessage);
+  if (words.length > listed.length) return `${listed.join(', ')}, among others`;
+  const last = listed.pop() ?? '';
+  return listed.length === 0 ? last : `${listed.join(', ')} or ${last}`;
 }

@@ -5,7 +5,7 @@
 import type { Command, Scenario } from './types';
 
 /** Topics in display order, starting with those most relevant to a beginner. */
-export const QUESTIONS = [
+export const SCENARIO_TOPICS = [
   'election',
   'crash',
   'cut',
@@ -15,23 +15,23 @@ export const QUESTIONS = [
   'purpose',
 ] as const;
 
-export type Question = (typeof QUESTIONS)[number];
+export type ScenarioTopic = (typeof SCENARIO_TOPICS)[number];
 
 /**
  * Ordered from scenarios that show a single concept to those that require knowledge of the
  * algorithm.
  */
-export const LEVELS = ['first', 'next', 'deep'] as const;
+export const DIFFICULTY_LEVELS = ['first', 'next', 'deep'] as const;
 
-export type Level = (typeof LEVELS)[number];
+export type DifficultyLevel = (typeof DIFFICULTY_LEVELS)[number];
 
-type Deeds = ReadonlySet<Command['do']>;
+type CommandNames = ReadonlySet<Command['do']>;
 
 /**
  * The first matching entry determines the topic. For example, a scenario with both a partition and
  * a crash is about the partition.
  */
-const ABOUT: readonly (readonly [Question, readonly Command['do'][]])[] = [
+const TOPIC_COMMANDS: readonly (readonly [ScenarioTopic, readonly Command['do'][]])[] = [
   ['time', ['clock', 'pause']],
   ['cut', ['partition', 'cut']],
   ['messages', ['block', 'drop', 'delay', 'duplicate', 'set']],
@@ -41,20 +41,20 @@ const ABOUT: readonly (readonly [Question, readonly Command['do'][]])[] = [
 
 /** True if two `timeout` commands fire at the same time. */
 function isRace(commands: readonly Command[]): boolean {
-  const asked = commands.filter((command) => command.do === 'timeout');
-  return asked.some(({ atMs }, index) => asked.findIndex((one) => one.atMs === atMs) < index);
+  const timeouts = commands.filter((command) => command.do === 'timeout');
+  return timeouts.some(({ atMs }, index) => timeouts.findIndex((one) => one.atMs === atMs) < index);
 }
 
-export function questionOf({ workload, clocks, commands = [] }: Scenario): Question {
+export function getScenarioTopic({ workload, clocks, commands = [] }: Scenario): ScenarioTopic {
   if (workload !== undefined) return 'purpose';
   if (clocks !== undefined) return 'time';
   if (isRace(commands)) return 'election';
-  const deeds: Deeds = new Set(commands.map((command) => command.do));
-  return ABOUT.find(([, some]) => some.some((deed) => deeds.has(deed)))?.[0] ?? 'election';
+  const commandNames: CommandNames = new Set(commands.map((command) => command.do));
+  return TOPIC_COMMANDS.find(([, topicCommands]) => topicCommands.some((commandName) => commandNames.has(commandName)))?.[0] ?? 'election';
 }
 
 /** Commands that only clear a fault or set up a situation. They do not add to the difficulty. */
-const PLAIN: ReadonlySet<Command['do']> = new Set([
+const BASIC_COMMANDS: ReadonlySet<Command['do']> = new Set([
   ...(['restart', 'heal', 'join', 'unblock', 'resume'] as const),
   ...(['timeout', 'request'] as const),
 ]);
@@ -63,9 +63,9 @@ const PLAIN: ReadonlySet<Command['do']> = new Set([
  * Rates difficulty by counting deviations from a basic run: command types, non-numeric options,
  * per-link settings, initial logs and clock settings.
  */
-export function levelOf(scenario: Scenario): Level {
+export function getScenarioDifficulty(scenario: Scenario): DifficultyLevel {
   const { params, workload, network, clocks, initial, commands = [] } = scenario;
-  const deeds = new Set(commands.map((command) => command.do).filter((deed) => !PLAIN.has(deed)));
+  const commandNames = new Set(commands.map((command) => command.do).filter((commandName) => !BASIC_COMMANDS.has(commandName)));
   const options = Object.entries({ ...params, ...workload }).filter(
     ([name, value]) =>
       typeof value !== 'number' && !Array.isArray(value) && name !== 'variant' && name !== 'kind',
@@ -73,6 +73,6 @@ export function levelOf(scenario: Scenario): Level {
   const uneven = [network?.links, initial?.logs, clocks].filter(
     (part) => part !== undefined,
   ).length;
-  const count = deeds.size + options.length + uneven;
+  const count = commandNames.size + options.length + uneven;
   return count <= 1 ? 'first' : count === 2 ? 'next' : 'deep';
 }

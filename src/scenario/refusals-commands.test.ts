@@ -4,13 +4,13 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Problem } from './types';
-import { validate } from './schema';
-import { toy } from './testing/toy';
+import { validateScenario } from './schema';
+import { fullStubAlgorithm } from './testing/toy';
 
 const SMALL = { v: 2, algorithm: 'toy', nodes: 3 };
 
-function problemsOf(document: unknown, mode: 'file' | 'link'): readonly Problem[] {
-  const result = validate(document, toy, mode);
+function getProblems(document: unknown, mode: 'file' | 'link'): readonly Problem[] {
+  const result = validateScenario(document, fullStubAlgorithm, mode);
   return result.ok ? [] : result.problems;
 }
 
@@ -51,7 +51,7 @@ const INITIAL: readonly Case[] = [
 
 const COMMANDS: readonly Case[] = [
   ['commands in an object', { ...SMALL, commands: {} }, 'commands', /Expected a list of commands/],
-  ['10,001 commands', { ...SMALL, commands: heals(10_001) }, 'commands', /more than 10000 items/],
+  ['10,001 commands', { ...SMALL, commands: createHealCommands(10_001) }, 'commands', /more than 10000 items/],
   [
     'a command in words',
     { ...SMALL, commands: ['crash'] },
@@ -173,7 +173,7 @@ const COMMANDS: readonly Case[] = [
   ['no end', { ...SMALL, untilMs: 0 }, 'untilMs', /too small/],
 ];
 
-const one = (fields: object) => command({ do: 'drop', ...fields });
+const drop = (fields: object) => command({ do: 'drop', ...fields });
 const set = (fields: object) => command({ do: 'set', ...fields });
 const choose = (fields: object) => command({ do: 'choose', ...fields });
 const HERE = 'commands[0]';
@@ -193,29 +193,29 @@ const LATER_COMMANDS: readonly Case[] = [
     `${HERE}.jumpMs`,
     /too small/,
   ],
-  ['no message', one({}), `${HERE}.message`, /A required key is missing/],
-  ['a message by number', one({ message: 14 }), `${HERE}.message`, /not a valid message name/],
-  ['no number', one({ message: 'n1>n2' }), `${HERE}.message`, /"n1>n2#14"/],
+  ['no message', drop({}), `${HERE}.message`, /A required key is missing/],
+  ['a message by number', drop({ message: 14 }), `${HERE}.message`, /not a valid message name/],
+  ['no number', drop({ message: 'n1>n2' }), `${HERE}.message`, /"n1>n2#14"/],
   [
     'a number too many',
-    one({ message: 'n1>n2#1#2' }),
+    drop({ message: 'n1>n2#1#2' }),
     `${HERE}.message`,
     /not a valid message name/,
   ],
-  ['half a number', one({ message: 'n1>n2#1.5' }), `${HERE}.message`, /not a valid message name/],
-  ['a third copy', one({ message: 'n1>n2#14c' }), `${HERE}.message`, /not a valid message name/],
+  ['half a number', drop({ message: 'n1>n2#1.5' }), `${HERE}.message`, /not a valid message name/],
+  ['a third copy', drop({ message: 'n1>n2#14c' }), `${HERE}.message`, /not a valid message name/],
   [
     'a number beyond counting',
-    one({ message: 'n1>n2#100000001' }),
+    drop({ message: 'n1>n2#100000001' }),
     `${HERE}.message`,
     /not a valid message name/,
   ],
-  ['a sender from nowhere', one({ message: 'n9>n2#1' }), `${HERE}.message`, /no node "n9"/],
-  ['a receiver from nowhere', one({ message: 'n1>n9#1' }), `${HERE}.message`, /no node "n9"/],
-  ['a message to itself', one({ message: 'n1>n1#1' }), `${HERE}.message`, /sends to itself/],
+  ['a sender from nowhere', drop({ message: 'n9>n2#1' }), `${HERE}.message`, /no node "n9"/],
+  ['a receiver from nowhere', drop({ message: 'n1>n9#1' }), `${HERE}.message`, /no node "n9"/],
+  ['a message to itself', drop({ message: 'n1>n1#1' }), `${HERE}.message`, /sends to itself/],
   [
     'an unknown type of message',
-    one({ message: 'n1>n2#1', type: 'Hi' }),
+    drop({ message: 'n1>n2#1', type: 'Hi' }),
     `${HERE}.type`,
     /no message named "Hi"/,
   ],
@@ -329,7 +329,7 @@ const PARAMETERS: readonly Case[] = [
   ['no such choice', params({ winner: 'mid' }), 'params.winner', /max or min/],
 ];
 
-const POINT: readonly Case[] = [
+const HIGHLIGHT: readonly Case[] = [
   ['no such condition', { ...SMALL, point: { when: 'later' } }, 'point.when', /Use grants/],
   ['nothing to wait for', { ...SMALL, point: {} }, 'point.when', /missing/],
   [
@@ -397,7 +397,7 @@ const VIEW: readonly Case[] = [
   ],
 ];
 
-function heals(count: number): object[] {
+function createHealCommands(count: number): object[] {
   return Array.from({ length: count }, () => ({ atMs: 1, do: 'heal' }));
 }
 
@@ -407,15 +407,15 @@ describe("validation errors", () => {
     ['commands', COMMANDS],
     ['later commands', LATER_COMMANDS],
     ['parameters', PARAMETERS],
-    ['point', POINT],
+    ['point', HIGHLIGHT],
     ['view', VIEW],
   ])('%s', (_, cases) => {
-    it.each(cases)('%s', (_, document, path, words) => {
+    it.each(cases)('%s', (_, document, path, message) => {
       for (const mode of ['link', 'file'] as const) {
-        const problems = problemsOf(document, mode);
+        const problems = getProblems(document, mode);
         const [first] = problems;
         expect(first?.path).toBe(path);
-        expect(`${first?.problem} ${first?.hint}`).toMatch(words);
+        expect(`${first?.problem} ${first?.hint}`).toMatch(message);
         for (const { path: where, problem, hint } of problems) {
           expect(where.length + problem.length + hint.length).toBeLessThanOrEqual(300);
           expect(problem).not.toBe('');

@@ -4,13 +4,13 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Problem } from './types';
-import { validate } from './schema';
-import { toy } from './testing/toy';
+import { validateScenario } from './schema';
+import { fullStubAlgorithm } from './testing/toy';
 
 const SMALL = { v: 2, algorithm: 'toy', nodes: 3 };
 
-function problemsOf(document: unknown, mode: 'file' | 'link'): readonly Problem[] {
-  const result = validate(document, toy, mode);
+function getProblems(document: unknown, mode: 'file' | 'link'): readonly Problem[] {
+  const result = validateScenario(document, fullStubAlgorithm, mode);
   return result.ok ? [] : result.problems;
 }
 
@@ -23,7 +23,7 @@ type Case = readonly [name: string, document: unknown, path: string, words: RegE
 const DEEP_X = `params.tries${'.x'.repeat(14)}`;
 const DEEP_TRIES = `params${'.tries'.repeat(9)}`.slice(0, 59) + '…';
 
-const WHOLE: readonly Case[] = [
+const DOCUMENT: readonly Case[] = [
   ['no object', [], '', /A scenario must be a JSON object, not a list/],
   ['nothing at all', null, '', /not null/],
   ['no version', { algorithm: 'toy', nodes: 3 }, 'v', /format version is missing/],
@@ -31,8 +31,8 @@ const WHOLE: readonly Case[] = [
   ['a newer version', { ...SMALL, v: 3 }, 'v', /newer version of Conclave .*Reload the page/],
   ['another algorithm', { ...SMALL, algorithm: 'bare' }, 'algorithm', /for "bare", not toy/],
   ['half a character', { ...SMALL, name: 'a\ud800' }, 'name', /incomplete Unicode character/],
-  ['too deep', { ...SMALL, params: deep(20) }, DEEP_X, /more than 16 levels/],
-  ['endless', { ...SMALL, params: endless() }, DEEP_TRIES, /more than 16 levels/],
+  ['too deep', { ...SMALL, params: createNestedObject(20) }, DEEP_X, /more than 16 levels/],
+  ['endless', { ...SMALL, params: createCyclicObject() }, DEEP_TRIES, /more than 16 levels/],
   ['a number without end', { ...SMALL, untilMs: Infinity }, 'untilMs', /not a finite number/],
   ['not a number', { ...SMALL, untilMs: NaN }, 'untilMs', /NaN is not a finite number/],
 ];
@@ -44,7 +44,7 @@ const NODES: readonly Case[] = [
   ['half a node', { ...SMALL, nodes: 2.5 }, 'nodes', /not a whole number/],
   ['nodes in words', { ...SMALL, nodes: '5' }, 'nodes', /Expected a whole number, but found "5"/],
   ['an empty node list', { ...SMALL, nodes: [] }, 'nodes', /too few nodes \(0\)/],
-  ['51 listed nodes', { ...SMALL, nodes: listed(51) }, 'nodes', /too many nodes \(51\)/],
+  ['51 listed nodes', { ...SMALL, nodes: createNodeList(51) }, 'nodes', /too many nodes \(51\)/],
   [
     'twins',
     { ...SMALL, nodes: [{ id: 'a' }, { id: 'a' }] },
@@ -148,35 +148,35 @@ const NETWORK: readonly Case[] = [
   ['clocks in a list', { ...SMALL, clocks: [] }, 'clocks', /an object, but found a list/],
 ];
 
-function deep(levels: number): object {
+function createNestedObject(levels: number): object {
   let value: object = {};
   for (let level = 0; level < levels; level++) value = { x: value };
   return { tries: value };
 }
 
-function endless(): object {
+function createCyclicObject(): object {
   const value: { tries?: object } = {};
   value.tries = value;
   return value;
 }
 
-function listed(count: number): object[] {
+function createNodeList(count: number): object[] {
   return Array.from({ length: count }, (_, index) => ({ id: `a${index}` }));
 }
 
 describe("validation errors", () => {
   describe.each([
-    ['whole', WHOLE],
+    ['whole', DOCUMENT],
     ['nodes', NODES],
     ['texts', TEXTS],
     ['network', NETWORK],
   ])('%s', (_, cases) => {
-    it.each(cases)('%s', (_, document, path, words) => {
+    it.each(cases)('%s', (_, document, path, message) => {
       for (const mode of ['link', 'file'] as const) {
-        const problems = problemsOf(document, mode);
+        const problems = getProblems(document, mode);
         const [first] = problems;
         expect(first?.path).toBe(path);
-        expect(`${first?.problem} ${first?.hint}`).toMatch(words);
+        expect(`${first?.problem} ${first?.hint}`).toMatch(message);
         for (const { path: where, problem, hint } of problems) {
           expect(where.length + problem.length + hint.length).toBeLessThanOrEqual(300);
           expect(problem).not.toBe('');

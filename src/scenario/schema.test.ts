@@ -7,24 +7,24 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Problem, Scenario } from './types';
 import { loadAlgorithm } from '../algorithms/registry';
-import { loadWithWorkload } from './withWorkload';
-import { algorithmOf, validate } from './schema';
-import { linkContents, runsOf, timeoutOf } from './testing/scenarios';
-import { bare, toy } from './testing/toy';
+import { loadAlgorithmWithWorkload } from './withWorkload';
+import { parseAlgorithmId, validateScenario } from './schema';
+import { arbitraryLinkContent, getPropertyTestRuns, getPropertyTestTimeoutMs } from './testing/scenarios';
+import { minimalStubAlgorithm, fullStubAlgorithm } from './testing/toy';
 
 const SMALL = { v: 2, algorithm: 'toy', nodes: 3 };
 
-function problemsOf(
+function getProblems(
   document: unknown,
-  algorithm = toy,
+  algorithm = fullStubAlgorithm,
   mode: 'file' | 'link' = 'link',
 ): readonly Problem[] {
-  const result = validate(document, algorithm, mode);
+  const result = validateScenario(document, algorithm, mode);
   return result.ok ? [] : result.problems;
 }
 
-function valueOf(document: unknown): Scenario {
-  const result = validate(document, toy, 'link');
+function validateOrThrow(document: unknown): Scenario {
+  const result = validateScenario(document, fullStubAlgorithm, 'link');
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return result.value;
 }
@@ -33,17 +33,17 @@ const network = (fields: object) => ({ ...SMALL, network: fields });
 const params = (fields: object) => ({ ...SMALL, params: fields });
 
 /** Number of random scenarios: a small sample by default, 100,000 in the deep tests. */
-const RUNS = runsOf(150);
+const RUNS = getPropertyTestRuns(150);
 
-describe("valid scenarios", { timeout: timeoutOf(RUNS) }, () => {
+describe("valid scenarios", { timeout: getPropertyTestTimeoutMs(RUNS) }, () => {
   it("accepts a minimal scenario", () => {
-    expect(valueOf(SMALL)).toStrictEqual(SMALL);
+    expect(validateOrThrow(SMALL)).toStrictEqual(SMALL);
   });
 
   it("returns every valid scenario unchanged", () => {
     fc.assert(
-      fc.property(linkContents, ({ scenario }) => {
-        expect(validate(scenario, toy, 'link')).toStrictEqual({ ok: true, value: scenario });
+      fc.property(arbitraryLinkContent, ({ scenario }) => {
+        expect(validateScenario(scenario, fullStubAlgorithm, 'link')).toStrictEqual({ ok: true, value: scenario });
       }),
       { seed: 5, numRuns: RUNS, markInterruptAsFailure: true },
     );
@@ -52,16 +52,16 @@ describe("valid scenarios", { timeout: timeoutOf(RUNS) }, () => {
   it("accepts the documentation's example, including its workload", async () => {
     const text = readFileSync(new URL('./testing/example.json', import.meta.url), 'utf8');
     const document: unknown = JSON.parse(text);
-    const trusted = validate(document, null, 'file');
+    const trusted = validateScenario(document, null, 'file');
     expect(trusted.ok && trusted.notes).toBe(undefined);
     expect(trusted.ok && trusted.value.commands).toHaveLength(4);
     expect(trusted.ok && trusted.value.workload).toEqual({ kind: 'payments', everyMs: 200 });
     const raft = await loadAlgorithm('raft');
-    const withoutIt = validate(document, raft, 'link');
+    const withoutIt = validateScenario(document, raft, 'link');
     expect(withoutIt.ok ? [] : withoutIt.problems.map(({ path }) => path)).toEqual([
       'workload.kind',
     ]);
-    expect(validate(document, await loadWithWorkload('raft', 'payments'), 'link').ok).toBe(true);
+    expect(validateScenario(document, await loadAlgorithmWithWorkload('raft', 'payments'), 'link').ok).toBe(true);
   });
 
   it("accepts valid but unwise values", () => {
@@ -72,17 +72,17 @@ describe("valid scenarios", { timeout: timeoutOf(RUNS) }, () => {
       commands: [{ atMs: 14_400_000, do: 'crash', node: ['n1', 'n1', 'leader'] }],
       untilMs: 0.001,
     };
-    expect(problemsOf(unwise)).toEqual([]);
+    expect(getProblems(unwise)).toEqual([]);
   });
 
   it("rounds times to microseconds and normalizes negative zero", () => {
-    const scenario = valueOf({
+    const scenario = validateOrThrow({
       ...network({ delayMs: [0.1 + 0.2, 15.00049], loss: -0 }),
       commands: [{ atMs: -0, do: 'heal' }],
     });
     expect(scenario.network).toStrictEqual({ delayMs: [0.3, 15], loss: 0 });
     expect(Object.is(scenario.commands?.[0]?.atMs, 0)).toBe(true);
-    const trusted = validate({ ...SMALL, params: { any: [-0] } }, null, 'link');
+    const trusted = validateScenario({ ...SMALL, params: { any: [-0] } }, null, 'link');
     expect(trusted).toStrictEqual({ ok: true, value: { ...SMALL, params: { any: [0] } } });
   });
 
@@ -91,15 +91,15 @@ describe("valid scenarios", { timeout: timeoutOf(RUNS) }, () => {
       ['follower', 'any', 'leader'],
       ['follower', 'any', 'crashed'],
     ];
-    expect(problemsOf({ ...SMALL, commands: [{ atMs: 1, do: 'partition', groups }] })).toEqual([]);
+    expect(getProblems({ ...SMALL, commands: [{ atMs: 1, do: 'partition', groups }] })).toEqual([]);
   });
 
   it("is idempotent and does not mutate its input", () => {
     const document = { ...network({ delayMs: 1.23456 }), params: { tries: 2, everyMs: 1 } };
     const before = structuredClone(document);
-    const once = valueOf(document);
+    const once = validateOrThrow(document);
     expect(document).toStrictEqual(before);
-    expect(valueOf(once)).toStrictEqual(once);
+    expect(validateOrThrow(once)).toStrictEqual(once);
     expect(once.params).not.toBe(document.params);
   });
 });
@@ -112,21 +112,21 @@ describe('unknown keys', () => {
     params: { tries: 2, speed: 3 },
     commands: [{ atMs: 1, do: 'heal', now: true }],
   };
-  const places = ['commands[0].now', 'network.lag', 'colour', 'params.speed'];
+  const unknownKeyPaths = ['commands[0].now', 'network.lag', 'colour', 'params.speed'];
 
   it("are rejected in links", () => {
-    const paths = problemsOf(document).map((problem) => problem.path);
-    expect(paths.sort(byText)).toEqual(places.slice(0, 3).sort(byText));
-    expect(problemsOf(params({ speed: 3 }))).toMatchObject([
+    const paths = getProblems(document).map((problem) => problem.path);
+    expect(paths.sort(compareText)).toEqual(unknownKeyPaths.slice(0, 3).sort(compareText));
+    expect(getProblems(params({ speed: 3 }))).toMatchObject([
       { path: 'params.speed', problem: 'toy has no parameter named "speed".' },
     ]);
   });
 
   it("are dropped from files and listed as notes", () => {
-    const result = validate(document, toy, 'file');
+    const result = validateScenario(document, fullStubAlgorithm, 'file');
     expect(result).toMatchObject({ ok: true });
     if (!result.ok) return;
-    expect(result.notes?.map((note) => note.path).sort(byText)).toEqual(places.sort(byText));
+    expect(result.notes?.map((note) => note.path).sort(compareText)).toEqual(unknownKeyPaths.sort(compareText));
     expect(result.value).toStrictEqual({
       ...SMALL,
       network: { loss: 0 },
@@ -136,7 +136,7 @@ describe('unknown keys', () => {
   });
 });
 
-function byText(a: string, b: string): number {
+function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
@@ -154,7 +154,7 @@ describe('prototypes', () => {
       ];
       for (const document of spots) {
         for (const mode of ['file', 'link'] as const) {
-          const [first] = problemsOf(document, toy, mode);
+          const [first] = getProblems(document, fullStubAlgorithm, mode);
           expect(first?.problem).toBe(`The key "${key}" is not allowed.`);
         }
       }
@@ -169,17 +169,17 @@ describe('prototypes', () => {
       readonly nodes = 3;
       readonly initial = Object.create({ leader: 'n1' }) as object;
     }
-    const scenario = valueOf(new Odd());
+    const scenario = validateOrThrow(new Odd());
     expect(Object.getPrototypeOf(scenario)).toBe(Object.prototype);
     expect(scenario).toStrictEqual({ ...SMALL, initial: {} });
-    expect(problemsOf({ ...SMALL, name: () => 1 })).toMatchObject([{ path: 'name' }]);
+    expect(getProblems({ ...SMALL, name: () => 1 })).toMatchObject([{ path: 'name' }]);
   });
 });
 
 describe("invalid scenarios", () => {
   it("reports at most 20 problems", () => {
     const commands = Array.from({ length: 100 }, () => ({ atMs: -1, do: 'crash', node: 'n9' }));
-    expect(problemsOf({ ...SMALL, commands })).toHaveLength(20);
+    expect(getProblems({ ...SMALL, commands })).toHaveLength(20);
   });
 
   it("finds an error after many unknown keys, and lists at most 20 unknown keys", () => {
@@ -188,27 +188,27 @@ describe("invalid scenarios", () => {
       do: 'heal',
       extra: index,
     }));
-    expect(problemsOf({ ...SMALL, commands }, toy, 'file')).toMatchObject([
+    expect(getProblems({ ...SMALL, commands }, fullStubAlgorithm, 'file')).toMatchObject([
       { path: 'commands[400].atMs' },
     ]);
     const fine = { ...SMALL, commands: commands.map((one) => ({ ...one, atMs: 1 })) };
-    const result = validate(fine, toy, 'file');
+    const result = validateScenario(fine, fullStubAlgorithm, 'file');
     expect(result.ok && result.value.commands).toHaveLength(500);
     expect(result.ok && result.notes).toHaveLength(20);
   });
 
   it("rejects features that the algorithm does not support", () => {
     const plain = { ...SMALL, algorithm: 'bare' };
-    const seated = { ...plain, initial: { leader: 'n1' } };
-    expect(problemsOf(seated, bare)).toMatchObject([
+    const withInitialLeader = { ...plain, initial: { leader: 'n1' } };
+    expect(getProblems(withInitialLeader, minimalStubAlgorithm)).toMatchObject([
       { path: 'initial', problem: 'bare does not support an initial leader or initial logs.' },
     ]);
-    expect(problemsOf({ ...plain, initial: { timers: 'random' } }, bare)).toEqual([]);
+    expect(getProblems({ ...plain, initial: { timers: 'random' } }, minimalStubAlgorithm)).toEqual([]);
     const request = { atMs: 1, do: 'request', node: 'n1', op: { get: 'x' } };
-    expect(problemsOf({ ...plain, commands: [request] }, bare)).toMatchObject([
+    expect(getProblems({ ...plain, commands: [request] }, minimalStubAlgorithm)).toMatchObject([
       { path: 'commands[0]', problem: 'bare does not handle client requests.' },
     ]);
-    expect(problemsOf({ ...plain, params: { variant: 'x' } }, bare)).toMatchObject([
+    expect(getProblems({ ...plain, params: { variant: 'x' } }, minimalStubAlgorithm)).toMatchObject([
       { path: 'params.variant', hint: 'Remove this parameter.' },
     ]);
   });
@@ -217,7 +217,7 @@ describe("invalid scenarios", () => {
 describe("parseAlgorithmId", () => {
   const known = ['toy', 'bare'];
   it("returns the document's algorithm ID", () => {
-    expect(algorithmOf(SMALL, known)).toEqual({ ok: true, value: 'toy' });
+    expect(parseAlgorithmId(SMALL, known)).toEqual({ ok: true, value: 'toy' });
   });
 
   it.each([
@@ -231,9 +231,9 @@ describe("parseAlgorithmId", () => {
       'algorithm',
       /does not specify an algorithm/,
     ],
-  ])("rejects %s", (_, document: unknown, path, words) => {
-    const result = algorithmOf(document, known);
+  ])("rejects %s", (_, document: unknown, path, message) => {
+    const result = parseAlgorithmId(document, known);
     expect(result.ok ? [] : result.problems).toMatchObject([{ path }]);
-    expect(result.ok ? '' : result.problems[0]?.problem).toMatch(words);
+    expect(result.ok ? '' : result.problems[0]?.problem).toMatch(message);
   });
 });

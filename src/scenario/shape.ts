@@ -4,103 +4,103 @@
  * Command schemas and cross-field checks are in separate modules.
  */
 import * as z from 'zod/mini';
-import type { AnswerTo, LinkedRun, Scenario, Versions, WorkloadChoice } from './types';
-import { pointFields } from './conditionShape';
-import type { Field } from './field';
-import type { ObjectMaker } from './linkShape';
+import type { AnswerMetadata, LinkedRun, Scenario, Versions, WorkloadConfig } from './types';
+import { highlightFields } from './conditionShape';
+import type { FieldSchema } from './field';
+import type { ObjectSchemaFactory } from './linkShape';
 import {
-  ABOUT_POINTS_MAX,
-  CLOCK_PPM_MAX,
-  CLUSTERS_MAX,
-  LOG_ENTRIES_MAX,
-  NODES_MAX,
-  NOTES_POINTS_MAX,
-  ORDINAL_MAX,
-  PACE_MAX,
-  PACE_MIN,
-  RUN_EVENTS_MAX,
-  SENTENCE_POINTS_MAX,
-  TIME_MS_MAX,
-  WATCH_MAX,
+  MAX_ABOUT_CODE_POINTS,
+  MAX_CLOCK_DRIFT_PPM,
+  MAX_COMPARED_CLUSTERS,
+  MAX_INITIAL_LOG_ENTRIES,
+  MAX_NODES,
+  MAX_NOTES_CODE_POINTS,
+  MAX_DOCUMENT_INTEGER,
+  MAX_PLAYBACK_SPEED,
+  MIN_PLAYBACK_SPEED,
+  MAX_EVENTS_PER_RUN,
+  MAX_SENTENCE_CODE_POINTS,
+  MAX_TIME_MS,
+  MAX_WATCH_ENTRIES,
 } from './limits';
-import { commands } from './commandShape';
-import { byKey, either, field, listOf, pairOf } from './field';
+import { createCommandListSchema } from './commandShape';
+import { recordSchema, dispatchSchema, customSchema, listSchema, pairSchema } from './field';
 import {
-  TIME,
-  TIME_NOT_ZERO,
-  nodeId,
-  numberIn,
-  proseOf,
-  rangeIn,
-  textOf,
-  wholeIn,
-  wordOf,
+  TIME_BOUNDS,
+  POSITIVE_TIME_BOUNDS,
+  nodeIdSchema,
+  numberSchema,
+  multilineTextSchema,
+  rangeSchema,
+  singleLineTextSchema,
+  integerSchema,
+  enumSchema,
 } from './fields';
-import { anyJson, linkName, linkRules, loosely, maybe, noting, ratio, strictly } from './linkShape';
-import { quote } from './problems';
+import { anyJsonSchema, networkLinkNameSchema, createLinkRuleFields, looseObjectSchema, optionalKey, createKeyCollectingFactory, ratioSchema, strictObjectSchema } from './linkShape';
+import { quoteValue } from './problems';
 
-function nodes(object: ObjectMaker): Field<Scenario['nodes']> {
-  const priority = maybe(wholeIn(0, ORDINAL_MAX));
-  const list = listOf(object({ id: nodeId, priority }), 1, NODES_MAX, 'nodes');
-  const count = wholeIn(1, NODES_MAX);
-  return either<Scenario['nodes']>((value) => (Array.isArray(value) ? list : count));
+function createNodesSchema(object: ObjectSchemaFactory): FieldSchema<Scenario['nodes']> {
+  const priority = optionalKey(integerSchema(0, MAX_DOCUMENT_INTEGER));
+  const list = listSchema(object({ id: nodeIdSchema, priority }), 1, MAX_NODES, 'nodes');
+  const count = integerSchema(1, MAX_NODES);
+  return dispatchSchema<Scenario['nodes']>((value) => (Array.isArray(value) ? list : count));
 }
 
 /** Workload parameters are validated by the compatibility check, once the workload is loaded. */
-const workload = byKey(textOf(), anyJson) as unknown as Field<WorkloadChoice>;
+const workloadSchema = recordSchema(singleLineTextSchema(), anyJsonSchema) as unknown as FieldSchema<WorkloadConfig>;
 
-function scenario(object: ObjectMaker): Field<Scenario> {
-  const rules = linkRules(object);
+function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario> {
+  const rules = createLinkRuleFields(object);
   const clock = object({
-    ppm: maybe(wholeIn(-CLOCK_PPM_MAX, CLOCK_PPM_MAX)),
-    offsetMs: maybe(numberIn({ min: -TIME_MS_MAX, max: TIME_MS_MAX, ms: true })),
+    ppm: optionalKey(integerSchema(-MAX_CLOCK_DRIFT_PPM, MAX_CLOCK_DRIFT_PPM)),
+    offsetMs: optionalKey(numberSchema({ min: -MAX_TIME_MS, max: MAX_TIME_MS, ms: true })),
   });
-  const log = listOf(wholeIn(1, ORDINAL_MAX), 0, LOG_ENTRIES_MAX, 'terms');
-  const pace = either<'auto' | number>((value) =>
-    typeof value === 'number' ? numberIn({ min: PACE_MIN, max: PACE_MAX }) : wordOf(['auto']),
+  const log = listSchema(integerSchema(1, MAX_DOCUMENT_INTEGER), 0, MAX_INITIAL_LOG_ENTRIES, 'terms');
+  const pace = dispatchSchema<'auto' | number>((value) =>
+    typeof value === 'number' ? numberSchema({ min: MIN_PLAYBACK_SPEED, max: MAX_PLAYBACK_SPEED }) : enumSchema(['auto']),
   );
-  const beat = object({ beat: wholeIn(0, RUN_EVENTS_MAX), say: textOf(SENTENCE_POINTS_MAX) });
+  const watchEntry = object({ beat: integerSchema(0, MAX_EVENTS_PER_RUN), say: singleLineTextSchema(MAX_SENTENCE_CODE_POINTS) });
   return object({
     v: z.literal(2),
-    name: maybe(textOf()),
-    about: maybe(proseOf(ABOUT_POINTS_MAX)),
-    algorithm: textOf(),
-    nodes: nodes(object),
-    seed: maybe(textOf()),
-    params: maybe(byKey(textOf(), anyJson)),
-    workload: maybe(workload),
-    network: maybe(
+    name: optionalKey(singleLineTextSchema()),
+    about: optionalKey(multilineTextSchema(MAX_ABOUT_CODE_POINTS)),
+    algorithm: singleLineTextSchema(),
+    nodes: createNodesSchema(object),
+    seed: optionalKey(singleLineTextSchema()),
+    params: optionalKey(recordSchema(singleLineTextSchema(), anyJsonSchema)),
+    workload: optionalKey(workloadSchema),
+    network: optionalKey(
       object({
         ...rules,
-        links: maybe(byKey(linkName, object(rules))),
-        crashedInbox: maybe(wordOf(['lost', 'kept'])),
+        links: optionalKey(recordSchema(networkLinkNameSchema, object(rules))),
+        crashedInbox: optionalKey(enumSchema(['lost', 'kept'])),
       }),
     ),
-    disk: maybe(
-      object({ writeMs: maybe(rangeIn(TIME)), nodes: maybe(byKey(nodeId, rangeIn(TIME))) }),
+    disk: optionalKey(
+      object({ writeMs: optionalKey(rangeSchema(TIME_BOUNDS)), nodes: optionalKey(recordSchema(nodeIdSchema, rangeSchema(TIME_BOUNDS))) }),
     ),
-    clocks: maybe(byKey(nodeId, clock)),
-    initial: maybe(
+    clocks: optionalKey(recordSchema(nodeIdSchema, clock)),
+    initial: optionalKey(
       object({
-        timers: maybe(wordOf(['fresh', 'random'])),
-        leader: maybe(nodeId),
-        logs: maybe(byKey(nodeId, log)),
+        timers: optionalKey(enumSchema(['fresh', 'random'])),
+        leader: optionalKey(nodeIdSchema),
+        logs: optionalKey(recordSchema(nodeIdSchema, log)),
       }),
     ),
-    commands: maybe(commands(object)),
-    untilMs: maybe(numberIn(TIME_NOT_ZERO)),
-    shiftMs: maybe(rangeIn(TIME)),
-    point: maybe(object(pointFields)),
-    watch: maybe(listOf(beat, 0, WATCH_MAX, '"watch" entries')),
-    notes: maybe(proseOf(NOTES_POINTS_MAX)),
-    view: maybe(
+    commands: optionalKey(createCommandListSchema(object)),
+    untilMs: optionalKey(numberSchema(POSITIVE_TIME_BOUNDS)),
+    shiftMs: optionalKey(rangeSchema(TIME_BOUNDS)),
+    point: optionalKey(object(highlightFields)),
+    watch: optionalKey(listSchema(watchEntry, 0, MAX_WATCH_ENTRIES, '"watch" entries')),
+    notes: optionalKey(multilineTextSchema(MAX_NOTES_CODE_POINTS)),
+    view: optionalKey(
       object({
-        at: maybe(wholeIn(0, RUN_EVENTS_MAX)),
-        pace: maybe(pace),
-        messages: maybe(wordOf(['focus', 'all'])),
-        select: maybe(nodeId),
-        windowMs: maybe(pairOf(numberIn(TIME), 'times in ms')),
-        seats: maybe(byKey(nodeId, pairOf(ratio, 'numbers from 0 to 1'))),
+        at: optionalKey(integerSchema(0, MAX_EVENTS_PER_RUN)),
+        pace: optionalKey(pace),
+        messages: optionalKey(enumSchema(['focus', 'all'])),
+        select: optionalKey(nodeIdSchema),
+        windowMs: optionalKey(pairSchema(numberSchema(TIME_BOUNDS), 'times in ms')),
+        seats: optionalKey(recordSchema(nodeIdSchema, pairSchema(ratioSchema, 'numbers from 0 to 1'))),
       }),
     ),
   });
@@ -109,41 +109,41 @@ function scenario(object: ObjectMaker): Field<Scenario> {
 const keys = new Set<string>();
 
 /** Rejects unknown keys. */
-export const strictScenario: Field<Scenario> = scenario(noting(keys));
+export const strictScenarioSchema: FieldSchema<Scenario> = createScenarioSchema(createKeyCollectingFactory(keys));
 /** All keys that can appear anywhere in a scenario, excluding node IDs and parameter names. */
 export const SCENARIO_KEYS: readonly string[] = [...keys];
 /** Drops unknown keys. */
-export const looseScenario: Field<Scenario> = scenario(loosely);
+export const looseScenarioSchema: FieldSchema<Scenario> = createScenarioSchema(looseObjectSchema);
 
 /** Schema for the `made` key of a link or a file. */
-export const versionsShape: Field<Versions> = strictly({
-  engine: wholeIn(1, ORDINAL_MAX),
-  algorithm: wholeIn(1, ORDINAL_MAX),
-  workload: maybe(wholeIn(1, ORDINAL_MAX)),
+export const versionsSchema: FieldSchema<Versions> = strictObjectSchema({
+  engine: integerSchema(1, MAX_DOCUMENT_INTEGER),
+  algorithm: integerSchema(1, MAX_DOCUMENT_INTEGER),
+  workload: optionalKey(integerSchema(1, MAX_DOCUMENT_INTEGER)),
 });
 
-export type RunFrame = Omit<LinkedRun, 'scenario'> & { readonly scenario: unknown };
+export type UnvalidatedLinkRun = Omit<LinkedRun, 'scenario'> & { readonly scenario: unknown };
 
-const runFrame = {
+const linkRunFields = {
   scenario: z.unknown(),
-  at: maybe(
-    strictly({
-      event: wholeIn(0, RUN_EVENTS_MAX),
-      hash: field((value, say) =>
+  at: optionalKey(
+    strictObjectSchema({
+      event: integerSchema(0, MAX_EVENTS_PER_RUN),
+      hash: customSchema((value, report) =>
         typeof value === 'string' && /^[0-9a-f]{32}$/.test(value)
           ? value
-          : say(`${quote(value)} is not a valid trace hash.`, 'Copy the link again.'),
+          : report(`${quoteValue(value)} is not a valid trace hash.`, 'Copy the link again.'),
       ),
     }),
   ),
-  made: versionsShape,
+  made: versionsSchema,
 };
 
 /** Strict schema for the contents of a share link. The scenarios in it are validated separately. */
-export const linkFrame: Field<
-  RunFrame & { readonly answer?: AnswerTo; readonly beside?: readonly RunFrame[] }
-> = strictly({
-  ...runFrame,
-  answer: maybe(strictly({ task: textOf(), lesson: textOf(), by: maybe(textOf()) })),
-  beside: maybe(listOf(strictly(runFrame), 1, CLUSTERS_MAX - 1, 'additional clusters')),
+export const linkEnvelopeSchema: FieldSchema<
+  UnvalidatedLinkRun & { readonly answer?: AnswerMetadata; readonly beside?: readonly UnvalidatedLinkRun[] }
+> = strictObjectSchema({
+  ...linkRunFields,
+  answer: optionalKey(strictObjectSchema({ task: singleLineTextSchema(), lesson: singleLineTextSchema(), by: optionalKey(singleLineTextSchema()) })),
+  beside: optionalKey(listSchema(strictObjectSchema(linkRunFields), 1, MAX_COMPARED_CLUSTERS - 1, 'additional clusters')),
 });

@@ -10,10 +10,10 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import { createSession } from '../session/createSession';
 import { runToEnd } from '../session/runToEnd';
-import { summarise } from '../session/summary';
-import { assemble } from './assemble';
-import { validate } from './schema';
-import { shiftUsOf } from './shift';
+import { buildRunSummary } from '../session/summary';
+import { buildRunSpec } from './assemble';
+import { validateScenario } from './schema';
+import { getScenarioShiftUs } from './shift';
 import type { Scenario } from './types';
 
 const CRASH: Scenario = {
@@ -29,17 +29,17 @@ const CRASH: Scenario = {
 
 const seeds = Array.from({ length: 60 }, (_, n) => String(n));
 
-function timesOf(scenario: Scenario): readonly number[] {
-  const spec = assemble(scenario, raft);
+function getCommandAndEndTimes(scenario: Scenario): readonly number[] {
+  const spec = buildRunSpec(scenario, raft);
   return [...new Kernel(spec).commandTimes(), spec.untilUs ?? -1];
 }
 
 describe("shiftMs", () => {
   it("delays all commands and the end by the same offset, which varies by seed", () => {
     const drawn = seeds.map((seed) => {
-      const shift = shiftUsOf({ ...CRASH, seed, shiftMs: [100, 400] });
-      const moved = timesOf({ ...CRASH, seed, shiftMs: [100, 400] });
-      expect(moved).toEqual(timesOf({ ...CRASH, seed }).map((us) => us + shift));
+      const shift = getScenarioShiftUs({ ...CRASH, seed, shiftMs: [100, 400] });
+      const moved = getCommandAndEndTimes({ ...CRASH, seed, shiftMs: [100, 400] });
+      expect(moved).toEqual(getCommandAndEndTimes({ ...CRASH, seed }).map((us) => us + shift));
       return shift;
     });
     expect(new Set(drawn).size).toBeGreaterThan(50);
@@ -50,8 +50,8 @@ describe("shiftMs", () => {
 
   it("gives every cluster the same offset for the same seed", () => {
     const shift = { seed: '7', shiftMs: [0, 1000] } as const;
-    expect(shiftUsOf({ ...CRASH, ...shift })).toBe(
-      shiftUsOf({ v: 2, algorithm: 'bully', nodes: 9, ...shift }),
+    expect(getScenarioShiftUs({ ...CRASH, ...shift })).toBe(
+      getScenarioShiftUs({ v: 2, algorithm: 'bully', nodes: 9, ...shift }),
     );
   });
 
@@ -62,9 +62,9 @@ describe("shiftMs", () => {
       return session.hashAt();
     };
     expect(hashAt({ ...CRASH, shiftMs: [10, 500] })).toBe(hashAt(CRASH));
-    const ends = (scenario: Scenario) => summarise(runToEnd(scenario, raft, () => [])).traceHash;
-    expect(ends({ ...CRASH, shiftMs: 0 })).toBe(ends(CRASH));
-    expect(ends({ ...CRASH, shiftMs: 20 })).not.toBe(ends(CRASH));
+    const getFinalHash = (scenario: Scenario) => buildRunSummary(runToEnd(scenario, raft, () => [])).traceHash;
+    expect(getFinalHash({ ...CRASH, shiftMs: 0 })).toBe(getFinalHash(CRASH));
+    expect(getFinalHash({ ...CRASH, shiftMs: 20 })).not.toBe(getFinalHash(CRASH));
   });
 
   it("does not shift user commands, so a saved run replays identically", () => {
@@ -72,19 +72,19 @@ describe("shiftMs", () => {
     session.seekUs(300_000);
     session.act({ do: 'crash', node: 'n1' });
     session.seekUs(2_000_000);
-    const again = createSession(session.toScenario(), raft, undefined, () => []);
-    again.seekUs(2_000_000);
-    expect(again.hashAt()).toBe(session.hashAt());
-    expect(again.commands.map(({ us }) => us)).toEqual(session.commands.map(({ us }) => us));
-    expect(again.commands.at(-1)?.outcome?.us).toBe(300_000);
+    const reopened = createSession(session.toScenario(), raft, undefined, () => []);
+    reopened.seekUs(2_000_000);
+    expect(reopened.hashAt()).toBe(session.hashAt());
+    expect(reopened.commands.map(({ us }) => us)).toEqual(session.commands.map(({ us }) => us));
+    expect(reopened.commands.at(-1)?.outcome?.us).toBe(300_000);
   });
 
   it("rejects invalid times and accepts the documentation's example", () => {
-    expect(validate({ ...CRASH, shiftMs: [3, 1] }, raft, 'link').ok).toBe(false);
-    expect(validate({ ...CRASH, shiftMs: -1 }, raft, 'link').ok).toBe(false);
+    expect(validateScenario({ ...CRASH, shiftMs: [3, 1] }, raft, 'link').ok).toBe(false);
+    expect(validateScenario({ ...CRASH, shiftMs: -1 }, raft, 'link').ok).toBe(false);
     const page = readFileSync(join(import.meta.dirname, '../../docs/scenarios.md'), 'utf8');
     const part = page.slice(page.indexOf('## Randomizing the time of faults'));
     const example: unknown = JSON.parse(/```json\n(.*)\n```/.exec(part)?.[1] ?? '');
-    expect(validate(example, bully, 'link')).toMatchObject({ ok: true, value: example });
+    expect(validateScenario(example, bully, 'link')).toMatchObject({ ok: true, value: example });
   });
 });

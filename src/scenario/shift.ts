@@ -6,27 +6,27 @@
  */
 import type { Micros } from '../engine/protocol';
 import type { Command, Scenario } from './types';
-import { Stream } from '../lib/random';
+import { RandomStream } from '../lib/random';
 import { DEFAULT_SEED } from './defaults';
-import { rangeUs, usOf } from './times';
+import { rangeMsToUs, msToUs } from './times';
 
 /**
  * Returns the offset by which this seed delays the commands and the end of the run. It is 0 without
  * `shiftMs`.
  */
-export function shiftUsOf({ shiftMs = 0, seed }: Scenario): Micros {
-  const [loUs, hiUs] = rangeUs(shiftMs);
+export function getScenarioShiftUs({ shiftMs = 0, seed }: Scenario): Micros {
+  const [loUs, hiUs] = rangeMsToUs(shiftMs);
   if (loUs === hiUs) return loUs;
-  return new Stream(`${seed ?? DEFAULT_SEED}/shift`).between(loUs, hiUs);
+  return new RandomStream(`${seed ?? DEFAULT_SEED}/shift`).between(loUs, hiUs);
 }
 
 /** Returns the shifted end time of the run, or null if the scenario has no `untilMs`. */
-export function untilUsOf(scenario: Scenario): Micros | null {
+export function getRunEndUs(scenario: Scenario): Micros | null {
   const { untilMs } = scenario;
-  return untilMs === undefined ? null : usOf(untilMs) + shiftUsOf(scenario);
+  return untilMs === undefined ? null : msToUs(untilMs) + getScenarioShiftUs(scenario);
 }
 
 /** Only scripted commands are shifted. User commands keep the time at which they were issued. */
-export function commandShiftUs({ origin }: Command, shiftUs: Micros): Micros {
+export function getCommandShiftUs({ origin }: Command, shiftUs: Micros): Micros {
   return origin === 'hand' ? 0 : shiftUs;
 }

@@ -3,23 +3,23 @@
  * a suggestion.
  */
 import { describe, expect, it } from 'vitest';
-import { loadDocument } from './load';
-import { meant, nearest } from './nearest';
+import { loadScenarioDocument } from './load';
+import { matchIgnoringCase, findClosestWord } from './nearest';
 import type { Problem, Scenario } from './types';
 
 const RAFT = { v: 2, algorithm: 'raft', nodes: 3 };
 
-interface Read {
+interface LoadOutcome {
   readonly scenario: Scenario | null;
   /** The notes or errors, one line each. */
   readonly said: readonly string[];
 }
 
-async function read(document: object): Promise<Read> {
-  const line = ({ path, problem, hint }: Problem): string => `${path}: ${problem} ${hint}`;
-  const loaded = await loadDocument(document, 'file');
-  if (!loaded.ok) return { scenario: null, said: loaded.problems.map(line) };
-  return { scenario: loaded.value.scenario, said: (loaded.notes ?? []).map(line) };
+async function read(document: object): Promise<LoadOutcome> {
+  const formatProblem = ({ path, problem, hint }: Problem): string => `${path}: ${problem} ${hint}`;
+  const loaded = await loadScenarioDocument(document, 'file');
+  if (!loaded.ok) return { scenario: null, said: loaded.problems.map(formatProblem) };
+  return { scenario: loaded.value.scenario, said: (loaded.notes ?? []).map(formatProblem) };
 }
 
 const command = (fields: object) => ({ ...RAFT, commands: [{ atMs: 5, ...fields }] });
@@ -127,11 +127,11 @@ describe('names', () => {
 });
 
 it("matches a word only if the match is unambiguous and close enough", () => {
-  expect(meant(' LEADER', ['leader', 'rest'])).toBe('leader');
-  expect([meant('BETA', ['Beta', 'beta']), meant('beta', ['Beta', 'beta'])]).toEqual([
+  expect(matchIgnoringCase(' LEADER', ['leader', 'rest'])).toBe('leader');
+  expect([matchIgnoringCase('BETA', ['Beta', 'beta']), matchIgnoringCase('beta', ['Beta', 'beta'])]).toEqual([
     null,
     'beta',
   ]);
-  expect(nearest('oneWya', ['to', 'oneWay', 'from'])).toBe('oneWay');
-  expect([nearest('n9', ['n1']), nearest('x'.repeat(99), ['x'])]).toEqual([null, null]);
+  expect(findClosestWord('oneWya', ['to', 'oneWay', 'from'])).toBe('oneWay');
+  expect([findClosestWord('n9', ['n1']), findClosestWord('x'.repeat(99), ['x'])]).toEqual([null, null]);
 });

@@ -3,34 +3,34 @@
  * handwritten scenario. Runs before any other processing of a file, so that migrations and
  * validation see the same spelling. Parameter values and free text are not changed.
  */
-import { registry } from '../algorithms/registry';
+import { algorithmRegistry } from '../algorithms/registry';
 import type { Algorithm, Json } from '../engine/protocol';
-import { variantFor } from '../engine/variants';
+import { selectVariant } from '../engine/variants';
 import { workloadKinds } from '../workloads/registry';
-import { COMMAND_WORDS } from './commandShape';
-import { ROLES, STORE_LEADER } from './fields';
-import { NODES_MAX, PROBLEMS_MAX } from './limits';
-import { meant } from './nearest';
+import { COMMAND_NAMES } from './commandShape';
+import { TARGET_ROLES, STORE_LEADER_ROLE } from './fields';
+import { MAX_NODES, MAX_REPORTED_PROBLEMS } from './limits';
+import { matchIgnoringCase } from './nearest';
 import type { JsonObject } from './plain';
 import { isJsonObject } from './plain';
-import type { PathStep } from './problems';
-import { problemAt, quote } from './problems';
+import type { PathSegment } from './problems';
+import { createProblem, quoteValue } from './problems';
 import { SCENARIO_KEYS } from './shape';
 import type { Problem } from './types';
 
 /** Keys whose values hold algorithm-specific names or user text, and are not normalized here. */
-const FREE = ['params', 'op', 'args'];
+const FREE_FORM_KEYS = ['params', 'op', 'args'];
 /** Keys whose values are objects indexed by node ID or link name. */
-const BY_NODE = ['clocks', 'logs', 'links', 'seats'];
+const NODE_MAP_KEYS = ['clocks', 'logs', 'links', 'seats'];
 /** Keys whose values name nodes, roles, links or messages, singly or in a list. */
-const NAMING = ['node', 'nodes', 'from', 'to', 'groups', 'leader', 'select', 'message'];
+const NODE_VALUE_KEYS = ['node', 'nodes', 'from', 'to', 'groups', 'leader', 'select', 'message'];
 /** Matches the separators in a link or message name such as `n1>n2#14`. */
-const JOINTS = /([>#])/;
+const NAME_SEPARATORS = /([>#])/;
 /** Matches IDs of nodes added by an algorithm or a workload, such as `b1`. */
-const OTHER_NODE = /^\s*[a-z]\d{1,2}\s*$/i;
+const AUXILIARY_NODE_ID = /^\s*[a-z]\d{1,2}\s*$/i;
 
 /** A document with corrected spelling, and one note per distinct corrected key. */
-export interface Spelt {
+export interface NormalizedDocument {
   readonly document: JsonObject;
   readonly notes: readonly Problem[];
 }
@@ -39,67 +39,67 @@ export interface Spelt {
  * Corrects each key unless the object already has the correctly spelled key. Calls `onChange` for
  * every correction.
  */
-function speltKeys(
+function normalizeKeys(
   object: JsonObject,
   known: readonly string[],
   onChange: (typed: string, key: string) => void,
 ): readonly (readonly [string, Json])[] {
   return Object.entries(object).map(([typed, value]) => {
-    const key = meant(typed, known);
+    const key = matchIgnoringCase(typed, known);
     if (key === null || key === typed || Object.hasOwn(object, key)) return [typed, value];
     onChange(typed, key);
     return [key, value];
   });
 }
 
-const readAs = (path: readonly PathStep[], typed: string, key: string): Problem =>
-  problemAt(
+const createCorrectionNote = (path: readonly PathSegment[], typed: string, key: string): Problem =>
+  createProblem(
     [...path, typed],
-    `The key ${quote(typed)} was interpreted as ${quote(key)}.`,
+    `The key ${quoteValue(typed)} was interpreted as ${quoteValue(key)}.`,
     'Correct the spelling.',
   );
 
-class Speller {
+class SpellingNormalizer {
   readonly notes: Problem[] = [];
   private readonly noted = new Set<string>();
   private readonly names: readonly string[];
 
   constructor(ids: readonly string[]) {
-    this.names = [...ids, ...ROLES, STORE_LEADER];
+    this.names = [...ids, ...TARGET_ROLES, STORE_LEADER_ROLE];
   }
 
-  object(object: JsonObject, path: readonly PathStep[]): JsonObject {
-    const entries = speltKeys(object, SCENARIO_KEYS, (typed, key) => {
-      if (this.noted.has(typed) || this.notes.length >= PROBLEMS_MAX) return;
+  object(object: JsonObject, path: readonly PathSegment[]): JsonObject {
+    const entries = normalizeKeys(object, SCENARIO_KEYS, (typed, key) => {
+      if (this.noted.has(typed) || this.notes.length >= MAX_REPORTED_PROBLEMS) return;
       this.noted.add(typed);
-      this.notes.push(readAs(path, typed, key));
+      this.notes.push(createCorrectionNote(path, typed, key));
     });
     return Object.fromEntries(
       entries.map(([key, value]) => [key, this.under(key, value, [...path, key])]),
     );
   }
 
-  private under(key: string, value: Json, path: readonly PathStep[]): Json {
-    if (FREE.includes(key)) return value;
-    if (key === 'workload') return isJsonObject(value) ? withKind(value) : value;
-    if (key === 'do') return wordOf(value, COMMAND_WORDS);
+  private under(key: string, value: Json, path: readonly PathSegment[]): Json {
+    if (FREE_FORM_KEYS.includes(key)) return value;
+    if (key === 'workload') return isJsonObject(value) ? normalizeWorkloadKind(value) : value;
+    if (key === 'do') return normalizeWord(value, COMMAND_NAMES);
     if (key === 'algorithm') {
-      const ids = registry.map(({ id }) => id);
-      return wordOf(value, ids);
+      const ids = algorithmRegistry.map(({ id }) => id);
+      return normalizeWord(value, ids);
     }
     if (key === 'id') return typeof value === 'string' ? value.trim() : value;
-    if (BY_NODE.includes(key) && isJsonObject(value)) return this.byNode(value, path);
-    return this.any(value, path, NAMING.includes(key));
+    if (NODE_MAP_KEYS.includes(key) && isJsonObject(value)) return this.byNode(value, path);
+    return this.any(value, path, NODE_VALUE_KEYS.includes(key));
   }
 
-  private any(value: Json, path: readonly PathStep[], isNaming: boolean): Json {
-    if (typeof value === 'string') return isNaming ? this.name(value) : value;
+  private any(value: Json, path: readonly PathSegment[], holdsNodeNames: boolean): Json {
+    if (typeof value === 'string') return holdsNodeNames ? this.name(value) : value;
     if (isJsonObject(value)) return this.object(value, path);
     if (!Array.isArray(value)) return value;
-    return (value as readonly Json[]).map((one, at) => this.any(one, [...path, at], isNaming));
+    return (value as readonly Json[]).map((one, at) => this.any(one, [...path, at], holdsNodeNames));
   }
 
-  private byNode(object: JsonObject, path: readonly PathStep[]): JsonObject {
+  private byNode(object: JsonObject, path: readonly PathSegment[]): JsonObject {
     const entries = Object.entries(object).map(([typed, value]): [string, Json] => {
       const name = this.name(typed);
       const isTaken = name !== typed && Object.hasOwn(object, name);
@@ -111,54 +111,54 @@ class Speller {
   /** Normalizes a node ID, role, link name or message name. */
   private name(typed: string): string {
     if (this.names.includes(typed)) return typed;
-    const parts = typed.split(JOINTS).map((part) => {
-      const name = meant(part, this.names);
+    const parts = typed.split(NAME_SEPARATORS).map((part) => {
+      const name = matchIgnoringCase(part, this.names);
       if (name !== null) return name;
-      return OTHER_NODE.test(part) ? part.trim().toLowerCase() : part.trim();
+      return AUXILIARY_NODE_ID.test(part) ? part.trim().toLowerCase() : part.trim();
     });
     return parts.join('');
   }
 }
 
-const wordOf = (value: Json, known: readonly string[]): Json =>
-  typeof value === 'string' ? (meant(value, known) ?? value) : value;
+const normalizeWord = (value: Json, known: readonly string[]): Json =>
+  typeof value === 'string' ? (matchIgnoringCase(value, known) ?? value) : value;
 
-function withKind(workload: JsonObject): JsonObject {
+function normalizeWorkloadKind(workload: JsonObject): JsonObject {
   const { kind } = workload;
-  return kind === undefined ? workload : { ...workload, kind: wordOf(kind, workloadKinds) };
+  return kind === undefined ? workload : { ...workload, kind: normalizeWord(kind, workloadKinds) };
 }
 
 /**
  * Corrects the keys of a non-scenario document, such as a lesson. Values under `skippedKeys` are
  * left unchanged.
  */
-export function speltBy(
+export function normalizeDocumentKeys(
   document: JsonObject,
   known: readonly string[],
-  left: readonly string[],
-): Spelt {
+  skippedKeys: readonly string[],
+): NormalizedDocument {
   const notes = new Map<string, Problem>();
-  const any = (value: Json, path: readonly PathStep[]): Json => {
+  const any = (value: Json, path: readonly PathSegment[]): Json => {
     if (Array.isArray(value))
       return (value as readonly Json[]).map((one, at) => any(one, [...path, at]));
     return isJsonObject(value) ? object(value, path) : value;
   };
-  const object = (value: JsonObject, path: readonly PathStep[]): JsonObject => {
-    const entries = speltKeys(value, known, (typed, key) => {
-      if (!notes.has(typed)) notes.set(typed, readAs(path, typed, key));
+  const object = (value: JsonObject, path: readonly PathSegment[]): JsonObject => {
+    const entries = normalizeKeys(value, known, (typed, key) => {
+      if (!notes.has(typed)) notes.set(typed, createCorrectionNote(path, typed, key));
     });
     return Object.fromEntries(
-      entries.map(([key, one]) => [key, left.includes(key) ? one : any(one, [...path, key])]),
+      entries.map(([key, one]) => [key, skippedKeys.includes(key) ? one : any(one, [...path, key])]),
     );
   };
-  return { document: object(document, []), notes: [...notes.values()].slice(0, PROBLEMS_MAX) };
+  return { document: object(document, []), notes: [...notes.values()].slice(0, MAX_REPORTED_PROBLEMS) };
 }
 
 /** Reads the node IDs from an unvalidated document, where `nodes` is a count or a list. */
-function idsIn(document: JsonObject): readonly string[] {
-  const nodes = Object.entries(document).find(([key]) => meant(key, ['nodes']) !== null)?.[1];
+function getRawNodeIds(document: JsonObject): readonly string[] {
+  const nodes = Object.entries(document).find(([key]) => matchIgnoringCase(key, ['nodes']) !== null)?.[1];
   if (typeof nodes === 'number') {
-    const count = Math.max(0, Math.min(nodes, NODES_MAX));
+    const count = Math.max(0, Math.min(nodes, MAX_NODES));
     return Array.from({ length: count }, (_, at) => `n${at + 1}`);
   }
   if (!Array.isArray(nodes)) return [];
@@ -169,38 +169,38 @@ function idsIn(document: JsonObject): readonly string[] {
 }
 
 /** Corrects the spelling of everything in a scenario except parameter names. */
-export function spelt(document: JsonObject): Spelt {
-  const speller = new Speller(idsIn(document));
-  return { document: speller.object(document, []), notes: speller.notes };
+export function normalizeScenarioSpelling(document: JsonObject): NormalizedDocument {
+  const normalizer = new SpellingNormalizer(getRawNodeIds(document));
+  return { document: normalizer.object(document, []), notes: normalizer.notes };
 }
 
 /**
  * Corrects the spelling of parameter names, using those defined by the algorithm and its workload.
  */
-export function speltParams(document: JsonObject, whole: Algorithm): Spelt {
+export function normalizeParamNames(document: JsonObject, baseAlgorithm: Algorithm): NormalizedDocument {
   const notes: Problem[] = [];
-  const spell = (given: Json, known: readonly string[], path: readonly PathStep[]): Json => {
+  const normalizeNames = (given: Json, known: readonly string[], path: readonly PathSegment[]): Json => {
     if (!isJsonObject(given)) return given;
-    const entries = speltKeys(given, known, (typed, key) => notes.push(readAs(path, typed, key)));
+    const entries = normalizeKeys(given, known, (typed, key) => notes.push(createCorrectionNote(path, typed, key)));
     return Object.fromEntries(entries);
   };
   const { params = {}, workload, commands } = document;
   const { variant } = isJsonObject(params) ? params : {};
-  const form = variant === undefined ? {} : { variant: wordOf(variant, whole.variantNames) };
-  const names = variantFor(whole, form).params.map(({ name }) => name);
-  const above = ['kind', ...(whole.workload?.params ?? []).map(({ name }) => name)];
+  const variantParam = variant === undefined ? {} : { variant: normalizeWord(variant, baseAlgorithm.variantNames) };
+  const names = selectVariant(baseAlgorithm, variantParam).params.map(({ name }) => name);
+  const workloadKeys = ['kind', ...(baseAlgorithm.workload?.params ?? []).map(({ name }) => name)];
   const command = (one: Json, at: number): Json =>
     isJsonObject(one) && one['do'] === 'set' && one['params'] !== undefined
-      ? { ...one, params: spell(one['params'], names, ['commands', at, 'params']) }
+      ? { ...one, params: normalizeNames(one['params'], names, ['commands', at, 'params']) }
       : one;
-  const mended: JsonObject = {
+  const corrected: JsonObject = {
     ...document,
     ...(isJsonObject(params) &&
       document['params'] !== undefined && {
-        params: { ...(spell(params, names, ['params']) as JsonObject), ...form },
+        params: { ...(normalizeNames(params, names, ['params']) as JsonObject), ...variantParam },
       }),
-    ...(workload !== undefined && { workload: spell(workload, above, ['workload']) }),
+    ...(workload !== undefined && { workload: normalizeNames(workload, workloadKeys, ['workload']) }),
     ...(Array.isArray(commands) && { commands: (commands as readonly Json[]).map(command) }),
   };
-  return { document: mended, notes: notes.slice(0, PROBLEMS_MAX) };
+  return { document: corrected, notes: notes.slice(0, MAX_REPORTED_PROBLEMS) };
 }

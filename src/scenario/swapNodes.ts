@@ -36,7 +36,7 @@ const NODE_KEYS = [
   'message',
 ];
 
-export function swapInCommands(commands: readonly Command[], swap: NodeSwap): readonly Command[] {
+export function swapNodesInCommands(commands: readonly Command[], swap: NodeSwap): readonly Command[] {
   return commands.map((command) => {
     const named = Object.entries(command).filter(([key]) => NODE_KEYS.includes(key));
     return { ...command, ...(swapInValues(Object.fromEntries(named), swap) as object) };
@@ -44,7 +44,7 @@ export function swapInCommands(commands: readonly Command[], swap: NodeSwap): re
 }
 
 /** Swaps the nodes in the initial state, clocks, disks and network links. */
-export function swapInConditions(scenario: Scenario, swap: NodeSwap): Scenario {
+export function swapNodesInSetup(scenario: Scenario, swap: NodeSwap): Scenario {
   const { initial, clocks, disk, network } = scenario;
   return {
     ...scenario,

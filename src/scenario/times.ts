@@ -1,13 +1,13 @@
 /** Converts the milliseconds used in documents to the integer microseconds used in runs. */
 import type { Micros } from '../engine/protocol';
-import type { Range } from './types';
+import type { NumberOrRange } from './types';
 
 /** Rounds to the nearest microsecond. */
-export function usOf(ms: number): Micros {
+export function msToUs(ms: number): Micros {
   return Math.round(ms * 1000);
 }
 
 /** Converts a range to [lo, hi] in microseconds. A single number becomes both ends. */
-export function rangeUs(range: Range): readonly [Micros, Micros] {
-  return typeof range === 'number' ? [usOf(range), usOf(range)] : [usOf(range[0]), usOf(range[1])];
+export function rangeMsToUs(range: NumberOrRange): readonly [Micros, Micros] {
+  return typeof range === 'number' ? [msToUs(range), msToUs(range)] : [msToUs(range[0]), msToUs(range[1])];
 }

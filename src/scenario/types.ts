@@ -4,17 +4,17 @@
  * Times are milliseconds with at most three decimals; `buildRunSpec` converts them to microseconds.
  * `validateScenario` is the only way to create a `Scenario` from JSON.
  */
-import type { Json, NodeId, Op } from '../engine/protocol';
+import type { Json, NodeId, ClientOperation } from '../engine/protocol';
 
 /** The current scenario format version. */
 export type ScenarioVersion = 2;
 
 /** A fixed number, or a range [lo, hi] that is sampled uniformly. */
-export type Range = number | readonly [number, number];
+export type NumberOrRange = number | readonly [number, number];
 
 /** One-way message delay in ms: fixed, uniform, approximately normal or long-tailed. */
-export type Delay =
-  | Range
+export type NetworkDelay =
+  | NumberOrRange
   | {
       readonly dist: 'normal' | 'longTail';
       /** Median delay. */
@@ -27,13 +27,13 @@ export type Delay =
 
 /** Settings of a network link. `loss` and `duplicate` are probabilities from 0 to 1. */
 export interface LinkRules {
-  readonly delayMs?: Delay;
+  readonly delayMs?: NetworkDelay;
   readonly loss?: number;
   readonly duplicate?: number;
   readonly fifo?: boolean;
 }
 
-export interface Network extends LinkRules {
+export interface NetworkConfig extends LinkRules {
   /** Overrides by directed link name, such as `n1>n2`. */
   readonly links?: { readonly [link: string]: LinkRules };
   /**
@@ -44,14 +44,14 @@ export interface Network extends LinkRules {
 }
 
 /** A node ID, or a role that is resolved when the command fires. */
-export type Target = NodeId | 'leader' | 'store-leader' | 'follower' | 'any' | 'crashed' | 'rest';
+export type CommandTarget = NodeId | 'leader' | 'store-leader' | 'follower' | 'any' | 'crashed' | 'rest';
 
 /**
  * Fields common to all commands. `after` is the number of events at `atMs` that are handled before
  * the command, and is recorded for user actions.
  */
 export interface CommandBase {
-  readonly atMs: Range;
+  readonly atMs: NumberOrRange;
   readonly after?: number;
   /** A stable ID that also names the command's random stream. */
   readonly id?: string;
@@ -64,19 +64,19 @@ export interface CommandBase {
   readonly unsupportedTarget?: true;
 }
 
-export type Targets = Target | readonly Target[];
+export type CommandTargets = CommandTarget | readonly CommandTarget[];
 
 /** A command without its timing fields. */
-export type Deed =
+export type CommandAction =
   /**
    * Kills the process. Connected peers are notified after one network delay. With `how: 'power'`,
    * the entire machine fails and no peer is notified.
    */
-  | { readonly do: 'crash'; readonly node: Targets; readonly how?: 'power' }
-  | { readonly do: 'restart'; readonly node: Targets }
+  | { readonly do: 'crash'; readonly node: CommandTargets; readonly how?: 'power' }
+  | { readonly do: 'restart'; readonly node: CommandTargets }
   | {
       readonly do: 'pause';
-      readonly node: Targets;
+      readonly node: CommandTargets;
       readonly forMs?: number;
       /**
        * Whether pending timers or pending messages are handled first on resume. Defaults to
@@ -84,50 +84,50 @@ export type Deed =
        */
       readonly resumeFirst?: 'timers' | 'messages';
     }
-  | { readonly do: 'resume'; readonly node: Targets }
-  | { readonly do: 'partition'; readonly groups: readonly (readonly Target[])[] }
+  | { readonly do: 'resume'; readonly node: CommandTargets }
+  | { readonly do: 'partition'; readonly groups: readonly (readonly CommandTarget[])[] }
   | { readonly do: 'heal' }
-  | { readonly do: 'cut'; readonly from: Targets; readonly to: Targets; readonly oneWay?: boolean }
-  | { readonly do: 'join'; readonly from: Targets; readonly to: Targets; readonly oneWay?: boolean }
+  | { readonly do: 'cut'; readonly from: CommandTargets; readonly to: CommandTargets; readonly oneWay?: boolean }
+  | { readonly do: 'join'; readonly from: CommandTargets; readonly to: CommandTargets; readonly oneWay?: boolean }
   | {
       readonly do: 'block';
       readonly types: readonly string[];
-      readonly from?: Targets;
-      readonly to?: Targets;
+      readonly from?: CommandTargets;
+      readonly to?: CommandTargets;
     }
   | {
       readonly do: 'unblock';
       readonly types: readonly string[];
-      readonly from?: Targets;
-      readonly to?: Targets;
+      readonly from?: CommandTargets;
+      readonly to?: CommandTargets;
     }
   | {
       readonly do: 'timeout';
-      readonly node: Targets;
+      readonly node: CommandTargets;
       readonly timer?: string;
       readonly key?: string;
     }
-  | { readonly do: 'request'; readonly node: Targets; readonly op: Op }
+  | { readonly do: 'request'; readonly node: CommandTargets; readonly op: ClientOperation }
   /**
    * Crashes the node if it is up and erases its disk. It restarts with no persisted state except
    * the variables in `keep`.
    */
-  | { readonly do: 'wipe'; readonly node: Targets; readonly keep?: readonly string[] }
+  | { readonly do: 'wipe'; readonly node: CommandTargets; readonly keep?: readonly string[] }
   /**
    * `ppm` sets the drift of both of the node's clocks, in parts per million. `jumpMs` makes its
    * wall clock jump.
    */
   | {
       readonly do: 'clock';
-      readonly node: Targets;
+      readonly node: CommandTargets;
       readonly ppm?: number;
       readonly jumpMs?: number;
     }
   /** Acts on one in-flight message, such as `n1>n2#14` or its duplicate `n1>n2#14b`. */
-  | ({ readonly do: 'drop' | 'duplicate' | 'deliver' } & OneMessage)
-  | ({ readonly do: 'delay'; readonly byMs: number } & OneMessage)
+  | ({ readonly do: 'drop' | 'duplicate' | 'deliver' } & MessageSelector)
+  | ({ readonly do: 'delay'; readonly byMs: number } & MessageSelector)
   /** Invokes an algorithm-specific action on a node, such as transfer, resign or release. */
-  | { readonly do: 'act'; readonly node: Targets; readonly action: string; readonly args?: Json }
+  | { readonly do: 'act'; readonly node: CommandTargets; readonly action: string; readonly args?: Json }
   /**
    * Changes the settings of all links, selected links or disks, or the parameters marked `live`.
    */
@@ -139,27 +139,27 @@ export type Deed =
    * Holds due events until a `choose` or `unhold` command releases them. Defaults to all event
    * kinds on all nodes.
    */
-  | { readonly do: 'hold'; readonly kinds?: readonly HeldKind[]; readonly nodes?: Targets }
+  | { readonly do: 'hold'; readonly kinds?: readonly HeldEventKind[]; readonly nodes?: CommandTargets }
   /** Releases one held event, immediately or as soon as it is due. */
-  | ({ readonly do: 'choose' } & Chosen)
+  | ({ readonly do: 'choose' } & ChosenEvent)
   | { readonly do: 'unhold' };
 
 /** The kinds of event that can be held: message deliveries, timers and disk write completions. */
-export type HeldKind = 'messages' | 'timers' | 'writes';
+export type HeldEventKind = 'messages' | 'timers' | 'writes';
 
 /**
  * The event released by a `choose` command: a named message, a node's timer or a node's disk write.
  */
-export type Chosen =
-  | OneMessage
-  | { readonly node: Targets; readonly timer: string; readonly key?: string }
-  | { readonly node: Targets; readonly write: true };
+export type ChosenEvent =
+  | MessageSelector
+  | { readonly node: CommandTargets; readonly timer: string; readonly key?: string }
+  | { readonly node: CommandTargets; readonly write: true };
 
 /**
  * Identifies an in-flight message. If `type` is set and does not match, the run has changed and the
  * command is skipped.
  */
-export interface OneMessage {
+export interface MessageSelector {
   readonly message: string;
   readonly type?: string;
 }
@@ -168,28 +168,28 @@ export interface OneMessage {
  * New settings for the links from `from` to `to`, and for the reverse links unless `oneWay` is set.
  */
 export interface LinkChange extends LinkRules {
-  readonly from: Targets;
-  readonly to: Targets;
+  readonly from: CommandTargets;
+  readonly to: CommandTargets;
   readonly oneWay?: boolean;
 }
 
 /** New disk settings for some nodes. While a disk is `stuck`, no write completes. */
 export interface DiskChange {
-  readonly node: Targets;
-  readonly writeMs?: Range;
+  readonly node: CommandTargets;
+  readonly writeMs?: NumberOrRange;
   readonly stuck?: boolean;
 }
 
 /** Disk write latency, with per-node overrides in `nodes`. */
-export interface Disk {
-  readonly writeMs?: Range;
-  readonly nodes?: { readonly [node: NodeId]: Range };
+export interface DiskConfig {
+  readonly writeMs?: NumberOrRange;
+  readonly nodes?: { readonly [node: NodeId]: NumberOrRange };
 }
 
-export type Command = CommandBase & Deed;
+export type Command = CommandBase & CommandAction;
 
 /** The state in which a run starts, instead of an empty one. */
-export interface Initial {
+export interface InitialConfig {
   /**
    * `fresh` starts every timer at 0 ms with its full timeout. `random` picks each first expiry
    * uniformly from [0, timeout].
@@ -204,7 +204,7 @@ export interface Initial {
  * The kinds of event that a condition can wait for. The session module defines how each is
  * detected.
  */
-export type InstantName =
+export type EventConditionName =
   | 'grants'
   | 'stands'
   | 'seated'
@@ -219,8 +219,8 @@ export type InstantName =
   | 'applies';
 
 /** A condition that is met by an event of a given kind. */
-export interface Condition {
-  readonly when: InstantName;
+export interface EventCondition {
+  readonly when: EventConditionName;
   /** Matches only events at these nodes. Defaults to any node. */
   readonly node?: NodeId | readonly NodeId[];
   /** Wire name of a message type, for conditions on messages. */
@@ -234,7 +234,7 @@ export interface Condition {
 }
 
 /** A condition that is met when a state holds continuously for `forMs`. */
-export interface Lasting {
+export interface StateCondition {
   /**
    * `led`: one of `node` (default: any node) is the established leader. `rivals`: two live nodes
    * both believe they lead. `leaderless`: there is no established leader. `majorityLost`: no
@@ -249,7 +249,7 @@ export interface Lasting {
  * Bounds on a metric such as `doubleCharges`, `leaderlessMs` or `messages`, measured over the
  * evaluated time range.
  */
-export interface FigureGoal {
+export interface MetricGoal {
   readonly figure: string;
   readonly atLeast?: number;
   readonly atMost?: number;
@@ -257,9 +257,9 @@ export interface FigureGoal {
 
 /** A predicate over a time range of a run. */
 export type Goal =
-  | Condition
-  | Lasting
-  | FigureGoal
+  | EventCondition
+  | StateCondition
+  | MetricGoal
   | { readonly all: readonly Goal[] }
   | { readonly any: readonly Goal[] }
   | { readonly not: Goal }
@@ -267,7 +267,7 @@ export type Goal =
   | { readonly then: readonly Goal[] };
 
 /** The event that a scenario is meant to demonstrate. */
-export interface Point extends Condition {
+export interface ScenarioHighlight extends EventCondition {
   /**
    * Caption shown when the event occurs, for cases where the default caption is not clear enough.
    */
@@ -275,8 +275,8 @@ export interface Point extends Condition {
 }
 
 /** The highlights of an algorithm's or workload's presets, by preset ID. */
-export interface Points {
-  readonly [example: string]: Point;
+export interface PresetHighlights {
+  readonly [example: string]: ScenarioHighlight;
 }
 
 /** Saved view settings. They never affect the run or its identity. */
@@ -293,7 +293,7 @@ export interface ViewHints {
 }
 
 /** The workload that runs on top of the algorithm, and its parameters. */
-export interface WorkloadChoice {
+export interface WorkloadConfig {
   readonly kind: string;
   readonly [name: string]: Json;
 }
@@ -308,18 +308,18 @@ export interface Scenario {
   readonly nodes: number | readonly { readonly id: NodeId; readonly priority?: number }[];
   readonly seed?: string;
   readonly params?: { readonly [name: string]: Json };
-  readonly workload?: WorkloadChoice;
-  readonly network?: Network;
-  readonly disk?: Disk;
+  readonly workload?: WorkloadConfig;
+  readonly network?: NetworkConfig;
+  readonly disk?: DiskConfig;
   readonly clocks?: {
     readonly [node: NodeId]: { readonly ppm?: number; readonly offsetMs?: number };
   };
-  readonly initial?: Initial;
+  readonly initial?: InitialConfig;
   readonly commands?: readonly Command[];
   readonly untilMs?: number;
   /** Delays all scripted commands and the end of the run by one offset, drawn once per seed. */
-  readonly shiftMs?: Range;
-  readonly point?: Point;
+  readonly shiftMs?: NumberOrRange;
+  readonly point?: ScenarioHighlight;
   /** Hints shown during playback. Each appears after the key event whose number is `beat`. */
   readonly watch?: readonly { readonly beat: number; readonly say: string }[];
   readonly notes?: string;
@@ -349,7 +349,7 @@ export interface Versions {
  * Metadata of a link submitted as the answer to a lesson task. Grading relies only on the run
  * itself.
  */
-export interface AnswerTo {
+export interface AnswerMetadata {
   /** The titles of the task's scene and of its lesson. */
   readonly task: string;
   readonly lesson: string;
@@ -367,7 +367,7 @@ export interface LinkedRun {
 
 /** The decoded contents of a share link. */
 export interface LinkContent extends LinkedRun {
-  readonly answer?: AnswerTo;
+  readonly answer?: AnswerMetadata;
   /** The comparison runs. */
   readonly beside?: readonly LinkedRun[];
 }

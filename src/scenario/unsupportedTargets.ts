@@ -4,12 +4,12 @@
  * command would affect all nodes. Such a command is marked instead, and the engine skips it.
  */
 import type { Json, NodeId } from '../engine/protocol';
-import { ROLES, STORE_LEADER } from './fields';
-import { PROBLEMS_MAX } from './limits';
+import { TARGET_ROLES, STORE_LEADER_ROLE } from './fields';
+import { MAX_REPORTED_PROBLEMS } from './limits';
 import { isJsonObject } from './plain';
 import type { JsonObject } from './plain';
-import { problemAt, quote } from './problems';
-import type { PathStep } from './problems';
+import { createProblem, quoteValue } from './problems';
+import type { PathSegment } from './problems';
 import type { Command, Problem, Scenario } from './types';
 
 const TARGET_KEY = /^(nodes?|from|to|links?|groups?|targets?)$/i;
@@ -75,25 +75,25 @@ export function markUnsupportedTargets(
   nodes: readonly NodeId[],
 ): { readonly scenario: Scenario; readonly notes: readonly Problem[] } {
   const written = document['commands'] as readonly Json[];
-  const names = new Set([...nodes, ...ROLES, STORE_LEADER].map((name) => name.toLowerCase()));
+  const names = new Set([...nodes, ...TARGET_ROLES, STORE_LEADER_ROLE].map((name) => name.toLowerCase()));
   const notes: Problem[] = [];
   for (const [setting, fix] of SETTING_FIXES) {
     const [key] = findDroppedTarget(document[setting], parsed[setting] ?? {}, names) ?? [];
     if (key === undefined) continue;
-    const problem = `The key ${quote(key)} is ignored, so ${quote(setting)} applies to all nodes.`;
-    notes.push(problemAt([setting, key], problem, fix));
+    const problem = `The key ${quoteValue(key)} is ignored, so ${quoteValue(setting)} applies to all nodes.`;
+    notes.push(createProblem([setting, key], problem, fix));
   }
   const commands = parsed.commands?.map((command, index) => {
     const fix = suggestFix(command);
     const keys = fix === null ? null : findDroppedTarget(written[index], command, names);
     if (fix === null || keys === null) return command;
-    const path: readonly PathStep[] = ['commands', index, ...keys];
-    const problem = `A ${quote(command.do)} command cannot be restricted with ${quote(keys.at(-1))}, so it is skipped.`;
-    notes.push(problemAt(path, problem, fix));
+    const path: readonly PathSegment[] = ['commands', index, ...keys];
+    const problem = `A ${quoteValue(command.do)} command cannot be restricted with ${quoteValue(keys.at(-1))}, so it is skipped.`;
+    notes.push(createProblem(path, problem, fix));
     return { ...command, unsupportedTarget: true as const };
   });
   return {
     scenario: { ...parsed, ...(commands && { commands }) },
-    notes: notes.slice(0, PROBLEMS_MAX),
+    notes: notes.slice(0, MAX_REPORTED_PROBLEMS),
   };
 }

@@ -2,12 +2,12 @@
  * Describes an algorithm's variants for the parameter form: each variant's parameters and their
  * defaults, as read from the algorithm's definition.
  */
-import { variantFor, variantOf } from '../engine/variants';
+import { selectVariant, applyVariant } from '../engine/variants';
 import type { Algorithm, ParamSpec } from '../engine/protocol';
 import type { Scenario } from './types';
 
 /** The parameters and texts that the form shows for one variant. */
-export interface VariantFace {
+export interface VariantFormSpec {
   readonly params: readonly ParamSpec[];
   /** The variant's presentation texts, including the help for its parameters. */
   readonly texts: { readonly [key: string]: string };
@@ -17,14 +17,14 @@ export interface VariantFace {
  * Returns the parameters and texts of a variant, or those of the algorithm itself if it has no such
  * variant.
  */
-export function variantFace(algorithm: Algorithm, variant: string | null): VariantFace {
-  const { params, face } = variantOf(algorithm, variant);
-  return { params, texts: { ...algorithm.face.texts.en, ...face.texts.en } };
+export function getVariantFormSpec(algorithm: Algorithm, variant: string | null): VariantFormSpec {
+  const { params, presentation } = applyVariant(algorithm, variant);
+  return { params, texts: { ...algorithm.presentation.texts.en, ...presentation.texts.en } };
 }
 
 /** Returns each variant's name and definition. Empty if the algorithm has no variants. */
-export function namedVariants(
+export function listAlgorithmVariants(
   algorithm: Algorithm,
 ): readonly { readonly name: string; readonly variant: Algorithm }[] {
-  return algorithm.variantNames.map((name) => ({ name, variant: variantOf(algorithm, name) }));
+  return algorithm.variantNames.map((name) => ({ name, variant: applyVariant(algorithm, name) }));
 }

@@ -5,59 +5,59 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
-import { assemble } from './assemble';
-import { loadLink } from './load';
+import { buildRunSpec } from './assemble';
+import { loadScenarioLink } from './load';
 
 const LINKS = JSON.parse(
   readFileSync(new URL('./testing/version-1-links.json', import.meta.url), 'utf8'),
 ) as { readonly [scenario: string]: string };
 
-const of = (algorithm: string, names: string): readonly string[] =>
+const getScenarioIds = (algorithm: string, names: string): readonly string[] =>
   names.split(' ').map((name) => `${algorithm}/${name}`);
 
 /** Scenarios that now run differently, grouped by the fix that changed them. */
-const CORRECTED: { readonly [mistake: string]: readonly string[] } = {
-  'a leader of Raft that hands over says so once': of('raft', 'hand-over'),
+const CHANGED_BY_FIX: { readonly [mistake: string]: readonly string[] } = {
+  'a leader of Raft that hands over says so once': getScenarioIds('raft', 'hand-over'),
   'Bully handles the messages that arrive at a deadline before it times out': [
-    ...of('bully', 'answerer-dies highest-returns leader-crashes lowest-notices overtaken'),
-    ...of('bully', 'short-wait slow-answer two-leaders original-candidate-dies original-crash'),
-    ...of('bully', 'original-forgets original-joins original-returns original-slow original-split'),
+    ...getScenarioIds('bully', 'answerer-dies highest-returns leader-crashes lowest-notices overtaken'),
+    ...getScenarioIds('bully', 'short-wait slow-answer two-leaders original-candidate-dies original-crash'),
+    ...getScenarioIds('bully', 'original-forgets original-joins original-returns original-slow original-split'),
     'payments/rank-token',
     'register/bully-split',
   ],
   'the record of Kubernetes holds whole seconds': [
-    ...of('kubernetes', 'best cut-off drift lost-answer no-server pause race typical worst'),
+    ...getScenarioIds('kubernetes', 'best cut-off drift lost-answer no-server pause race typical worst'),
     'payments/granted-token',
   ],
   'clients of etcd count their lease from the answer, ask again after 500 ms, and lead unchecked': [
-    ...of('etcd', 'all-restart best drift fenced just-too-late mid-queue pause pre-vote proclaim'),
-    ...of('etcd', 'split-vote stale-store store-cut typical worst'),
+    ...getScenarioIds('etcd', 'all-restart best drift fenced just-too-late mid-queue pause pre-vote proclaim'),
+    ...getScenarioIds('etcd', 'split-vote stale-store store-cut typical worst'),
   ],
   'clients of Consul ask again as its library does, and their renewals are a loop of their own': [
-    ...of('consul', 'all-restart best delete drift lock-delay pause pre-vote stale-store'),
-    ...of('consul', 'store-leader typical worst'),
+    ...getScenarioIds('consul', 'all-restart best delete drift lock-delay pause pre-vote stale-store'),
+    ...getScenarioIds('consul', 'store-leader typical worst'),
   ],
   'each stage of an activation in ZooKeeper has its own limit, and a connection begins with the last vote':
-    of(
+    getScenarioIds(
       'zookeeper-fle',
       'best cut-off elected-dies forgetful hasty late-joiner longest-log majority-lost typical',
     ),
   'Chubby clients number their searches for the master and ignore stale replies': [
-    ...of('chubby', 'best cut-off drift jeopardy-expired jeopardy-safe late-write split-vote'),
-    ...of('chubby', 'stale-answer typical worn-out worst'),
+    ...getScenarioIds('chubby', 'best cut-off drift jeopardy-expired jeopardy-safe late-write split-vote'),
+    ...getScenarioIds('chubby', 'stale-answer typical worn-out worst'),
   ],
   'clients of ZooKeeper end their session themselves after 4/3 of its timeout': [
-    ...of('zookeeper', 'cut-off-server drift expiry-saved hard-times lost-create moved pause'),
-    ...of('zookeeper', 'store-leader stubborn worst'),
+    ...getScenarioIds('zookeeper', 'cut-off-server drift expiry-saved hard-times lost-create moved pause'),
+    ...getScenarioIds('zookeeper', 'store-leader stubborn worst'),
   ],
 };
 
 /** True if the link's scenario still produces the trace hash stored in the link. */
-async function runsAsItDid(link: string): Promise<boolean> {
-  const loaded = await loadLink(link);
+async function reproducesTraceHash(link: string): Promise<boolean> {
+  const loaded = await loadScenarioLink(link);
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const { scenario, algorithm, at } = loaded.value;
-  const kernel = new Kernel(assemble(scenario, algorithm));
+  const kernel = new Kernel(buildRunSpec(scenario, algorithm));
   while (kernel.events < (at?.event ?? 0) && kernel.step());
   return kernel.hash() === at?.hash;
 }
@@ -65,7 +65,7 @@ async function runsAsItDid(link: string): Promise<boolean> {
 it("version 1 links open and reproduce their runs, except where a fix changed them", async () => {
   const changed: string[] = [];
   for (const [name, link] of Object.entries(LINKS)) {
-    if (!(await runsAsItDid(link))) changed.push(name);
+    if (!(await reproducesTraceHash(link))) changed.push(name);
   }
-  expect(changed.sort()).toEqual([...new Set(Object.values(CORRECTED).flat())].sort());
+  expect(changed.sort()).toEqual([...new Set(Object.values(CHANGED_BY_FIX).flat())].sort());
 }, 60_000);

@@ -2,9 +2,9 @@
  * Warns that a saved scenario may no longer run as it did when it was saved. Shared by the web app
  * and the CLI.
  */
-import type { Loaded } from './load';
+import type { LoadedScenario } from './load';
 import type { Problem } from './types';
-import { versionsNow } from './versions';
+import { getCurrentVersions } from './versions';
 
 const MAY_DIFFER = 'so the run may differ from the one that was saved.';
 const SAVE_AGAIN = 'Check the run, then save it again.';
@@ -13,8 +13,8 @@ const SAVE_AGAIN = 'Check the run, then save it again.';
  * Returns null if the recorded versions are current. Also returns null for a format 2 document
  * without versions, which is indistinguishable from a handwritten one.
  */
-export function findVersionWarning({ algorithm, made, isFormat1 }: Loaded): Problem | null {
-  const now = versionsNow(algorithm);
+export function findVersionWarning({ algorithm, made, isFormat1 }: LoadedScenario): Problem | null {
+  const now = getCurrentVersions(algorithm);
   const changes = [
     { name: `the ${algorithm.id} algorithm`, from: made?.algorithm, to: now.algorithm },
     { name: `the ${algorithm.workload?.id} workload`, from: made?.workload, to: now.workload },

@@ -7,7 +7,7 @@ import type { Scenario, Versions } from './types';
 import { ENGINE_VERSION } from '../engine/spec';
 
 /** Returns the versions to record in a newly created link or file. */
-export function versionsNow(algorithm: Algorithm): Versions {
+export function getCurrentVersions(algorithm: Algorithm): Versions {
   const { version, workload } = algorithm;
   const made = { engine: ENGINE_VERSION, algorithm: version };
   return workload === undefined ? made : { ...made, workload: workload.version };
@@ -28,8 +28,8 @@ export function withVersions(
  * True if `made` differs from the current versions, in which case the run may have a different
  * outcome.
  */
-export function otherVersions(made: Versions, algorithm: Algorithm): boolean {
-  const now = versionsNow(algorithm);
+export function hasDifferentVersions(made: Versions, algorithm: Algorithm): boolean {
+  const now = getCurrentVersions(algorithm);
   return (
     made.engine !== now.engine || made.algorithm !== now.algorithm || made.workload !== now.workload
   );

@@ -3,16 +3,16 @@
  * the right detail level.
  */
 import { describe, expect, it } from 'vitest';
-import { legendOf } from './legend';
+import { buildLegend } from './legend';
 import type { Session } from '../session/types';
-import { buildScene, createSceneMemory } from './buildScene';
-import { EVENTFUL, sessionOf, viewOf } from './testing/runs';
+import { buildScene, createSceneCache } from './buildScene';
+import { CRASH_AND_PARTITION_SCENARIO, createTestSession, createTestViewOptions } from './testing/runs';
 
 /** All tests share one cache, as the scenes of a real stage do. */
-const memory = createSceneMemory();
+const cache = createSceneCache();
 
 /** Returns times spread over a run, each shortly after an event so that messages are in flight. */
-function instants(session: Session, untilUs: number, count: number): readonly number[] {
+function sampleTimes(session: Session, untilUs: number, count: number): readonly number[] {
   session.seekUs(untilUs);
   const times = new Set<number>();
   for (let i = 0; i < count; i++) {
@@ -24,57 +24,57 @@ function instants(session: Session, untilUs: number, count: number): readonly nu
 
 describe('buildScene', () => {
   it("returns the same scene when playing forward, backward or seeking", async () => {
-    const walked = await sessionOf(EVENTFUL);
-    const jumped = await sessionOf(EVENTFUL);
-    const view = viewOf();
-    const times = instants(walked, 3_500_000, 60);
-    const pictures = new Map<number, string>();
+    const walked = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
+    const jumped = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
+    const view = createTestViewOptions();
+    const times = sampleTimes(walked, 3_500_000, 60);
+    const snapshots = new Map<number, string>();
     walked.seekUs(0);
     for (const us of times) {
       walked.advanceTo(us, 1_000_000);
-      pictures.set(us, JSON.stringify(buildScene(walked, view, memory)));
+      snapshots.set(us, JSON.stringify(buildScene(walked, view, cache)));
     }
     for (const us of [...times].reverse()) {
       walked.seekUs(us);
-      expect(JSON.stringify(buildScene(walked, view, memory))).toBe(pictures.get(us));
+      expect(JSON.stringify(buildScene(walked, view, cache))).toBe(snapshots.get(us));
     }
     for (const us of times.filter((_, index) => index % 7 === 3)) {
       jumped.seekUs(us);
-      expect(JSON.stringify(buildScene(jumped, viewOf(), memory))).toBe(pictures.get(us));
+      expect(JSON.stringify(buildScene(jumped, createTestViewOptions(), cache))).toBe(snapshots.get(us));
     }
-    expect(new Set(pictures.values()).size).toBe(times.length);
+    expect(new Set(snapshots.values()).size).toBe(times.length);
   });
 
   it("does not modify the run", async () => {
-    const session = await sessionOf(EVENTFUL);
+    const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     session.seekUs(2_100_000);
     const hash = session.hashAt();
-    buildScene(session, viewOf(), memory);
-    buildScene(session, viewOf({ messages: 'all' }), memory);
+    buildScene(session, createTestViewOptions(), cache);
+    buildScene(session, createTestViewOptions({ messages: 'all' }), cache);
     expect(session.hashAt()).toBe(hash);
   });
 
   it("draws a message normally until the moment it is lost", async () => {
-    const session = await sessionOf({ network: { loss: 0.3 } });
+    const session = await createTestSession({ network: { loss: 0.3 } });
     session.seekUs(2_000_000);
     const lost = Array.from({ length: session.trace.sends }, (_, i) =>
       session.trace.sent(i),
     ).filter((sent) => sent.fate === 'lost');
     expect(lost.length).toBeGreaterThan(20);
-    const view = viewOf({ messages: 'all' });
+    const view = createTestViewOptions({ messages: 'all' });
     for (const sent of lost.slice(0, 20)) {
       const half = Math.floor((sent.sentUs + sent.endedUs) / 2);
       session.seekUs(half);
       const flight = session.flights().find((one) => one.sent === sent.index);
-      const flying = buildScene(session, view, memory);
+      const flying = buildScene(session, view, cache);
       const mark = flying.messages.find((one) => one.sent === sent.index);
       expect(flight).toBeDefined();
       expect(mark).toBeDefined();
       expect(flying.breaks.some((one) => one.sent === sent.index)).toBe(false);
       session.seekUs(sent.endedUs);
-      const broken = buildScene(session, view, memory);
-      expect(broken.messages.some((one) => one.sent === sent.index)).toBe(false);
-      expect(broken.breaks.find((one) => one.sent === sent.index)).toMatchObject({
+      const dropped = buildScene(session, view, cache);
+      expect(dropped.messages.some((one) => one.sent === sent.index)).toBe(false);
+      expect(dropped.breaks.find((one) => one.sent === sent.index)).toMatchObject({
         kind: 'loss',
         age: 0,
       });
@@ -82,7 +82,7 @@ describe('buildScene', () => {
   });
 
   it("stops messages at a partition and drops them there when they are due", async () => {
-    const session = await sessionOf({
+    const session = await createTestSession({
       commands: [{ atMs: 600, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
     });
     session.seekUs(1_500_000);
@@ -92,25 +92,25 @@ describe('buildScene', () => {
     expect(cut.length).toBeGreaterThan(10);
     for (const sent of cut.slice(0, 10)) {
       session.seekUs(sent.endedUs - 1);
-      const scene = buildScene(session, viewOf({ messages: 'all' }), memory);
+      const scene = buildScene(session, createTestViewOptions({ messages: 'all' }), cache);
       const mark = scene.messages.find((one) => one.sent === sent.index);
       expect(mark?.held).toBe(true);
       session.seekUs(sent.endedUs);
-      const after = buildScene(session, viewOf(), memory);
-      const broken = after.breaks.find((one) => one.sent === sent.index);
-      expect(broken?.kind).toBe('tear');
-      expect(Math.hypot(broken!.x - mark!.x, broken!.y - mark!.y)).toBeLessThan(90);
+      const after = buildScene(session, createTestViewOptions(), cache);
+      const dropped = after.breaks.find((one) => one.sent === sent.index);
+      expect(dropped?.kind).toBe('tear');
+      expect(Math.hypot(dropped!.x - mark!.x, dropped!.y - mark!.y)).toBeLessThan(90);
     }
   });
 
   it("drops a message to a crashed node at the node's rim", async () => {
-    const session = await sessionOf({ commands: [{ atMs: 700, do: 'crash', node: 'leader' }] });
+    const session = await createTestSession({ commands: [{ atMs: 700, do: 'crash', node: 'leader' }] });
     session.seekUs(1_200_000);
     const ended = Array.from({ length: session.trace.sends }, (_, i) => session.trace.sent(i)).find(
       (sent) => sent.fate === 'crashed',
     )!;
     session.seekUs(ended.endedUs);
-    const scene = buildScene(session, viewOf(), memory);
+    const scene = buildScene(session, createTestViewOptions(), cache);
     const mark = scene.breaks.find((one) => one.sent === ended.index)!;
     const node = scene.nodes.find((one) => one.id === ended.to)!;
     expect(mark.kind).toBe('rim');
@@ -125,47 +125,47 @@ describe('buildScene', () => {
   });
 
   it("draws steady-state heartbeats as ticks and counts them", async () => {
-    const session = await sessionOf();
+    const session = await createTestSession();
     session.seekUs(1_000_000);
-    const leader = session.world.seats[0]!;
+    const leader = session.world.leaderships[0]!;
     expect(leader).toBeDefined();
-    const beat = Array.from({ length: session.trace.sends }, (_, i) => session.trace.sent(i)).find(
+    const heartbeat = Array.from({ length: session.trace.sends }, (_, i) => session.trace.sent(i)).find(
       (sent) => sent.from === leader.node && sent.sentUs > leader.sinceUs + 60_000,
     )!;
-    session.seekUs(beat.sentUs + 1000);
-    const focus = buildScene(session, viewOf(), memory);
+    session.seekUs(heartbeat.sentUs + 1000);
+    const focus = buildScene(session, createTestViewOptions(), cache);
     expect(focus.counts).toEqual({ shown: 0, quiet: 4, ticks: 4 });
     expect(focus.messages.map((mark) => mark.form)).toEqual(['tick', 'tick', 'tick', 'tick']);
     expect(focus.nodes.find((node) => node.id === leader.node)?.pulse).toBeGreaterThan(0.5);
-    const all = buildScene(session, viewOf({ messages: 'all' }), memory);
+    const all = buildScene(session, createTestViewOptions({ messages: 'all' }), cache);
     expect(all.counts).toEqual({ shown: 4, quiet: 0, ticks: 0 });
     expect(all.messages.every((mark) => mark.form === 'pill')).toBe(true);
   });
 
   it("fills the vote ring and replaces it with the crown on election", async () => {
-    const session = await sessionOf();
-    const haves: number[] = [];
-    while (session.world.seats.length === 0) {
+    const session = await createTestSession();
+    const voteCounts: number[] = [];
+    while (session.world.leaderships.length === 0) {
       expect(session.stepForward()).toBe(true);
-      for (const node of buildScene(session, viewOf(), memory).nodes) {
+      for (const node of buildScene(session, createTestViewOptions(), cache).nodes) {
         if (node.ring?.kind !== 'voters') continue;
         expect(node.ring.segments).toHaveLength(5);
         expect(node.ring.need).toBe(3);
         expect(node.label?.tally).toBe(`${node.ring.have}/3`);
-        haves.push(node.ring.have);
+        voteCounts.push(node.ring.have);
       }
     }
-    expect(haves[0]).toBe(1);
-    expect(Math.max(...haves)).toBe(2);
-    const seated = buildScene(session, viewOf(), memory).nodes.filter((node) => node.seated);
+    expect(voteCounts[0]).toBe(1);
+    expect(Math.max(...voteCounts)).toBe(2);
+    const seated = buildScene(session, createTestViewOptions(), cache).nodes.filter((node) => node.seated);
     expect(seated).toHaveLength(1);
     expect(seated[0]).toMatchObject({ glyph: 'crown', ring: null });
   });
 
   it("marks the next countdown to expire while there is no leader", async () => {
-    const session = await sessionOf();
+    const session = await createTestSession();
     session.seekUs(50_000);
-    const scene = buildScene(session, viewOf(), memory);
+    const scene = buildScene(session, createTestViewOptions(), cache);
     const rings = scene.nodes.map((node) => node.ring);
     expect(rings.every((ring) => ring?.kind === 'countdown' && ring.racing)).toBe(true);
     const first = scene.nodes.find((node) => node.ring?.kind === 'countdown' && node.ring.first)!;
@@ -183,24 +183,24 @@ describe('buildScene', () => {
     [16, 'dots', false],
     [25, 'dots', false],
   ] as const)("uses the expected detail level for %i nodes", async (nodes, detail, idle) => {
-    const session = await sessionOf({ nodes });
+    const session = await createTestSession({ nodes });
     session.seekUs(1_000_000);
-    const scene = buildScene(session, viewOf({ selected: 'n2' }), memory);
+    const scene = buildScene(session, createTestViewOptions({ selected: 'n2' }), cache);
     expect(scene.detail).toBe(detail);
     expect(scene.links.length > 0).toBe(idle);
     const named = scene.nodes.filter((node) => node.label !== null).map((node) => node.id);
     if (detail !== 'dots') expect(named).toHaveLength(nodes);
-    else expect(named).toEqual(expect.arrayContaining(['n2', session.world.seats[0]!.node]));
+    else expect(named).toEqual(expect.arrayContaining(['n2', session.world.leaderships[0]!.node]));
   });
 
   it("shows Bully's answer window from its presentation", async () => {
-    const session = await sessionOf({
+    const session = await createTestSession({
       algorithm: 'bully',
       commands: [{ atMs: 3000, do: 'crash', node: 'leader' }],
     });
     session.seekUs(3_110_000);
-    const scene = buildScene(session, viewOf(), memory);
+    const scene = buildScene(session, createTestViewOptions(), cache);
     expect(scene.nodes.filter((node) => node.ring?.kind === 'window').length).toBeGreaterThan(1);
-    expect(legendOf(scene).legend).toContain('window');
+    expect(buildLegend(scene).legend).toContain('window');
   });
 });

@@ -3,48 +3,48 @@
  * settings. The result is the same when playing forward, backward or after a seek: the cache holds
  * only values that would be recomputed identically.
  */
-import type { NodeId, NodeView, Ornament } from '../engine/protocol';
-import { chronicleOf } from '../narration/chronicle';
-import { serversOf } from '../narration/service';
+import type { NodeId, NodeView, Decoration } from '../engine/protocol';
+import { getRunHistory } from '../narration/chronicle';
+import { getCoordinationServers } from '../narration/service';
 import type { RunView } from '../session/types';
 import { getOwn } from '../lib/getOwn';
-import { arrange, castOf } from './arrangement';
-import { breakMarks } from './breakMarks';
-import type { MessageMemory } from './messageMarks';
-import { networkRulesNow } from './networkRules';
-import { placeLabels } from './labels';
-import type { LabelPlace } from './labels';
-import { FlightPaths } from './flightPaths';
-import { addTies, ringSteps } from './lines';
-import { linkMarks } from './linkMarks';
-import { messageMarks } from './messageMarks';
-import { instantOf, nodeMark, wornBy } from './nodeMarks';
-import type { Instant } from './nodeMarks';
-import { glidden } from './positions';
-import type { Cast, Positions } from './positions';
-import { strokeMark } from './stroke';
+import { chooseNodeLayout, getClusterTopology } from './arrangement';
+import { buildMessageDropMarks } from './breakMarks';
+import type { MessageMarkCache } from './messageMarks';
+import { getCurrentNetworkRules } from './networkRules';
+import { placeNodeLabels } from './labels';
+import type { LabelPlacement } from './labels';
+import { MessagePathCache } from './flightPaths';
+import { addConnectionMarks, buildRingEdges } from './lines';
+import { buildLinkMarks } from './linkMarks';
+import { buildMessageMarks } from './messageMarks';
+import { createNodeMarkContext, buildNodeMark, getNodeDecorations } from './nodeMarks';
+import type { NodeMarkContext } from './nodeMarks';
+import { interpolateNodePositions } from './positions';
+import type { ClusterTopology, NodeLayout } from './positions';
+import { previewPartitionStroke } from './stroke';
 import type {
-  GroundMark,
+  PartitionTintMark,
   LinkMark,
   NodeMark,
   Point,
-  RingStepMark,
+  RingEdgeMark,
   Scene,
-  SceneView,
-  TieMark,
-  Zoom,
+  SceneViewOptions,
+  ConnectionMark,
+  StageZoom,
 } from './types';
-import { labelPositions, labelRoom, zoomStep, zoomedPlan } from './zoom';
+import { getLabelLayoutForZoomStep, getLabelAreaForZoomStep, getZoomStep, applyZoomToLayout } from './zoom';
 
 /** A node layout, with the inputs that it was computed from. */
-interface Layout {
+interface CachedLayout {
   readonly key: string;
-  readonly cast: Cast;
-  readonly plan: Positions;
-  readonly labels: Map<string, ReadonlyMap<NodeId, LabelPlace>>;
+  readonly cast: ClusterTopology;
+  readonly plan: NodeLayout;
+  readonly labels: Map<string, ReadonlyMap<NodeId, LabelPlacement>>;
 }
 
-interface LastLinks {
+interface CachedLinks {
   readonly key: string;
   readonly positions: ReadonlyMap<NodeId, Point>;
   readonly cuts: object;
@@ -53,15 +53,15 @@ interface LastLinks {
 }
 
 /** Intermediate results that a stage keeps from its last scene to speed up the next one. */
-export interface SceneMemory {
-  layout: Layout | null;
-  closer: { readonly of: Layout; readonly zoom: Zoom; readonly plan: Positions } | null;
-  links: LastLinks | null;
-  paths: FlightPaths | null;
-  readonly messages: MessageMemory;
+export interface SceneCache {
+  layout: CachedLayout | null;
+  closer: { readonly of: CachedLayout; readonly zoom: StageZoom; readonly plan: NodeLayout } | null;
+  links: CachedLinks | null;
+  paths: MessagePathCache | null;
+  readonly messages: MessageMarkCache;
 }
 
-export function createSceneMemory(): SceneMemory {
+export function createSceneCache(): SceneCache {
   return {
     layout: null,
     closer: null,
@@ -71,58 +71,58 @@ export function createSceneMemory(): SceneMemory {
   };
 }
 
-function layoutKey(cast: Cast, view: SceneView): string {
-  const groups = cast.groups.map((ids) => ids.join(' ')).join('|');
+function getLayoutKey(topology: ClusterTopology, view: SceneViewOptions): string {
+  const groups = topology.groups.map((ids) => ids.join(' ')).join('|');
   let positions = '';
-  for (const id of cast.ids) {
+  for (const id of topology.ids) {
     const given = getOwn(view.positions, id);
     if (given !== undefined) positions += `${id}@${given.join(',')}`;
   }
   let places = '';
-  for (const [id, place] of cast.places) places += `${id}:${place} `;
-  return `${cast.layout};${cast.ids.join(' ')};${cast.main.join(' ')};${places};${groups};${view.width}x${view.height}-${view.reserveRight}${view.present === true ? 'p' : ''};${positions}`;
+  for (const [id, place] of topology.places) places += `${id}:${place} `;
+  return `${topology.layout};${topology.ids.join(' ')};${topology.main.join(' ')};${places};${groups};${view.width}x${view.height}-${view.reserveRight}${view.present === true ? 'p' : ''};${positions}`;
 }
 
-function layoutOf(run: RunView, view: SceneView, memory: SceneMemory): Layout {
-  const cast = castOf(run);
-  const key = layoutKey(cast, view);
-  if (memory.layout?.key === key) return memory.layout;
-  memory.layout = { key, cast, plan: arrange(cast, view), labels: new Map() };
-  return memory.layout;
+function getCachedLayout(run: RunView, view: SceneViewOptions, cache: SceneCache): CachedLayout {
+  const topology = getClusterTopology(run);
+  const key = getLayoutKey(topology, view);
+  if (cache.layout?.key === key) return cache.layout;
+  cache.layout = { key, cast: topology, plan: chooseNodeLayout(topology, view), labels: new Map() };
+  return cache.layout;
 }
 
 /**
  * Returns the node layout at the playhead without animation. A layout transition moves the nodes
  * toward these positions.
  */
-export function positionsOf(run: RunView, view: SceneView, memory: SceneMemory): Positions {
-  return planOf(layoutOf(run, view, memory), view, memory);
+export function getTargetNodeLayout(run: RunView, view: SceneViewOptions, cache: SceneCache): NodeLayout {
+  return applyZoom(getCachedLayout(run, view, cache), view, cache);
 }
 
 /** Returns the layout with the view's zoom and pan applied. */
-function planOf(layout: Layout, view: SceneView, memory: SceneMemory): Positions {
+function applyZoom(layout: CachedLayout, view: SceneViewOptions, cache: SceneCache): NodeLayout {
   const { zoom } = view;
   if (!zoom) return layout.plan;
-  if (memory.closer?.of !== layout || memory.closer.zoom !== zoom) {
-    memory.closer = { of: layout, zoom, plan: zoomedPlan(layout.plan, view, zoom) };
+  if (cache.closer?.of !== layout || cache.closer.zoom !== zoom) {
+    cache.closer = { of: layout, zoom, plan: applyZoomToLayout(layout.plan, view, zoom) };
   }
-  return memory.closer.plan;
+  return cache.closer.plan;
 }
 
-function labelsOf(
-  layout: Layout,
+function getLabelPlacements(
+  layout: CachedLayout,
   named: readonly NodeId[],
   small: readonly NodeId[],
-  view: SceneView,
-): ReadonlyMap<NodeId, LabelPlace> {
-  const step = view.zoom ? zoomStep(view.zoom.scale) : null;
+  view: SceneViewOptions,
+): ReadonlyMap<NodeId, LabelPlacement> {
+  const step = view.zoom ? getZoomStep(view.zoom.scale) : null;
   const key = `${step} ${named.join(' ')}`;
   let places = layout.labels.get(key);
   if (places === undefined) {
     if (layout.labels.size > 64) layout.labels.clear();
-    const { w, h } = labelRoom(view, step ?? 0);
-    const plan = step === null ? layout.plan : labelPositions(layout.plan, view, step);
-    places = placeLabels(plan, named, w, h, small);
+    const { w, h } = getLabelAreaForZoomStep(view, step ?? 0);
+    const plan = step === null ? layout.plan : getLabelLayoutForZoomStep(layout.plan, view, step);
+    places = placeNodeLabels(plan, named, w, h, small);
     layout.labels.set(key, places);
   }
   return places;
@@ -132,7 +132,7 @@ function labelsOf(
  * Returns a predicate for the node pairs that normally communicate. Only their links are drawn
  * while idle.
  */
-function idlePairs({ layout, main, places }: Cast): (a: NodeId, b: NodeId) => boolean {
+function createIdleLinkFilter({ layout, main, places }: ClusterTopology): (a: NodeId, b: NodeId) => boolean {
   if (layout === 'tiers') {
     return (a, b) => places.get(a) === 'service' && places.get(b) === 'service';
   }
@@ -144,56 +144,56 @@ function idlePairs({ layout, main, places }: Cast): (a: NodeId, b: NodeId) => bo
   };
 }
 
-function linksOf(
+function getLinkMarks(
   run: RunView,
-  cast: Cast,
-  plan: Positions,
+  topology: ClusterTopology,
+  plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
-  picked: SceneView['pickedLink'],
-  memory: SceneMemory,
+  picked: SceneViewOptions['pickedLink'],
+  cache: SceneCache,
 ): readonly LinkMark[] {
   // Both objects keep their identity until a command changes them.
-  const cuts = chronicleOf(run).cuts.after(run.playhead.event);
-  const networkRules = networkRulesNow(run);
+  const cuts = getRunHistory(run).cuts.after(run.playhead.event);
+  const networkRules = getCurrentNetworkRules(run);
   const key = picked?.join('-') ?? '';
-  const last = memory.links;
+  const last = cache.links;
   const isSame =
     last?.positions === positions &&
     last.cuts === cuts &&
     last.networkRules === networkRules &&
     last.key === key;
   if (isSame) return last.marks;
-  const idle = idlePairs(cast);
+  const idle = createIdleLinkFilter(topology);
   const { algorithm, world } = run;
   // Clients of a service never message each other, unless a workload is running.
-  const areClients = algorithm.workload === undefined && serversOf(run).length > 0;
+  const areClients = algorithm.workload === undefined && getCoordinationServers(run).length > 0;
   const strangers = (a: NodeId, b: NodeId): boolean =>
     areClients && world.node(a).candidate && world.node(b).candidate;
-  const marks = linkMarks(world, plan, positions, { idle, strangers, networkRules, picked });
-  memory.links = { key, positions, cuts, networkRules, marks };
+  const marks = buildLinkMarks(world, plan, positions, { idle, strangers, networkRules, picked });
+  cache.links = { key, positions, cuts, networkRules, marks };
   return marks;
 }
 
 /** Message paths are reused until a node moves. */
-function pathsOf(
-  plan: Positions,
+function getMessagePaths(
+  plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
-  memory: SceneMemory,
-): FlightPaths {
-  if (memory.paths?.plan !== plan || memory.paths.positions !== positions) {
-    memory.paths = new FlightPaths(plan, positions);
+  cache: SceneCache,
+): MessagePathCache {
+  if (cache.paths?.plan !== plan || cache.paths.positions !== positions) {
+    cache.paths = new MessagePathCache(plan, positions);
   }
-  return memory.paths;
+  return cache.paths;
 }
 
 /** In a large cluster, more full-size labels than this would overlap. */
-const LARGE_MAX = 12;
+const MAX_FULL_LABELS = 12;
 
 /**
  * Leaders and nodes that are selected, hovered or named in the caption get a full-size label at any
  * cluster size.
  */
-function isLookedAt(at: Instant, node: NodeView, view: SceneView): boolean {
+function isLeaderOrFocused(at: NodeMarkContext, node: NodeView, view: SceneViewOptions): boolean {
   return (
     (node.up && at.face.roles[node.role]?.glyph === 'crown') ||
     node.id === view.selected ||
@@ -203,7 +203,7 @@ function isLookedAt(at: Instant, node: NodeView, view: SceneView): boolean {
 }
 
 /** True for a live node whose role has its own glyph, such as a candidate. */
-function isInStory(at: Instant, node: NodeView): boolean {
+function hasNotableRole(at: NodeMarkContext, node: NodeView): boolean {
   return node.up && (at.face.roles[node.role]?.glyph ?? 'plain') !== 'plain';
 }
 
@@ -211,21 +211,21 @@ function isInStory(at: Instant, node: NodeView): boolean {
  * Decides which nodes get a full-size label: all of them in clusters of up to 15, otherwise only
  * the notable ones.
  */
-function namesOf(
-  at: Instant,
+function splitByLabelSize(
+  at: NodeMarkContext,
   nodes: readonly NodeView[],
-  plan: Positions,
-  view: SceneView,
+  plan: NodeLayout,
+  view: SceneViewOptions,
 ): { readonly large: readonly NodeId[]; readonly small: readonly NodeId[] } {
   if (plan.detail !== 'dots') return { large: nodes.map((node) => node.id), small: [] };
-  const looked: NodeId[] = [];
-  const story: NodeId[] = [];
+  const focused: NodeId[] = [];
+  const notable: NodeId[] = [];
   for (const node of nodes) {
-    if (isLookedAt(at, node, view)) looked.push(node.id);
-    else if (isInStory(at, node)) story.push(node.id);
+    if (isLeaderOrFocused(at, node, view)) focused.push(node.id);
+    else if (hasNotableRole(at, node)) notable.push(node.id);
   }
-  const large = new Set(looked);
-  if (looked.length + story.length <= LARGE_MAX) for (const id of story) large.add(id);
+  const large = new Set(focused);
+  if (focused.length + notable.length <= MAX_FULL_LABELS) for (const id of notable) large.add(id);
   const all = nodes.map((node) => node.id);
   return {
     large: all.filter((id) => large.has(id)),
@@ -234,13 +234,13 @@ function namesOf(
 }
 
 /** Distance that a group tint extends beyond a node and its ring. */
-const GROUND_PX = 6;
+const TINT_MARGIN_PX = 6;
 
 /**
  * Returns the partition group that holds a majority of the service's nodes, or null if there is no
  * service or no such group.
  */
-function servedGroup({ places }: Cast, { groupOf }: Positions): number | null {
+function findServiceMajorityGroup({ places }: ClusterTopology, { groupOf }: NodeLayout): number | null {
   const service = [...places].flatMap(([id, place]) => (place === 'service' ? [id] : []));
   const groups = service.map((id) => groupOf.get(id));
   const most = groups.find((one) => 2 * groups.filter((g) => g === one).length > service.length);
@@ -251,15 +251,15 @@ function servedGroup({ places }: Cast, { groupOf }: Positions): number | null {
  * Builds the tints that distinguish partition groups. If one group holds a majority of the service,
  * only the nodes outside it are tinted.
  */
-function groundMarks(
-  cast: Cast,
-  plan: Positions,
+function buildGroupTints(
+  topology: ClusterTopology,
+  plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
-): readonly GroundMark[] {
+): readonly PartitionTintMark[] {
   if (!plan.tinted) return [];
-  const served = servedGroup(cast, plan);
+  const served = findServiceMajorityGroup(topology, plan);
   // The tint ends just before the labels begin.
-  const radius = plan.clearance + GROUND_PX;
+  const radius = plan.clearance + TINT_MARGIN_PX;
   return [...positions].flatMap(([id, { x, y }]) => {
     const group = plan.groupOf.get(id);
     if (group === undefined || group === served) return [];
@@ -267,32 +267,32 @@ function groundMarks(
   });
 }
 
-const NO_STEPS: readonly RingStepMark[] = [];
+const NO_RING_EDGES: readonly RingEdgeMark[] = [];
 
 /** Builds the stage's display list at the playhead. */
 export function buildScene(
   run: RunView,
-  view: SceneView,
-  memory: SceneMemory = createSceneMemory(),
+  view: SceneViewOptions,
+  cache: SceneCache = createSceneCache(),
 ): Scene {
-  const layout = layoutOf(run, view, memory);
-  const { cast } = layout;
-  const plan = planOf(layout, view, memory);
-  const positions = glidden(plan, view.glide);
+  const layout = getCachedLayout(run, view, cache);
+  const { cast: topology } = layout;
+  const plan = applyZoom(layout, view, cache);
+  const positions = interpolateNodePositions(plan, view.glide);
   const nodes = run.world.ids.map((id) => run.world.node(id));
-  const at = instantOf(run, nodes);
-  const { large, small } = namesOf(at, nodes, plan, view);
-  const places = labelsOf(layout, large, small, view);
-  const paths = pathsOf(plan, positions, memory);
+  const at = createNodeMarkContext(run, nodes);
+  const { large, small } = splitByLabelSize(at, nodes, plan, view);
+  const places = getLabelPlacements(layout, large, small, view);
+  const paths = getMessagePaths(plan, positions, cache);
   const messageDetail = plan.crowded && view.present !== true ? 'initials' : plan.detail;
-  const { marks, counts } = messageMarks(run, view, messageDetail, paths, places, memory.messages);
-  const ties: TieMark[] = [];
+  const { marks, counts } = buildMessageMarks(run, view, messageDetail, paths, places, cache.messages);
+  const ties: ConnectionMark[] = [];
   const nodeMarks: NodeMark[] = [];
   for (const node of nodes) {
-    const worn: readonly Ornament[] = wornBy(at, node);
+    const decorations: readonly Decoration[] = getNodeDecorations(at, node);
     const point = positions.get(node.id) ?? plan.centre;
-    if (worn.length > 0) addTies(ties, run.world, node.id, worn, positions, plan);
-    nodeMarks.push(nodeMark(at, node, worn, point, plan, places.get(node.id), view));
+    if (decorations.length > 0) addConnectionMarks(ties, run.world, node.id, decorations, positions, plan);
+    nodeMarks.push(buildNodeMark(at, node, decorations, point, plan, places.get(node.id), view));
   }
   return {
     us: run.playhead.us,
@@ -301,14 +301,14 @@ export function buildScene(
     detail: plan.detail,
     table: plan.table,
     tear: plan.tear,
-    grounds: groundMarks(cast, plan, positions),
-    links: linksOf(run, cast, plan, positions, view.pickedLink, memory),
-    ring: cast.layout === 'ring' ? ringSteps(at.face, run.world, cast, positions, plan) : NO_STEPS,
+    grounds: buildGroupTints(topology, plan, positions),
+    links: getLinkMarks(run, topology, plan, positions, view.pickedLink, cache),
+    ring: topology.layout === 'ring' ? buildRingEdges(at.face, run.world, topology, positions, plan) : NO_RING_EDGES,
     ties,
     nodes: nodeMarks,
     messages: marks,
-    breaks: breakMarks(run, paths),
-    stroke: view.stroke && strokeMark(run.world, positions, view.stroke),
+    breaks: buildMessageDropMarks(run, paths),
+    stroke: view.stroke && previewPartitionStroke(run.world, positions, view.stroke),
     counts,
   };
 }

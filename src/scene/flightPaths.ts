@@ -3,38 +3,38 @@
  * the link's center line so that the two directions never share a lane.
  */
 import type { NodeId } from '../engine/protocol';
-import type { Positions } from './positions';
-import { tearStop } from './tear';
+import type { NodeLayout } from './positions';
+import { getStopBeforeGap } from './tear';
 import type { Point } from './types';
 
 /**
  * Distance of a lane from the link's center line in px: normally, on a cramped stage, and for dots.
  */
-const LANE = 13;
-const LANE_CLOSE = 11;
-const LANE_DOTS = 5;
+const LANE_OFFSET = 13;
+const LANE_OFFSET_COMPACT = 11;
+const LANE_OFFSET_DOTS = 5;
 /**
  * Limits the lane offset to this fraction of a node's clearance radius, so that paths still meet
  * small nodes.
  */
-const LANE_OF_RIM = 0.6;
+const MAX_LANE_OFFSET_RATIO = 0.6;
 /**
  * The offset limit, as a fraction of the clearance radius, when both lanes shift to avoid a node
  * near the link.
  */
-const ASIDE_OF_RIM = 0.92;
+const MAX_DETOUR_OFFSET_RATIO = 0.92;
 /** Gap between a nearby node's ring and the center of a passing message, in px. */
-const PAST_NODE = 11;
+const PILL_NODE_CLEARANCE = 11;
 
 /**
  * Gap between a nearby node's ring and a passing dot, in px. A path bends by at most
  * `MAX_BEND_RATIO` of its length to keep the gap.
  */
-const PAST_DOT = 5;
-const BOW_MAX = 0.3;
+const DOT_NODE_CLEARANCE = 5;
+const MAX_BEND_RATIO = 0.3;
 
 /** The path of messages in one direction between two nodes. */
-export interface FlightPath {
+export interface MessagePath {
   readonly from: NodeId;
   readonly to: NodeId;
   /** The points where the path leaves the sender's rim and meets the receiver's rim. */
@@ -63,7 +63,7 @@ export interface FlightPath {
  * traffic uses the link's right edge and leftward traffic its left edge, so pills that fan out from
  * a node or meet on a link lean away from each other.
  */
-export function pathSide(ux: number, uy: number): Point {
+export function getLaneNormal(ux: number, uy: number): Point {
   const rightward = ux > 1e-9 || (ux >= -1e-9 && uy > 0);
   const descends = rightward ? uy >= 0 : -uy >= 0;
   const side = rightward === descends ? 1 : -1;
@@ -73,45 +73,45 @@ export function pathSide(ux: number, uy: number): Point {
 }
 
 /** Returns the distance of a lane from the link's center line in this layout, in px. */
-export function pathOffset(plan: Positions): number {
-  const wished = plan.detail === 'dots' ? LANE_DOTS : plan.crowded ? LANE_CLOSE : LANE;
-  return Math.min(wished, plan.clearance * LANE_OF_RIM);
+export function getLaneOffset(plan: NodeLayout): number {
+  const preferred = plan.detail === 'dots' ? LANE_OFFSET_DOTS : plan.crowded ? LANE_OFFSET_COMPACT : LANE_OFFSET;
+  return Math.min(preferred, plan.clearance * MAX_LANE_OFFSET_RATIO);
 }
 
 /** Distance that a vote ring extends beyond a node's clearance radius, in px. */
-const GAUGE = 6;
-const GAUGE_DOTS = 3;
+const VOTE_RING_MARGIN = 6;
+const VOTE_RING_MARGIN_DOTS = 3;
 
 /** Returns the radius around a node within which no message is drawn. */
-export function rimOf(plan: Positions): number {
-  return plan.clearance + (plan.detail === 'dots' ? GAUGE_DOTS : GAUGE);
+export function getNodeKeepOutRadius(plan: NodeLayout): number {
+  return plan.clearance + (plan.detail === 'dots' ? VOTE_RING_MARGIN_DOTS : VOTE_RING_MARGIN);
 }
 
 /** Lazily computes and caches the message paths for one set of node positions. */
-export class FlightPaths {
-  private readonly made = new Map<NodeId, Map<NodeId, FlightPath>>();
+export class MessagePathCache {
+  private readonly paths = new Map<NodeId, Map<NodeId, MessagePath>>();
 
   constructor(
-    readonly plan: Positions,
+    readonly plan: NodeLayout,
     readonly positions: ReadonlyMap<NodeId, Point>,
   ) {}
 
   /** Returns the path from one node to another. A path from a node to itself is a point. */
-  of(from: NodeId, to: NodeId): FlightPath {
-    let there = this.made.get(from);
-    if (there === undefined) {
-      there = new Map();
-      this.made.set(from, there);
+  get(from: NodeId, to: NodeId): MessagePath {
+    let pathsFromSender = this.paths.get(from);
+    if (pathsFromSender === undefined) {
+      pathsFromSender = new Map();
+      this.paths.set(from, pathsFromSender);
     }
-    let path = there.get(to);
+    let path = pathsFromSender.get(to);
     if (path === undefined) {
-      path = this.make(from, to);
-      there.set(to, path);
+      path = this.createPath(from, to);
+      pathsFromSender.set(to, path);
     }
     return path;
   }
 
-  private make(from: NodeId, to: NodeId): FlightPath {
+  private createPath(from: NodeId, to: NodeId): MessagePath {
     const { plan } = this;
     const a = this.positions.get(from) ?? plan.centre;
     const b = this.positions.get(to) ?? plan.centre;
@@ -120,10 +120,10 @@ export class FlightPaths {
     const whole = Math.hypot(dx, dy) || 1;
     const ux = dx / whole;
     const uy = dy / whole;
-    const out = pathSide(ux, uy);
-    const side = pathOffset(plan);
-    const offset = side + this.aside(from, to, { ux, uy, whole }, out, side);
-    const leave = Math.min(Math.sqrt(rimOf(plan) ** 2 - offset * offset), whole / 2);
+    const out = getLaneNormal(ux, uy);
+    const side = getLaneOffset(plan);
+    const offset = side + this.computeDetour(from, to, { ux, uy, whole }, out, side);
+    const leave = Math.min(Math.sqrt(getNodeKeepOutRadius(plan) ** 2 - offset * offset), whole / 2);
     const point = (along: number): Point => ({
       x: a.x + ux * along + out.x * offset,
       y: a.y + uy * along + out.y * offset,
@@ -142,8 +142,8 @@ export class FlightPaths {
       outY: out.y,
       side,
       length: Math.max(1, whole - 2 * leave),
-      bow: plan.detail === 'dots' ? this.bow(from, to, { ux, uy, whole }, out, offset) : 0,
-      tearAt: tearStop(plan.tear, start, end),
+      bow: plan.detail === 'dots' ? this.computeBend(from, to, { ux, uy, whole }, out, offset) : 0,
+      tearAt: getStopBeforeGap(plan.tear, start, end),
     };
   }
 
@@ -151,56 +151,56 @@ export class FlightPaths {
    * Returns the bend that lets dots pass nodes near the line, or 0 if there are nodes on both
    * sides.
    */
-  private bow(from: NodeId, to: NodeId, way: Way, out: Point, offset: number): number {
+  private computeBend(from: NodeId, to: NodeId, link: LinkVector, out: Point, offset: number): number {
     const a = this.positions.get(from) ?? this.plan.centre;
-    const need = this.plan.clearance + PAST_DOT;
+    const need = this.plan.clearance + DOT_NODE_CLEARANCE;
     let bow = 0;
     for (const [id, node] of this.positions) {
       if (id === from || id === to) continue;
-      const part = ((node.x - a.x) * way.ux + (node.y - a.y) * way.uy) / way.whole;
+      const part = ((node.x - a.x) * link.ux + (node.y - a.y) * link.uy) / link.whole;
       const across = (node.x - a.x) * out.x + (node.y - a.y) * out.y - offset;
       if (part <= 0 || part >= 1 || Math.abs(across) >= need) continue;
-      const push = (need - Math.abs(across)) / arch(part);
+      const push = (need - Math.abs(across)) / getBendFactor(part);
       if (bow !== 0 && bow < 0 !== across > 0) return 0;
       bow = across > 0 ? Math.min(bow, -push) : Math.max(bow, push);
     }
-    const most = way.whole * BOW_MAX;
-    return Math.max(-most, Math.min(most, bow));
+    const limit = link.whole * MAX_BEND_RATIO;
+    return Math.max(-limit, Math.min(limit, bow));
   }
 
   /**
    * Returns the smallest outward shift of both lanes that lets messages clear other nodes, or 0 if
    * no shift is needed or none works.
    */
-  private aside(from: NodeId, to: NodeId, way: Way, out: Point, side: number): number {
+  private computeDetour(from: NodeId, to: NodeId, link: LinkVector, out: Point, side: number): number {
     const { plan } = this;
     if (plan.detail === 'dots') return 0;
     const a = this.positions.get(from) ?? plan.centre;
-    const need = rimOf(plan) + PAST_NODE;
+    const need = getNodeKeepOutRadius(plan) + PILL_NODE_CLEARANCE;
     const near: number[] = [];
     for (const [id, node] of this.positions) {
       if (id === from || id === to) continue;
-      const along = (node.x - a.x) * way.ux + (node.y - a.y) * way.uy;
-      if (along <= 0 || along >= way.whole) continue;
+      const along = (node.x - a.x) * link.ux + (node.y - a.y) * link.uy;
+      if (along <= 0 || along >= link.whole) continue;
       const across = (node.x - a.x) * out.x + (node.y - a.y) * out.y;
       if (Math.abs(across) < need + side) near.push(across);
     }
     if (near.length === 0) return 0;
-    const most = plan.clearance * ASIDE_OF_RIM - side;
+    const limit = plan.clearance * MAX_DETOUR_OFFSET_RATIO - side;
     let best = 0;
-    let least = Infinity;
+    let smallestShift = Infinity;
     for (const across of near) {
       for (const past of [need, -need]) {
         for (const path of [side, -side]) {
           const move = across + past - path;
-          if (Math.abs(move) > most || Math.abs(move) >= least) continue;
+          if (Math.abs(move) > limit || Math.abs(move) >= smallestShift) continue;
           const isFree = near.every(
             (other) =>
               Math.abs(other - move - side) > need - 0.01 &&
               Math.abs(other - move + side) > need - 0.01,
           );
           if (!isFree) continue;
-          least = Math.abs(move);
+          smallestShift = Math.abs(move);
           best = move;
         }
       }
@@ -212,7 +212,7 @@ export class FlightPaths {
   }
 }
 
-interface Way {
+interface LinkVector {
   readonly ux: number;
   readonly uy: number;
   readonly whole: number;
@@ -222,19 +222,19 @@ interface Way {
  * Returns the fraction of the full bend at a position along a path: 0 at the ends and 1 at the
  * midpoint.
  */
-function arch(share: number): number {
+function getBendFactor(share: number): number {
   return 4 * share * (1 - share);
 }
 
 /** Returns a path's outward offset from a straight line at `along` px from its start. */
-export function bowAt({ bow, length }: FlightPath, along: number): number {
-  return bow === 0 ? 0 : bow * arch(Math.max(0, Math.min(1, along / length)));
+export function getPathBendAt({ bow, length }: MessagePath, along: number): number {
+  return bow === 0 ? 0 : bow * getBendFactor(Math.max(0, Math.min(1, along / length)));
 }
 
 /** Returns the point at a fraction (0 to 1) of a path. */
-export function pathAt(path: FlightPath, share: number): Point {
+export function getPointOnPath(path: MessagePath, share: number): Point {
   const { start, end } = path;
-  const bow = bowAt(path, share * path.length);
+  const bow = getPathBendAt(path, share * path.length);
   return {
     x: start.x + (end.x - start.x) * share + path.outX * bow,
     y: start.y + (end.y - start.y) * share + path.outY * bow,

@@ -3,53 +3,53 @@
  * moves backward.
  */
 import { describe, expect, it } from 'vitest';
-import { libraryOf } from '../scenario/library';
-import { loadWithWorkload } from '../scenario/withWorkload';
-import { buildScene, createSceneMemory } from './buildScene';
-import type { LinkChange } from './flightProgress';
-import { linkChanges, progressAt } from './flightProgress';
-import { sessionOf, viewOf } from './testing/runs';
+import { getAlgorithmLibraryEntries } from '../scenario/library';
+import { loadAlgorithmWithWorkload } from '../scenario/withWorkload';
+import { buildScene, createSceneCache } from './buildScene';
+import type { CutLinksChange } from './flightProgress';
+import { getCutLinksChanges, computeMessageProgress } from './flightProgress';
+import { createTestSession, createTestViewOptions } from './testing/runs';
 
 /** All tests share one cache, as the scenes of a real stage do. */
-const memory = createSceneMemory();
+const cache = createSceneCache();
 
-const way = { from: 'n1', to: 'n2', sentUs: 1000, arrivesUs: 2000, tearAt: 0.5 };
-const cutAt = (us: number): LinkChange => ({ us, value: new Set(['n1>n2']) });
-const healAt = (us: number): LinkChange => ({ us, value: new Set() });
+const transit = { from: 'n1', to: 'n2', sentUs: 1000, arrivesUs: 2000, tearAt: 0.5 };
+const cutAt = (us: number): CutLinksChange => ({ us, value: new Set(['n1>n2']) });
+const healAt = (us: number): CutLinksChange => ({ us, value: new Set() });
 
 describe("computeMessageProgress", () => {
   it("moves at constant speed on a working link", () => {
-    expect(progressAt(way, 1000, [])).toEqual({ share: 0, held: false });
-    expect(progressAt(way, 1250, [])).toEqual({ share: 0.25, held: false });
-    expect(progressAt(way, 2000, []).share).toBe(1);
+    expect(computeMessageProgress(transit, 1000, [])).toEqual({ share: 0, held: false });
+    expect(computeMessageProgress(transit, 1250, [])).toEqual({ share: 0.25, held: false });
+    expect(computeMessageProgress(transit, 2000, []).share).toBe(1);
   });
 
   it("stops at the gap of a link that is cut before or during the flight", () => {
     for (const us of [500, 1200]) {
-      expect(progressAt(way, 1400, [cutAt(us)]).share).toBeCloseTo(0.4);
-      expect(progressAt(way, 1500, [cutAt(us)])).toEqual({ share: 0.5, held: true });
-      expect(progressAt(way, 1999, [cutAt(us)])).toEqual({ share: 0.5, held: true });
+      expect(computeMessageProgress(transit, 1400, [cutAt(us)]).share).toBeCloseTo(0.4);
+      expect(computeMessageProgress(transit, 1500, [cutAt(us)])).toEqual({ share: 0.5, held: true });
+      expect(computeMessageProgress(transit, 1999, [cutAt(us)])).toEqual({ share: 0.5, held: true });
     }
   });
 
   it("continues to the receiver if it had already passed the gap", () => {
-    const past = progressAt(way, 1900, [cutAt(1700)]);
+    const past = computeMessageProgress(transit, 1900, [cutAt(1700)]);
     expect(past.share).toBeCloseTo(0.9);
     expect(past.held).toBe(false);
   });
 
   it("continues after a heal and arrives on time", () => {
     const changes = [cutAt(1100), healAt(1800)];
-    expect(progressAt(way, 1800, changes).share).toBe(0.5);
-    expect(progressAt(way, 1900, changes).share).toBeCloseTo(0.75);
-    expect(progressAt(way, 2000, changes).share).toBeCloseTo(1);
+    expect(computeMessageProgress(transit, 1800, changes).share).toBe(0.5);
+    expect(computeMessageProgress(transit, 1900, changes).share).toBeCloseTo(0.75);
+    expect(computeMessageProgress(transit, 2000, changes).share).toBeCloseTo(1);
   });
 
   it("never moves backward through repeated cuts and heals", () => {
     const changes = [cutAt(1050), healAt(1300), cutAt(1350), healAt(1700), cutAt(1950)];
     let last = 0;
     for (let us = 1000; us <= 2000; us += 10) {
-      const { share } = progressAt(way, us, changes);
+      const { share } = computeMessageProgress(transit, us, changes);
       expect(share).toBeGreaterThanOrEqual(last);
       last = share;
     }
@@ -58,7 +58,7 @@ describe("computeMessageProgress", () => {
 
 describe("getCutLinksChanges", () => {
   it("matches the links that are cut at the playhead", async () => {
-    const session = await sessionOf({
+    const session = await createTestSession({
       commands: [
         { atMs: 100, do: 'partition', groups: [['n1', 'leader'], ['rest']] },
         { atMs: 200, do: 'heal' },
@@ -68,7 +68,7 @@ describe("getCutLinksChanges", () => {
     });
     for (const us of [50_000, 150_000, 250_000, 350_000, 450_000]) {
       session.seekUs(us);
-      const cuts = linkChanges(session, session.playhead.event).at(-1)?.value;
+      const cuts = getCutLinksChanges(session, session.playhead.event).at(-1)?.value;
       for (const from of session.world.ids) {
         for (const to of session.world.ids) {
           if (from === to) continue;
@@ -81,12 +81,12 @@ describe("getCutLinksChanges", () => {
 
 describe("cut that selects nodes by role", () => {
   it("does not stop messages between nodes that are still connected", async () => {
-    const etcd = await loadWithWorkload('etcd', undefined);
-    const loaded = libraryOf(etcd!)
+    const etcd = await loadAlgorithmWithWorkload('etcd', undefined);
+    const loaded = getAlgorithmLibraryEntries(etcd!)
       .find(({ id }) => id === 'etcd/stale-store')
       ?.load();
     if (loaded?.ok !== true) throw new Error('the library has no etcd/stale-store');
-    const session = await sessionOf(loaded.value.scenario);
+    const session = await createTestSession(loaded.value.scenario);
     session.seekUs(8_000_000);
     const delivered = Array.from({ length: session.trace.sends }, (_, sent) =>
       session.trace.sent(sent),
@@ -97,7 +97,7 @@ describe("cut that selects nodes by role", () => {
     expect(delivered.length).toBeGreaterThan(100);
     for (const { index, endedUs } of delivered) {
       session.seekUs(endedUs - 1);
-      const scene = buildScene(session, viewOf({ messages: 'all' }), memory);
+      const scene = buildScene(session, createTestViewOptions({ messages: 'all' }), cache);
       const mark = scene.messages.find(({ sent }) => sent === index);
       expect(mark?.held, `${mark?.name} at ${endedUs} us`).toBe(false);
     }

@@ -4,20 +4,20 @@
  * partition heals in time.
  */
 import type { LinkName, NodeId, Micros } from '../engine/protocol';
-import { chronicleOf } from '../narration/chronicle';
-import type { Change } from '../narration/chronicle';
+import { getRunHistory } from '../narration/chronicle';
+import type { TimedValue } from '../narration/chronicle';
 import type { RunView } from '../session/types';
 
 /** The set of directed links that are cut from a given time on. */
-export type LinkChange = Change<ReadonlySet<LinkName>>;
+export type CutLinksChange = TimedValue<ReadonlySet<LinkName>>;
 
 /** Returns every change to the set of cut links within the first `events` events, in order. */
-export function linkChanges(run: RunView, events: number): readonly LinkChange[] {
-  return chronicleOf(run).cuts.changes(events);
+export function getCutLinksChanges(run: RunView, events: number): readonly CutLinksChange[] {
+  return getRunHistory(run).cuts.changes(events);
 }
 
 /** A message's send and arrival times, and the point on its path where a cut would stop it. */
-export interface Way {
+export interface MessageTransit {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly sentUs: Micros;
@@ -29,27 +29,27 @@ export interface Way {
 /**
  * The fraction of its path that a message has traveled (0 to 1), and whether a cut is blocking it.
  */
-export interface Progress {
+export interface MessageProgress {
   readonly share: number;
   readonly held: boolean;
 }
 
 /** Returns a message's progress at time `us`. `changes` must be in chronological order. */
-export function progressAt(way: Way, us: Micros, changes: readonly LinkChange[]): Progress {
-  const whole = way.arrivesUs - way.sentUs;
-  if (whole <= 0) return { share: 1, held: false };
-  const link = `${way.from}>${way.to}`;
+export function computeMessageProgress(transit: MessageTransit, us: Micros, changes: readonly CutLinksChange[]): MessageProgress {
+  const durationUs = transit.arrivesUs - transit.sentUs;
+  if (durationUs <= 0) return { share: 1, held: false };
+  const link = `${transit.from}>${transit.to}`;
   let cut = false;
-  let time = way.sentUs;
+  let time = transit.sentUs;
   let share = 0;
   const move = (until: Micros): void => {
     const span = until - time;
     if (span <= 0) return;
-    if (cut && share <= way.tearAt) {
-      share = Math.min(way.tearAt, share + span / whole);
+    if (cut && share <= transit.tearAt) {
+      share = Math.min(transit.tearAt, share + span / durationUs);
     } else {
-      const left = way.arrivesUs - time;
-      share = left <= 0 ? 1 : share + ((1 - share) * span) / left;
+      const remainingUs = transit.arrivesUs - time;
+      share = remainingUs <= 0 ? 1 : share + ((1 - share) * span) / remainingUs;
     }
     time = until;
   };
@@ -59,5 +59,5 @@ export function progressAt(way: Way, us: Micros, changes: readonly LinkChange[])
     cut = change.value.has(link);
   }
   move(us);
-  return { share: Math.max(0, Math.min(1, share)), held: cut && share === way.tearAt };
+  return { share: Math.max(0, Math.min(1, share)), held: cut && share === transit.tearAt };
 }

@@ -8,13 +8,13 @@ export function distance(a: Point, b: Point): number {
 }
 
 /** Shortens a segment by `trim` px at each end, but never past its midpoint. */
-export function trimmed(a: Point, b: Point, trim: number): readonly [Point, Point] {
+export function trimSegment(a: Point, b: Point, trim: number): readonly [Point, Point] {
   const dx = b.x - a.x;
   const dy = b.y - a.y;
-  const whole = Math.hypot(dx, dy) || 1;
-  const cut = Math.min(trim, whole / 2);
-  const ux = (dx / whole) * cut;
-  const uy = (dy / whole) * cut;
+  const length = Math.hypot(dx, dy) || 1;
+  const cut = Math.min(trim, length / 2);
+  const ux = (dx / length) * cut;
+  const uy = (dy / length) * cut;
   return [
     { x: a.x + ux, y: a.y + uy },
     { x: b.x - ux, y: b.y - uy },
@@ -22,12 +22,12 @@ export function trimmed(a: Point, b: Point, trim: number): readonly [Point, Poin
 }
 
 /** Returns a point on a circle that is stretched horizontally by `aspectRatio`. */
-export function onCircle(centre: Point, radius: number, angle: number, wide = 1): Point {
-  return { x: centre.x + radius * wide * Math.cos(angle), y: centre.y + radius * Math.sin(angle) };
+export function getPointOnEllipse(center: Point, radius: number, angle: number, aspectRatio = 1): Point {
+  return { x: center.x + radius * aspectRatio * Math.cos(angle), y: center.y + radius * Math.sin(angle) };
 }
 
 /** Normalizes an angle to [0, 2 pi). */
-export function turn(angle: number): number {
+export function normalizeAngle(angle: number): number {
   const rest = angle % TAU;
   return rest < 0 ? rest + TAU : rest;
 }
@@ -36,7 +36,7 @@ export function turn(angle: number): number {
  * Returns where segment a-b crosses segment c-d, as a fraction of a-b, or null if they do not
  * cross.
  */
-export function crossing(a: Point, b: Point, c: Point, d: Point): number | null {
+export function findSegmentIntersection(a: Point, b: Point, c: Point, d: Point): number | null {
   const rx = b.x - a.x;
   const ry = b.y - a.y;
   const sx = d.x - c.x;
@@ -51,11 +51,11 @@ export function crossing(a: Point, b: Point, c: Point, d: Point): number | null 
 }
 
 /** Boxes that only share an edge do not count as overlapping. */
-export function overlap(a: Box, b: Box): boolean {
+export function doBoxesOverlap(a: Box, b: Box): boolean {
   return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 }
 
-export function overlapArea(a: Box, b: Box): number {
+export function getOverlapArea(a: Box, b: Box): number {
   const w = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x);
   const h = Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y);
   return w > 0 && h > 0 ? w * h : 0;
@@ -69,7 +69,7 @@ export function distanceToBox(p: Point, box: Box): number {
 }
 
 /** Touching the box's edge counts as intersecting. */
-export function segmentMeetsBox(a: Point, b: Point, box: Box): boolean {
+export function doesSegmentIntersectBox(a: Point, b: Point, box: Box): boolean {
   let low = 0;
   let high = 1;
   for (const [start, delta, lo, size] of [
@@ -89,6 +89,6 @@ export function segmentMeetsBox(a: Point, b: Point, box: Box): boolean {
 }
 
 /** True if `inner` lies entirely within a stage of the given size. */
-export function inside(inner: Box, width: number, height: number): boolean {
+export function isBoxWithinBounds(inner: Box, width: number, height: number): boolean {
   return inner.x >= 0 && inner.y >= 0 && inner.x + inner.w <= width && inner.y + inner.h <= height;
 }

@@ -10,22 +10,22 @@ import type { LinkMark, MessageMark, Point, Scene } from './types';
 /**
  * A pointer within this many px of a node's center hits the node, unless another node is closer.
  */
-export const NODE_REACH = 44;
-const MESSAGE_REACH = 8;
+export const NODE_HIT_RADIUS = 44;
+const MESSAGE_HIT_PADDING = 8;
 /** Half the width of a link's 24 px hit area. */
-const LINK_REACH = 12;
+const LINK_HIT_DISTANCE = 12;
 
 /**
  * Returns the nearest node within the hit radius, or null. A disc larger than the hit radius can be
  * hit anywhere.
  */
-export function nodeAt(scene: Scene, point: Point): NodeId | null {
+export function findNodeAtPoint(scene: Scene, point: Point): NodeId | null {
   let best: NodeId | null = null;
-  let least = Infinity;
+  let minDistance = Infinity;
   for (const node of scene.nodes) {
-    const away = distance(node, point);
-    if (away < least && away <= Math.max(NODE_REACH, node.radius + 4)) {
-      least = away;
+    const pointerDistance = distance(node, point);
+    if (pointerDistance < minDistance && pointerDistance <= Math.max(NODE_HIT_RADIUS, node.radius + 4)) {
+      minDistance = pointerDistance;
       best = node.id;
     }
   }
@@ -33,22 +33,22 @@ export function nodeAt(scene: Scene, point: Point): NodeId | null {
 }
 
 /** True if the point is on a node's disc, in which case the node wins over a nearby message. */
-export function onDisc(scene: Scene, point: Point): boolean {
+export function isPointOnNode(scene: Scene, point: Point): boolean {
   return scene.nodes.some((node) => distance(node, point) <= node.radius + 2);
 }
 
 /** Returns the topmost message under the pointer, or null. */
-export function messageAt(scene: Scene, point: Point): MessageMark | null {
+export function findMessageAtPoint(scene: Scene, point: Point): MessageMark | null {
   for (let i = scene.messages.length - 1; i >= 0; i--) {
     const mark = scene.messages[i] as MessageMark;
-    const reachX = Math.max(12, mark.w / 2) + MESSAGE_REACH / 2;
-    const reachY = Math.max(12, mark.h / 2) + MESSAGE_REACH / 2;
+    const reachX = Math.max(12, mark.w / 2) + MESSAGE_HIT_PADDING / 2;
+    const reachY = Math.max(12, mark.h / 2) + MESSAGE_HIT_PADDING / 2;
     if (Math.abs(point.x - mark.x) <= reachX && Math.abs(point.y - mark.y) <= reachY) return mark;
   }
   return null;
 }
 
-function fromSegment({ x, y }: Point, a: Point, b: Point): number {
+function distanceToSegment({ x, y }: Point, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const square = dx * dx + dy * dy || 1;
   const share = Math.max(0, Math.min(1, ((x - a.x) * dx + (y - a.y) * dy) / square));
@@ -56,25 +56,25 @@ function fromSegment({ x, y }: Point, a: Point, b: Point): number {
 }
 
 /** Returns the nearest visible link under the pointer, or null. */
-export function linkAt(scene: Scene, point: Point): LinkMark | null {
+export function findLinkAtPoint(scene: Scene, point: Point): LinkMark | null {
   let best: LinkMark | null = null;
-  let least = LINK_REACH;
+  let minDistance = LINK_HIT_DISTANCE;
   for (const link of scene.links) {
-    const away = fromSegment(point, link.from, link.to);
-    if (away >= least) continue;
-    least = away;
+    const pointerDistance = distanceToSegment(point, link.from, link.to);
+    if (pointerDistance >= minDistance) continue;
+    minDistance = pointerDistance;
     best = link;
   }
   return best;
 }
 
 /** Returns the radius of the largest circle around a node that lies within its own hit area. */
-export function freeRadius(scene: Scene, id: NodeId): number {
+export function getExclusiveHitRadius(scene: Scene, id: NodeId): number {
   const node = scene.nodes.find((one) => one.id === id);
   if (node === undefined) return 0;
-  let least = NODE_REACH;
+  let minDistance = NODE_HIT_RADIUS;
   for (const other of scene.nodes) {
-    if (other.id !== id) least = Math.min(least, distance(node, other) / 2);
+    if (other.id !== id) minDistance = Math.min(minDistance, distance(node, other) / 2);
   }
-  return least;
+  return minDistance;
 }

@@ -1,27 +1,27 @@
 /** The legend and the counters on nodes describe what is drawn, for every algorithm and workload. */
 import { describe, expect, it } from 'vitest';
-import { registry } from '../algorithms/registry';
-import { isWhole, part } from '../lib/testing/amount';
+import { algorithmRegistry } from '../algorithms/registry';
+import { isFullTestRun, sampleTestCases } from '../lib/testing/amount';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildScene } from './buildScene';
-import { legendOf } from './legend';
-import { entryWords } from './legendWords';
-import { sessionOf, viewOf } from './testing/runs';
+import { buildLegend } from './legend';
+import { formatLegendEntry } from './legendWords';
+import { createTestSession, createTestViewOptions } from './testing/runs';
 import type { Scene } from './types';
 
 const translate = (session: Session, key: string): string =>
-  session.algorithm.face.texts.en[key] ?? key;
+  session.algorithm.presentation.texts.en[key] ?? key;
 
 function buildSceneAt(session: Session, us: number): Scene {
   session.seekUs(us);
-  return buildScene(session, viewOf({ words: (key) => translate(session, key) }));
+  return buildScene(session, createTestViewOptions({ words: (key) => translate(session, key) }));
 }
 
 function formatTickEntry(session: Session, scene: Scene): string {
-  return entryWords(
+  return formatLegendEntry(
     'tick',
-    legendOf(scene),
+    buildLegend(scene),
     session.algorithm,
     (key) => (key === 'legend.or' ? ' or ' : key),
     (key) => translate(session, key),
@@ -30,14 +30,14 @@ function formatTickEntry(session: Session, scene: Scene): string {
 
 const HEARTBEAT_SENDERS = ['raft', 'zookeeper-fle'];
 
-describe.each(part(['payments', 'register', 'orchestrator']))('with the %s workload', (kind) => {
-  it.each(registry)(
+describe.each(sampleTestCases(['payments', 'register', 'orchestrator']))('with the %s workload', (kind) => {
+  it.each(algorithmRegistry)(
     '$id labels ticks by message type and pulses only for heartbeats',
     async ({ id }) => {
-      const session = await sessionOf({ algorithm: id, nodes: 3, workload: { kind } });
+      const session = await createTestSession({ algorithm: id, nodes: 3, workload: { kind } });
       let ticks = 0;
       let pulses = 0;
-      for (let us = 0; us < 2_500_000; us += isWhole ? 11_000 : 33_000) {
+      for (let us = 0; us < 2_500_000; us += isFullTestRun ? 11_000 : 33_000) {
         const scene = buildSceneAt(session, us);
         pulses += scene.nodes.filter(({ pulse }) => pulse > 0).length;
         const types = new Set<string>();
@@ -66,18 +66,18 @@ describe('payments without a leader', () => {
     scene.nodes.find((node) => node.id === id)?.label?.chips.map(({ text }) => text);
 
   it('labels the order as an order', async () => {
-    const session = await sessionOf(createScenario(1));
+    const session = await createTestSession(createScenario(1));
     expect(formatTickEntry(session, buildSceneAt(session, 205_000))).toBe('Order');
   });
 
   it('shows three charges on the customer before any receipt arrives', async () => {
-    const session = await sessionOf(createScenario(1));
+    const session = await createTestSession(createScenario(1));
     expect(listChips(buildSceneAt(session, 205_000), 'u1')).toEqual(['charged 0']);
     expect(listChips(buildSceneAt(session, 261_000), 'u1')).toEqual(['charged 3']);
   });
 
   it('attributes each charge to the customer who ordered', async () => {
-    const scene = buildSceneAt(await sessionOf(createScenario(2)), 170_000);
+    const scene = buildSceneAt(await createTestSession(createScenario(2)), 170_000);
     expect(listChips(scene, 'u1')).toEqual(['charged 3']);
     expect(listChips(scene, 'u2')).toEqual(['charged 0']);
   });

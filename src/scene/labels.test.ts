@@ -2,13 +2,13 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../engine/protocol';
 import { distanceToBox } from './geometry';
-import { arrange } from './arrangement';
-import { placeLabels } from './labels';
-import type { Cast } from './positions';
+import { chooseNodeLayout } from './arrangement';
+import { placeNodeLabels } from './labels';
+import type { ClusterTopology } from './positions';
 
 const STAGE = { width: 1280, height: 524, reserveRight: 360, positions: {} };
 
-function crowd(count: number, layout: Cast['layout']): Cast {
+function createTopology(count: number, layout: ClusterTopology['layout']): ClusterTopology {
   const ids = Array.from({ length: count }, (_, at) => `n${at + 1}`);
   const places = new Map(ids.map((id) => [id, 'service' as const]));
   return layout === 'tiers'
@@ -17,10 +17,10 @@ function crowd(count: number, layout: Cast['layout']): Cast {
 }
 
 /** Returns the nodes whose label is closer to another node than to themselves. */
-function astray(cast: Cast, named: readonly NodeId[]): readonly NodeId[] {
-  const plan = arrange(cast, STAGE);
-  const small = cast.ids.filter((id) => !named.includes(id));
-  const places = placeLabels(plan, named, STAGE.width - STAGE.reserveRight, STAGE.height, small);
+function findMisplacedLabels(topology: ClusterTopology, named: readonly NodeId[]): readonly NodeId[] {
+  const plan = chooseNodeLayout(topology, STAGE);
+  const small = topology.ids.filter((id) => !named.includes(id));
+  const places = placeNodeLabels(plan, named, STAGE.width - STAGE.reserveRight, STAGE.height, small);
   return [...places].flatMap(([id, { dx, dy, w, h }]) => {
     const own = plan.positions.get(id)!;
     const box = { x: own.x + dx, y: own.y + dy, w, h };
@@ -38,12 +38,12 @@ describe.each([
   [16, 'tiers'],
   [25, 'tiers'],
 ] as const)("%i nodes in the %s layout", (count, layout) => {
-  const cast = crowd(count, layout);
+  const topology = createTopology(count, layout);
 
-  it.each([1, 2, 3, 5])("keeps every label closest to its own node when %i neighbors have full labels", (many) => {
+  it.each([1, 2, 3, 5])("keeps every label closest to its own node when %i neighbors have full labels", (labelCount) => {
     for (let from = 0; from < count; from += 1) {
-      const named = Array.from({ length: many }, (_, at) => `n${((from + at) % count) + 1}`);
-      expect(astray(cast, named), named.join(' ')).toEqual([]);
+      const named = Array.from({ length: labelCount }, (_, at) => `n${((from + at) % count) + 1}`);
+      expect(findMisplacedLabels(topology, named), named.join(' ')).toEqual([]);
     }
   });
 });

@@ -3,13 +3,13 @@
  * small, every node can be clicked, and partition groups are separated.
  */
 import { describe, expect, it } from 'vitest';
-import { legendOf } from './legend';
+import { buildLegend } from './legend';
 import { buildScene } from './buildScene';
-import { crossing, distance, inside, overlap } from './geometry';
-import { geometryOf } from './geometryOf';
-import { tearShare } from './tear';
-import { faults } from './testing/faults';
-import { sessionOf, viewOf } from './testing/runs';
+import { findSegmentIntersection, distance, isBoxWithinBounds, doBoxesOverlap } from './geometry';
+import { getSceneBoundingBoxes } from './geometryOf';
+import { findFirstGapCrossing } from './tear';
+import { findLayoutProblems } from './testing/faults';
+import { createTestSession, createTestViewOptions } from './testing/runs';
 
 const STAGES = [
   { name: 'desktop', width: 1280, height: 500, reserveRight: 360 },
@@ -21,10 +21,10 @@ const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 15, 16, 25];
 
 describe.each(STAGES)("$name stage", ({ name: _name, ...stage }) => {
   it.each(COUNTS)("lays out %i nodes without layout problems", async (nodes) => {
-    const session = await sessionOf({ nodes });
+    const session = await createTestSession({ nodes });
     session.seekUs(900_000);
-    const scene = buildScene(session, viewOf({ ...stage, selected: 'n1' }));
-    expect(faults(scene, stage.width - stage.reserveRight)).toEqual([]);
+    const scene = buildScene(session, createTestViewOptions({ ...stage, selected: 'n1' }));
+    expect(findLayoutProblems(scene, stage.width - stage.reserveRight)).toEqual([]);
   });
 
   it.each([
@@ -36,11 +36,11 @@ describe.each(STAGES)("$name stage", ({ name: _name, ...stage }) => {
     [12, [['n1', 'n2', 'n3', 'n4', 'n5'], ['rest']]],
     [25, [['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8'], ['rest']]],
   ] as const)("lays out %i partitioned nodes without layout problems", async (nodes, groups) => {
-    const session = await sessionOf({ nodes, commands: [{ atMs: 500, do: 'partition', groups }] });
+    const session = await createTestSession({ nodes, commands: [{ atMs: 500, do: 'partition', groups }] });
     session.seekUs(900_000);
-    const scene = buildScene(session, viewOf(stage));
+    const scene = buildScene(session, createTestViewOptions(stage));
     expect(scene.tear).not.toBeNull();
-    expect(faults(scene, stage.width - stage.reserveRight)).toEqual([]);
+    expect(findLayoutProblems(scene, stage.width - stage.reserveRight)).toEqual([]);
   });
 });
 
@@ -50,7 +50,7 @@ describe("message pills", () => {
     ['raft', 9],
     ['bully', 5],
   ] as const)("cover no node name in a %s election with %i nodes", async (algorithm, nodes) => {
-    const session = await sessionOf({
+    const session = await createTestSession({
       algorithm,
       nodes,
       commands: [{ atMs: 3000, do: 'crash', node: 'leader' }],
@@ -58,13 +58,13 @@ describe("message pills", () => {
     let pills = 0;
     for (let us = 3_040_000; us < 3_420_000; us += 1500) {
       session.seekUs(us);
-      const scene = buildScene(session, viewOf());
-      const { boxes } = geometryOf(scene);
+      const scene = buildScene(session, createTestViewOptions());
+      const { boxes } = getSceneBoundingBoxes(scene);
       const names = boxes.filter((box) => box.what === 'name');
       for (const pill of boxes.filter((box) => box.what === 'pill')) {
         pills++;
-        expect(inside(pill, scene.width, scene.height)).toBe(true);
-        for (const name of names) expect(overlap(pill, name)).toBe(false);
+        expect(isBoxWithinBounds(pill, scene.width, scene.height)).toBe(true);
+        for (const name of names) expect(doBoxesOverlap(pill, name)).toBe(false);
       }
     }
     expect(pills).toBeGreaterThan(40);
@@ -73,32 +73,32 @@ describe("message pills", () => {
 
 describe("partitioned network", () => {
   it("has a gap between two nodes exactly when they are in different groups", async () => {
-    const session = await sessionOf({
+    const session = await createTestSession({
       nodes: 9,
       commands: [
         { atMs: 10, do: 'partition', groups: [['n1', 'n5', 'n9'], ['n2', 'n3'], ['rest']] },
       ],
     });
     session.seekUs(20_000);
-    const scene = buildScene(session, viewOf());
+    const scene = buildScene(session, createTestViewOptions());
     const groupOf = new Map(
       session.world.groups.flatMap((ids, group) => ids.map((id) => [id, group] as const)),
     );
     for (const a of scene.nodes) {
       for (const b of scene.nodes) {
         if (a.id >= b.id) continue;
-        const crosses = scene.tear!.lines.some(([p, q]) => crossing(a, b, p, q) !== null);
+        const crosses = scene.tear!.lines.some(([p, q]) => findSegmentIntersection(a, b, p, q) !== null);
         expect(crosses).toBe(groupOf.get(a.id) !== groupOf.get(b.id));
       }
     }
   });
 
   it("keeps manual positions and tints the groups instead", async () => {
-    const session = await sessionOf({
+    const session = await createTestSession({
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
     });
     session.seekUs(20_000);
-    const scene = buildScene(session, viewOf({ positions: { n3: [0.3, 0.6] } }));
+    const scene = buildScene(session, createTestViewOptions({ positions: { n3: [0.3, 0.6] } }));
     expect(scene.tear).toBeNull();
     expect(scene.grounds).toHaveLength(5);
     expect(new Set(scene.grounds.map((ground) => ground.group)).size).toBe(2);
@@ -107,16 +107,16 @@ describe("partitioned network", () => {
   });
 
   it("interpolates node positions during a layout transition", async () => {
-    const session = await sessionOf({
+    const session = await createTestSession({
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n3'], ['rest']] }],
     });
     session.seekUs(5000);
     const from = new Map(
-      buildScene(session, viewOf()).nodes.map((node) => [node.id, node] as const),
+      buildScene(session, createTestViewOptions()).nodes.map((node) => [node.id, node] as const),
     );
     session.seekUs(20_000);
-    const there = buildScene(session, viewOf());
-    const half = buildScene(session, viewOf({ glide: { from, progress: 0.5 } }));
+    const there = buildScene(session, createTestViewOptions());
+    const half = buildScene(session, createTestViewOptions({ glide: { from, progress: 0.5 } }));
     half.nodes.forEach((node, index) => {
       const goal = there.nodes[index]!;
       const start = from.get(node.id)!;
@@ -124,25 +124,25 @@ describe("partitioned network", () => {
         1e-6,
       );
     });
-    const end = buildScene(session, viewOf({ glide: { from, progress: 1 } }));
+    const end = buildScene(session, createTestViewOptions({ glide: { from, progress: 1 } }));
     expect(end.nodes).toEqual(there.nodes);
   });
 
   it("breaks a link at its midpoint if no partition gap crosses it", () => {
-    expect(tearShare(null, { x: 0, y: 0 }, { x: 9, y: 9 })).toBe(0.5);
+    expect(findFirstGapCrossing(null, { x: 0, y: 0 }, { x: 9, y: 9 })).toBe(0.5);
   });
 });
 
 describe("single cut link", () => {
   it("shows which direction still works", async () => {
-    const session = await sessionOf({
+    const session = await createTestSession({
       commands: [{ atMs: 10, do: 'cut', from: 'n1', to: 'n3', oneWay: true }],
     });
     session.seekUs(20_000);
-    const scene = buildScene(session, viewOf());
+    const scene = buildScene(session, createTestViewOptions());
     const broken = scene.links.filter((link) => link.state !== 'whole');
     expect(broken).toHaveLength(1);
     expect(broken[0]).toMatchObject({ a: 'n3', b: 'n1', state: 'oneWay' });
-    expect(legendOf(scene).legend).toContain('oneWay');
+    expect(buildLegend(scene).legend).toContain('oneWay');
   });
 });

@@ -3,13 +3,13 @@
  * covered or clipped, clusters of up to 15 nodes are fully labeled, and nodes do not touch.
  */
 import { describe, expect, it } from 'vitest';
-import type { Face } from '../engine/protocol';
+import type { Presentation } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { buildScene } from './buildScene';
 import { distance } from './geometry';
-import { faults } from './testing/faults';
-import { sessionOf, viewOf } from './testing/runs';
-import { seenAs } from './testing/seenAs';
+import { findLayoutProblems } from './testing/faults';
+import { createTestSession, createTestViewOptions } from './testing/runs';
+import { overrideProperties } from './testing/seenAs';
 import type { Scene } from './types';
 
 const STAGES = [
@@ -22,7 +22,7 @@ const STAGES = [
 const COUNTS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 13, 15, 16, 19, 25, 33, 50];
 const LAYOUTS = ['circle', 'ring', 'tiers'] as const;
 
-const KINDS: NonNullable<Face['kinds']> = {
+const KINDS: NonNullable<Presentation['kinds']> = {
   store: { glyph: 'store', word: 'store', place: 'service' },
   client: { glyph: 'client', word: 'client', place: 'main' },
 };
@@ -30,28 +30,28 @@ const KINDS: NonNullable<Face['kinds']> = {
 /**
  * Returns a view of the run with another layout. In tiers, a third of the nodes form the service.
  */
-function laidOut(run: RunView, layout: Face['layout']): RunView {
+function withLayout(run: RunView, layout: Presentation['layout']): RunView {
   const replicas = Math.min(5, Math.ceil(run.world.ids.length / 3));
   const kinds = layout === 'tiers' ? KINDS : {};
-  return seenAs(run, {
-    algorithm: (real) => ({ ...real, face: { ...real.face, layout, kinds } }),
+  return overrideProperties(run, {
+    algorithm: (real) => ({ ...real, presentation: { ...real.presentation, layout, kinds } }),
     world: (world) =>
-      seenAs(world, {
+      overrideProperties(world, {
         node: () => (id) => {
           const node = world.node(id);
-          return seenAs(node, { kind: () => (node.index < replicas ? 'store' : 'client') });
+          return overrideProperties(node, { kind: () => (node.index < replicas ? 'store' : 'client') });
         },
       }),
   });
 }
 
 /** Ignores small hit areas when the stage is too cramped for any layout to avoid them. */
-function mendable(scene: Scene, found: readonly string[], crowd: boolean): readonly string[] {
-  return crowd ? found.filter((fault) => !fault.endsWith('is hard to hit')) : found;
+function ignoreUnavoidable(scene: Scene, found: readonly string[], isCramped: boolean): readonly string[] {
+  return isCramped ? found.filter((fault) => !fault.endsWith('is hard to hit')) : found;
 }
 
 /** Describes each pair of nodes whose discs touch. */
-function touching(scene: Scene): readonly string[] {
+function findTouchingNodes(scene: Scene): readonly string[] {
   const found: string[] = [];
   scene.nodes.forEach((a, index) => {
     for (const b of scene.nodes.slice(index + 1)) {
@@ -64,14 +64,14 @@ function touching(scene: Scene): readonly string[] {
 describe.each(STAGES)("%s stage", (_, width, height, reserveRight) => {
   describe.each(LAYOUTS)("%s layout", (layout) => {
     it.each(COUNTS)("lays out %i nodes without layout problems", async (nodes) => {
-      const session = await sessionOf({ nodes });
+      const session = await createTestSession({ nodes });
       session.seekUs(nodes > 25 ? 20_000 : 420_000);
-      const run = laidOut(session, layout);
-      const view = viewOf({ width, height, reserveRight, selected: 'n1', named: [`n${nodes}`] });
+      const run = withLayout(session, layout);
+      const view = createTestViewOptions({ width, height, reserveRight, selected: 'n1', named: [`n${nodes}`] });
       const scene = buildScene(run, view);
-      const crowd = nodes > 15 && (width < 600 || height < 300);
-      expect(mendable(scene, faults(scene, width - reserveRight), crowd)).toEqual([]);
-      expect(touching(scene)).toEqual([]);
+      const isCramped = nodes > 15 && (width < 600 || height < 300);
+      expect(ignoreUnavoidable(scene, findLayoutProblems(scene, width - reserveRight), isCramped)).toEqual([]);
+      expect(findTouchingNodes(scene)).toEqual([]);
       const named = scene.nodes.filter((node) => node.label !== null);
       if (nodes <= 15) expect(named).toHaveLength(nodes);
       for (const id of ['n1', `n${nodes}`]) {
@@ -86,9 +86,9 @@ describe.each(STAGES)("%s stage", (_, width, height, reserveRight) => {
   });
 
   it("labels as many of 25 nodes as the stage allows", async () => {
-    const session = await sessionOf({ nodes: 25 });
+    const session = await createTestSession({ nodes: 25 });
     session.seekUs(0);
-    const scene = buildScene(session, viewOf({ width, height, reserveRight }));
+    const scene = buildScene(session, createTestViewOptions({ width, height, reserveRight }));
     const named = scene.nodes.filter((node) => node.label !== null).length;
     expect(named).toBeGreaterThan(height > 300 ? 24 : 8);
   });
@@ -96,22 +96,22 @@ describe.each(STAGES)("%s stage", (_, width, height, reserveRight) => {
 
 describe("grid layout", () => {
   it("replaces the circle when the nodes do not fit on it", async () => {
-    const session = await sessionOf({ nodes: 50 });
+    const session = await createTestSession({ nodes: 50 });
     session.seekUs(0);
-    const phone = buildScene(session, viewOf({ width: 390, height: 390, reserveRight: 0 }));
+    const phone = buildScene(session, createTestViewOptions({ width: 390, height: 390, reserveRight: 0 }));
     expect(phone.table.radius).toBe(0);
     expect(new Set(phone.nodes.map((node) => Math.round(node.y))).size).toBeLessThan(10);
-    const desktop = buildScene(session, viewOf());
+    const desktop = buildScene(session, createTestViewOptions());
     expect(desktop.table.radius).toBeGreaterThan(150);
   });
 
   it("tints partition groups instead of moving nodes", async () => {
-    const session = await sessionOf({
+    const session = await createTestSession({
       nodes: 50,
       commands: [{ atMs: 10, do: 'partition', groups: [['n1', 'n2', 'n3'], ['rest']] }],
     });
     session.seekUs(20_000);
-    const scene = buildScene(session, viewOf({ width: 390, height: 390, reserveRight: 0 }));
+    const scene = buildScene(session, createTestViewOptions({ width: 390, height: 390, reserveRight: 0 }));
     expect(scene.tear).toBeNull();
     expect(new Set(scene.grounds.map((ground) => ground.group)).size).toBe(2);
   });
@@ -119,9 +119,9 @@ describe("grid layout", () => {
 
 describe("labels in a large cluster", () => {
   it("are full-size for nodes in the caption and small for the others", async () => {
-    const session = await sessionOf({ nodes: 25 });
+    const session = await createTestSession({ nodes: 25 });
     session.seekUs(0);
-    const scene = buildScene(session, viewOf({ named: ['n21'] }));
+    const scene = buildScene(session, createTestViewOptions({ named: ['n21'] }));
     for (const node of scene.nodes) {
       expect(node.label?.form, node.id).toBe(node.id === 'n21' ? 'line' : 'small');
     }

@@ -3,7 +3,7 @@
  * layout.
  */
 
-export interface LegendRoom {
+export interface LegendSpace {
   readonly width: number;
   readonly lines: number;
   /** Horizontal gap between entries, in px. */
@@ -12,7 +12,7 @@ export interface LegendRoom {
   readonly morePx: number;
 }
 
-export interface Fitted {
+export interface LegendEntryPosition {
   readonly index: number;
   readonly x: number;
   readonly line: number;
@@ -22,27 +22,27 @@ export interface Fitted {
  * Lays out entries of the given widths in order. If they do not all fit, each takes the first line
  * with enough space, and one that is too wide is skipped in favor of later ones.
  */
-export function fitEntries(widths: readonly number[], room: LegendRoom): readonly Fitted[] {
-  const all = flow(widths, room, false);
-  return all.length === widths.length ? all : flow(widths, room, true);
+export function layoutLegendEntries(widths: readonly number[], space: LegendSpace): readonly LegendEntryPosition[] {
+  const all = flowEntries(widths, space, false);
+  return all.length === widths.length ? all : flowEntries(widths, space, true);
 }
 
-function flow(
+function flowEntries(
   widths: readonly number[],
-  { width, lines, gap, morePx }: LegendRoom,
-  isFull: boolean,
-): readonly Fitted[] {
-  const taken = new Array<number>(lines).fill(0);
-  const fitted: Fitted[] = [];
-  for (const [index, wide] of widths.entries()) {
-    const first = isFull ? 0 : (fitted.at(-1)?.line ?? 0);
+  { width, lines, gap, morePx }: LegendSpace,
+  isOverflowing: boolean,
+): readonly LegendEntryPosition[] {
+  const usedWidths = new Array<number>(lines).fill(0);
+  const positions: LegendEntryPosition[] = [];
+  for (const [index, entryWidth] of widths.entries()) {
+    const first = isOverflowing ? 0 : (positions.at(-1)?.line ?? 0);
     const hasRoom = (x: number, line: number): boolean =>
-      line >= first && x + wide <= (isFull && line === lines - 1 ? width - morePx : width);
-    const line = index === 0 ? 0 : taken.findIndex(hasRoom);
-    const x = taken[line];
+      line >= first && x + entryWidth <= (isOverflowing && line === lines - 1 ? width - morePx : width);
+    const line = index === 0 ? 0 : usedWidths.findIndex(hasRoom);
+    const x = usedWidths[line];
     if (x === undefined) continue;
-    fitted.push({ index, x, line });
-    taken[line] = x + wide + gap;
+    positions.push({ index, x, line });
+    usedWidths[line] = x + entryWidth + gap;
   }
-  return fitted;
+  return positions;
 }

@@ -1,5 +1,5 @@
 /** The keys of all marks that the legend can explain. Each key also identifies the entry's text. */
-import type { KindGlyph } from '../engine/protocol';
+import type { NodeKindGlyph } from '../engine/protocol';
 
 /** A kind of mark that the legend can explain. */
 export type LegendKey =
@@ -32,7 +32,7 @@ export type LegendKey =
   | 'tie'
   | 'ringStep'
   | 'closed'
-  | `kind.${KindGlyph}`
+  | `kind.${NodeKindGlyph}`
   | 'backs'
   | 'flag'
   | 'unknown'

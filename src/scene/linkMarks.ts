@@ -4,55 +4,55 @@
  */
 import type { NodeId, WorldView } from '../engine/protocol';
 import type { NetworkRules } from '../narration/networkRules';
-import { isAltered } from './networkRules';
-import { trimmed } from './geometry';
-import { areApart } from './positions';
-import type { Positions } from './positions';
-import { tearShare, tearShareFromEnd } from './tear';
-import type { LinkMark, Point, SceneView } from './types';
+import { hasModifiedLinkRules } from './networkRules';
+import { trimSegment } from './geometry';
+import { areInDifferentPartitions } from './positions';
+import type { NodeLayout } from './positions';
+import { findFirstGapCrossing, findLastGapCrossing } from './tear';
+import type { LinkMark, Point, SceneViewOptions } from './types';
 
 /** Individually cut links are drawn even in clusters of more than 9 nodes, up to this many. */
-const BROKEN_MAX = 80;
+const MAX_CUT_LINKS = 80;
 
 /** Inputs other than node positions and cuts that affect how links are drawn. */
-export interface LinkLooks {
+export interface LinkMarkOptions {
   /** True for node pairs that normally communicate. */
   readonly idle: (a: NodeId, b: NodeId) => boolean;
   /** True for node pairs that never communicate. */
   readonly strangers: (a: NodeId, b: NodeId) => boolean;
   readonly networkRules: NetworkRules;
-  readonly picked: SceneView['pickedLink'];
+  readonly picked: SceneViewOptions['pickedLink'];
 }
 
 /** Returns one mark for each node pair whose link should be drawn. */
-export function linkMarks(
+export function buildLinkMarks(
   world: WorldView,
-  plan: Positions,
+  plan: NodeLayout,
   positions: ReadonlyMap<NodeId, Point>,
-  { idle, strangers, networkRules, picked }: LinkLooks,
+  { idle, strangers, networkRules, picked }: LinkMarkOptions,
 ): readonly LinkMark[] {
   const ids = world.ids;
   const marks: LinkMark[] = [];
   const isCutOff = (id: NodeId): boolean =>
     ids.every((to) => to === id || !(world.linked(id, to) || world.linked(to, id)));
-  let broken = 0;
+  let cutCount = 0;
   for (let i = 0; i < ids.length; i++) {
     for (let j = i + 1; j < ids.length; j++) {
       const a = ids[i] as NodeId;
       const b = ids[j] as NodeId;
-      const there = world.linked(a, b);
-      const back = world.linked(b, a);
-      const whole = there && back;
+      const isForwardUp = world.linked(a, b);
+      const isBackwardUp = world.linked(b, a);
+      const isUp = isForwardUp && isBackwardUp;
       const isPicked = picked !== null && picked.includes(a) && picked.includes(b);
-      if (whole && !isPicked && (plan.detail !== 'words' || !idle(a, b))) continue;
-      const apart = areApart(plan, a, b);
+      if (isUp && !isPicked && (plan.detail !== 'words' || !idle(a, b))) continue;
+      const apart = areInDifferentPartitions(plan, a, b);
       // Skips the link, because a partition or an isolated node is already shown around the nodes.
       if (!isPicked && strangers(a, b) && (apart || isCutOff(a) || isCutOff(b))) continue;
-      if (!whole && plan.detail !== 'words' && (apart || ++broken > BROKEN_MAX)) continue;
-      const state = whole ? 'whole' : there === back ? 'cut' : 'oneWay';
+      if (!isUp && plan.detail !== 'words' && (apart || ++cutCount > MAX_CUT_LINKS)) continue;
+      const state = isUp ? 'whole' : isForwardUp === isBackwardUp ? 'cut' : 'oneWay';
       // A one-way link starts at the node that can still send.
-      const [first, second] = state === 'oneWay' && back ? [b, a] : [a, b];
-      const [from, to] = trimmed(
+      const [first, second] = state === 'oneWay' && isBackwardUp ? [b, a] : [a, b];
+      const [from, to] = trimSegment(
         positions.get(first) ?? plan.centre,
         positions.get(second) ?? plan.centre,
         plan.clearance,
@@ -63,10 +63,10 @@ export function linkMarks(
         from,
         to,
         state,
-        tearAt: whole ? 0.5 : tearShare(plan.tear, from, to),
-        tearEnd: whole ? 0.5 : tearShareFromEnd(plan.tear, from, to),
+        tearAt: isUp ? 0.5 : findFirstGapCrossing(plan.tear, from, to),
+        tearEnd: isUp ? 0.5 : findLastGapCrossing(plan.tear, from, to),
         torn: apart && plan.tear !== null,
-        altered: isAltered(networkRules, a, b),
+        altered: hasModifiedLinkRules(networkRules, a, b),
         picked: isPicked,
       });
     }

@@ -3,70 +3,70 @@
  * ticks. The narration module decides which messages are significant, so the stage, playback pace
  * and step list agree.
  */
-import type { AnyMessage, MessageFace } from '../engine/protocol';
-import type { Flight, RunView } from '../session/types';
+import type { AnyMessage, MessageStyle } from '../engine/protocol';
+import type { InFlightMessage, RunView } from '../session/types';
 
 /** A message's style, and whether it is routine traffic that recurs in a healthy cluster. */
-export interface Looks {
-  readonly face: MessageFace;
+export interface MessageAppearance {
+  readonly face: MessageStyle;
   /** The protocol's name for the message, such as `RequestVote`. */
   readonly type: string;
   readonly routine: boolean;
 }
 
-const PLAIN: MessageFace = { word: '', initial: '', shape: 'answer', colour: 'quiet' };
-const looks = new WeakMap<AnyMessage, Looks>();
+const DEFAULT_STYLE: MessageStyle = { word: '', initial: '', shape: 'answer', color: 'quiet' };
+const appearanceByMessage = new WeakMap<AnyMessage, MessageAppearance>();
 
 /**
  * Returns a message's appearance. A type that the algorithm does not describe is styled as a plain
  * reply.
  */
-export function looksOf(run: RunView, message: AnyMessage): Looks {
-  const cached = looks.get(message);
+export function getMessageAppearance(run: RunView, message: AnyMessage): MessageAppearance {
+  const cached = appearanceByMessage.get(message);
   if (cached !== undefined) return cached;
-  const { face } = run.algorithm;
-  const describe = face.messages[message.type];
-  const found: Looks = {
-    face: describe === undefined ? PLAIN : describe(message),
+  const { presentation } = run.algorithm;
+  const describe = presentation.messages[message.type];
+  const found: MessageAppearance = {
+    face: describe === undefined ? DEFAULT_STYLE : describe(message),
     type: message.type,
-    routine: describe !== undefined && face.routine(message),
+    routine: describe !== undefined && presentation.routine(message),
   };
-  looks.set(message, found);
+  appearanceByMessage.set(message, found);
   return found;
 }
 
-interface Seen {
+interface AppearanceCache {
   readonly revision: number;
-  readonly looks: Map<number, Looks>;
+  readonly looks: Map<number, MessageAppearance>;
 }
 
-const seen = new WeakMap<RunView, Seen>();
+const cacheByRun = new WeakMap<RunView, AppearanceCache>();
 /** The cache is reset above this size. Evicted messages are recovered by replay. */
-const SEEN_MAX = 20_000;
+const MAX_CACHE_SIZE = 20_000;
 
-function seenOf(run: RunView): Map<number, Looks> {
-  let known = seen.get(run);
-  if (known === undefined || known.revision !== run.revision || known.looks.size > SEEN_MAX) {
-    known = { revision: run.revision, looks: new Map() };
-    seen.set(run, known);
+function getRunCache(run: RunView): Map<number, MessageAppearance> {
+  let cache = cacheByRun.get(run);
+  if (cache === undefined || cache.revision !== run.revision || cache.looks.size > MAX_CACHE_SIZE) {
+    cache = { revision: run.revision, looks: new Map() };
+    cacheByRun.set(run, cache);
   }
-  return known.looks;
+  return cache.looks;
 }
 
 /** Returns an in-flight message's appearance and caches it for use after delivery. */
-export function looksOfFlight(run: RunView, flight: Flight): Looks {
-  const found = looksOf(run, flight.message);
-  seenOf(run).set(flight.sent, found);
+export function getInFlightAppearance(run: RunView, flight: InFlightMessage): MessageAppearance {
+  const found = getMessageAppearance(run, flight.message);
+  getRunCache(run).set(flight.sent, found);
   return found;
 }
 
 /** Returns the appearance of any message sent so far, from the cache or else by replay. */
-export function looksOfSent(run: RunView, sent: number): Looks {
-  const known = seenOf(run);
-  let found = known.get(sent);
+export function getSentMessageAppearance(run: RunView, sent: number): MessageAppearance {
+  const cache = getRunCache(run);
+  let found = cache.get(sent);
   if (found === undefined) {
-    found = looksOf(run, run.message(sent));
-    known.set(sent, found);
+    found = getMessageAppearance(run, run.message(sent));
+    cache.set(sent, found);
   }
   return found;
 }
@@ -74,6 +74,6 @@ export function looksOfSent(run: RunView, sent: number): Looks {
 /**
  * True if a routine message is drawn as a tick. Requests are drawn, and their replies are hidden.
  */
-export function ticks(look: Looks): boolean {
-  return look.face.shape !== 'answer' && look.face.shape !== 'grant';
+export function isDrawnAsTick(appearance: MessageAppearance): boolean {
+  return appearance.face.shape !== 'answer' && appearance.face.shape !== 'grant';
 }

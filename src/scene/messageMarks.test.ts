@@ -3,28 +3,28 @@
  * label, and keeps its form in flight.
  */
 import { describe, expect, it } from 'vitest';
-import { story } from '../narration/story';
+import { isNotableMessage } from '../narration/story';
 import type { Session } from '../session/types';
-import { buildScene, createSceneMemory } from './buildScene';
-import { geometryOf } from './geometryOf';
-import { distanceToBox, overlapArea } from './geometry';
-import { sessionOf, viewOf } from './testing/runs';
-import type { MessageMark, NodeMark, Scene, SceneView } from './types';
-import { part } from '../lib/testing/amount';
+import { buildScene, createSceneCache } from './buildScene';
+import { getSceneBoundingBoxes } from './geometryOf';
+import { distanceToBox, getOverlapArea } from './geometry';
+import { createTestSession, createTestViewOptions } from './testing/runs';
+import type { MessageMark, NodeMark, Scene, SceneViewOptions } from './types';
+import { sampleTestCases } from '../lib/testing/amount';
 
 /** All tests share one cache, as the scenes of a real stage do. */
-const memory = createSceneMemory();
+const cache = createSceneCache();
 
-const DESK = { width: 1280, height: 530, reserveRight: 360 } as const;
+const DESKTOP = { width: 1280, height: 530, reserveRight: 360 } as const;
 const PHONE = { width: 390, height: 390, reserveRight: 0 } as const;
 
 /** Creates view options with the real English texts, so that pills have realistic widths. */
-function worded(session: Session, more: Partial<SceneView> = {}): SceneView {
-  const texts = session.algorithm.face.texts.en;
-  return viewOf({ words: (key) => texts[key] ?? key, ...more });
+function createTranslatedView(session: Session, more: Partial<SceneViewOptions> = {}): SceneViewOptions {
+  const texts = session.algorithm.presentation.texts.en;
+  return createTestViewOptions({ words: (key) => texts[key] ?? key, ...more });
 }
 
-function nodeOf(scene: Scene, id: string): NodeMark {
+function getNode(scene: Scene, id: string): NodeMark {
   const node = scene.nodes.find((one) => one.id === id);
   if (node === undefined) throw new Error(`no node ${id}`);
   return node;
@@ -34,12 +34,12 @@ function nodeOf(scene: Scene, id: string): NodeMark {
  * Runs a leader crash and the following election, and returns sample times at which messages are in
  * flight.
  */
-async function election(
+async function runElection(
   algorithm: string,
   nodes: number,
   seed: string,
 ): Promise<{ readonly session: Session; readonly instants: readonly number[] }> {
-  const session = await sessionOf({
+  const session = await createTestSession({
     algorithm,
     nodes,
     seed,
@@ -55,8 +55,8 @@ async function election(
   return { session, instants: [...instants].sort((a, b) => a - b) };
 }
 
-function every<T>(list: readonly T[], most: number): readonly T[] {
-  const step = Math.max(1, Math.floor(list.length / most));
+function sample<T>(list: readonly T[], count: number): readonly T[] {
+  const step = Math.max(1, Math.floor(list.length / count));
   return list.filter((_, index) => index % step === 0);
 }
 
@@ -71,20 +71,20 @@ describe("message direction", () => {
   ] as const)("points from sender to receiver with nodes %s", async (_, positions) => {
     const pairs = new Set<string>();
     for (const seed of ['1', '2', '3', '4']) {
-      const session = await sessionOf({ seed, params: { electionTimeoutMs: [150, 160] } });
+      const session = await createTestSession({ seed, params: { electionTimeoutMs: [150, 160] } });
       session.seekUs(400_000);
       for (let us = 140_000; us < 400_000; us += 3000) {
         session.seekUs(us);
-        const scene = buildScene(session, worded(session, { positions, messages: 'all' }), memory);
+        const scene = buildScene(session, createTranslatedView(session, { positions, messages: 'all' }), cache);
         for (const mark of scene.messages) {
-          const from = nodeOf(scene, mark.from);
-          const to = nodeOf(scene, mark.to);
+          const from = getNode(scene, mark.from);
+          const to = getNode(scene, mark.to);
           pairs.add(`${mark.from}>${mark.to}`);
           expect(mark.angle).toBeCloseTo(Math.atan2(to.y - from.y, to.x - from.x), 9);
           // The message's line must run from rim to rim in that direction, and pass through the
           // mark.
-          const way = Math.atan2(mark.meets.y - mark.leaves.y, mark.meets.x - mark.leaves.x);
-          expect(Math.cos(way - mark.angle)).toBeCloseTo(1, 6);
+          const lineAngle = Math.atan2(mark.meets.y - mark.leaves.y, mark.meets.x - mark.leaves.x);
+          expect(Math.cos(lineAngle - mark.angle)).toBeCloseTo(1, 6);
           expect(Math.hypot(mark.leaves.x - from.x, mark.leaves.y - from.y)).toBeLessThan(56);
           expect(Math.hypot(mark.meets.x - to.x, mark.meets.y - to.y)).toBeLessThan(56);
           const box = { x: mark.x - mark.w / 2, y: mark.y - mark.h / 2, w: mark.w, h: mark.h };
@@ -100,22 +100,22 @@ describe("message direction", () => {
   });
 
   it("keeps pills in opposite directions on a link from overlapping", async () => {
-    let met = 0;
+    let oncomingPairs = 0;
     for (const seed of ['1', '2', '3', '5', '8']) {
-      const session = await sessionOf({ seed, params: { electionTimeoutMs: [150, 152] } });
+      const session = await createTestSession({ seed, params: { electionTimeoutMs: [150, 152] } });
       for (let us = 150_000; us < 175_000; us += 400) {
         session.seekUs(us);
-        const pills = buildScene(session, worded(session), memory).messages.filter(isPill);
+        const pills = buildScene(session, createTranslatedView(session), cache).messages.filter(isPill);
         for (const one of pills) {
           for (const other of pills) {
             if (one.from !== other.to || one.to !== other.from) continue;
-            met++;
-            expect(hides(one, other), `${one.name} and ${other.name} at ${us}`).toBe(false);
+            oncomingPairs++;
+            expect(overlapsPill(one, other), `${one.name} and ${other.name} at ${us}`).toBe(false);
           }
         }
       }
     }
-    expect(met).toBeGreaterThan(50);
+    expect(oncomingPairs).toBeGreaterThan(50);
   });
 });
 
@@ -123,36 +123,36 @@ function isPill(mark: MessageMark): boolean {
   return mark.form === 'pill';
 }
 
-function boxOf(mark: MessageMark): { x: number; y: number; w: number; h: number } {
+function getBox(mark: MessageMark): { x: number; y: number; w: number; h: number } {
   return { x: mark.x - mark.w / 2, y: mark.y - mark.h / 2, w: mark.w, h: mark.h };
 }
 
 /** True if two pills overlap by more than a corner. */
-function hides(one: MessageMark, other: MessageMark): boolean {
-  const a = boxOf(one);
-  const b = boxOf(other);
+function overlapsPill(one: MessageMark, other: MessageMark): boolean {
+  const a = getBox(one);
+  const b = getBox(other);
   const x = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x);
   const y = Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y);
   return x > 8 && y > 5;
 }
 
 /** Describes every pill that is clipped or that covers a node, a label or another pill. */
-function covered(scene: Scene): readonly string[] {
+function findOverlaps(scene: Scene): readonly string[] {
   const faults: string[] = [];
-  const { boxes } = geometryOf(scene);
+  const { boxes } = getSceneBoundingBoxes(scene);
   const words = boxes.filter(({ what }) => what !== 'node' && what !== 'pill');
   const pills = scene.messages.filter(isPill);
   pills.forEach((mark, index) => {
-    const box = boxOf(mark);
+    const box = getBox(mark);
     for (const node of scene.nodes) {
       if (distanceToBox(node, box) < node.radius) faults.push(`${mark.name} over ${node.id}`);
     }
     for (const word of words) {
-      if (overlapArea(word, box) > 0.5)
+      if (getOverlapArea(word, box) > 0.5)
         faults.push(`${mark.name} over the ${word.what} of ${word.of}`);
     }
     for (const other of pills.slice(index + 1)) {
-      if (hides(mark, other)) faults.push(`${mark.name} over ${other.name}`);
+      if (overlapsPill(mark, other)) faults.push(`${mark.name} over ${other.name}`);
     }
     if (box.x < 0 || box.y < 0 || box.x + box.w > scene.width || box.y + box.h > scene.height) {
       faults.push(`${mark.name} out of sight`);
@@ -162,21 +162,21 @@ function covered(scene: Scene): readonly string[] {
 }
 
 describe("message overlaps", () => {
-  it.each(part([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]))(
+  it.each(sampleTestCases([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]))(
     "covers no node, label or other message with %i nodes",
     async (nodes) => {
       let pills = 0;
       for (const algorithm of ['raft', 'bully']) {
-        const { session, instants } = await election(algorithm, nodes, '2');
+        const { session, instants } = await runElection(algorithm, nodes, '2');
         // Views are in the outer loops, so that the layout and bursts are computed once per view,
         // as in the app.
-        for (const size of [DESK, PHONE]) {
+        for (const size of [DESKTOP, PHONE]) {
           for (const messages of ['focus', 'all'] as const) {
-            for (const us of every(instants, 24)) {
+            for (const us of sample(instants, 24)) {
               session.seekUs(us);
-              const scene = buildScene(session, worded(session, { ...size, messages }), memory);
+              const scene = buildScene(session, createTranslatedView(session, { ...size, messages }), cache);
               pills += scene.messages.filter(isPill).length;
-              expect(covered(scene), `${algorithm} at ${us}, ${size.width}, ${messages}`).toEqual(
+              expect(findOverlaps(scene), `${algorithm} at ${us}, ${size.width}, ${messages}`).toEqual(
                 [],
               );
             }
@@ -193,7 +193,7 @@ const RANK = { pill: 0, dot: 1, tick: 2 } as const;
 
 describe("message display form", () => {
   it.each(
-    part([
+    sampleTestCases([
       ['raft', 5],
       ['bully', 5],
       ['bully', 9],
@@ -202,20 +202,20 @@ describe("message display form", () => {
   )(
     "stays the same in flight unless more messages are sent: %s, %i nodes",
     async (algorithm, nodes) => {
-      const { session, instants } = await election(algorithm, nodes, '3');
-      for (const size of [DESK, PHONE]) {
+      const { session, instants } = await runElection(algorithm, nodes, '3');
+      for (const size of [DESKTOP, PHONE]) {
         const last = new Map<number, { rank: number; w: number; h: number; sends: number }>();
-        let looked = 0;
-        for (const us of every(instants, 300)) {
+        let comparisons = 0;
+        for (const us of sample(instants, 300)) {
           session.seekUs(us);
           const { event } = session.playhead;
           const sends =
             event < session.trace.length ? session.trace.event(event).sends[0] : Infinity;
-          for (const mark of buildScene(session, worded(session, size), memory).messages) {
+          for (const mark of buildScene(session, createTranslatedView(session, size), cache).messages) {
             const rank = RANK[mark.form];
             const before = last.get(mark.sent);
             if (before !== undefined && rank < 2 && before.rank < 2) {
-              looked++;
+              comparisons++;
               expect(rank).toBeGreaterThanOrEqual(before.rank);
               expect(mark.h).toBeLessThanOrEqual(before.h);
               if (before.sends === sends)
@@ -224,19 +224,19 @@ describe("message display form", () => {
             last.set(mark.sent, { rank, w: mark.w, h: mark.h, sends });
           }
         }
-        expect(looked).toBeGreaterThan(30);
+        expect(comparisons).toBeGreaterThan(30);
       }
     },
     20_000,
   );
 
   it("is a full label in a five-node election and a dot in a message storm", async () => {
-    const { session, instants } = await election('raft', 5, '3');
+    const { session, instants } = await runElection('raft', 5, '3');
     let words = 0;
     let all = 0;
     for (const us of instants) {
       session.seekUs(us);
-      for (const mark of buildScene(session, worded(session), memory).messages) {
+      for (const mark of buildScene(session, createTranslatedView(session), cache).messages) {
         if (mark.form === 'tick') continue;
         // The longer RequestVoteReply is abbreviated at this size.
         if (session.message(mark.sent).type !== 'RequestVote') continue;
@@ -245,11 +245,11 @@ describe("message display form", () => {
       }
     }
     expect(words / all).toBeGreaterThan(0.7);
-    const storm = await election('bully', 15, '3');
+    const storm = await runElection('bully', 15, '3');
     let dots = 0;
-    for (const us of every(storm.instants, 60)) {
+    for (const us of sample(storm.instants, 60)) {
       storm.session.seekUs(us);
-      const scene = buildScene(storm.session, worded(storm.session), memory);
+      const scene = buildScene(storm.session, createTranslatedView(storm.session), cache);
       if (scene.counts.shown <= 60) continue;
       dots++;
       expect(scene.messages.every((mark) => mark.form !== 'pill')).toBe(true);
@@ -264,10 +264,10 @@ describe("message display form", () => {
       ['bully', 5],
       ['bully', 9],
     ] as const) {
-      const { session, instants } = await election(algorithm, nodes, '3');
-      for (const us of every(instants, 80)) {
+      const { session, instants } = await runElection(algorithm, nodes, '3');
+      for (const us of sample(instants, 80)) {
         session.seekUs(us);
-        const { messages } = buildScene(session, worded(session), memory);
+        const { messages } = buildScene(session, createTranslatedView(session), cache);
         const pills = messages.filter(({ form, heldBack }) => form === 'pill' && !heldBack);
         if (new Set(pills.map(({ h }) => h)).size > 1) mixed++;
       }
@@ -276,12 +276,12 @@ describe("message display form", () => {
   });
 
   it("moves smoothly, without jumps between frames", async () => {
-    const { session, instants } = await election('bully', 5, '3');
+    const { session, instants } = await runElection('bully', 5, '3');
     const from = instants[Math.floor(instants.length / 2)] as number;
     const last = new Map<number, MessageMark>();
     for (let us = from; us < from + 120_000; us += 200) {
       session.seekUs(us);
-      for (const mark of buildScene(session, worded(session), memory).messages) {
+      for (const mark of buildScene(session, createTranslatedView(session), cache).messages) {
         const before = last.get(mark.sent);
         if (before?.w === mark.w && before.form === mark.form) {
           expect(Math.hypot(mark.x - before.x, mark.y - before.y)).toBeLessThan(25);
@@ -295,21 +295,21 @@ describe("message display form", () => {
 
 describe("message counts", () => {
   it("agree with narration on which messages are significant", async () => {
-    const { session, instants } = await election('bully', 5, '1');
+    const { session, instants } = await runElection('bully', 5, '1');
     let shown = 0;
     let quiet = 0;
-    for (const us of every(instants, 120)) {
+    for (const us of sample(instants, 120)) {
       session.seekUs(us);
       const flights = session.flights();
-      const stories = flights.filter((flight) => story(session, flight)).length;
-      const scene = buildScene(session, worded(session), memory);
+      const significantCount = flights.filter((flight) => isNotableMessage(session, flight)).length;
+      const scene = buildScene(session, createTranslatedView(session), cache);
       const ticks = scene.messages.filter((mark) => mark.form === 'tick').length;
-      expect(scene.counts).toEqual({ shown: stories, quiet: flights.length - stories, ticks });
-      expect(scene.messages.filter((mark) => mark.form !== 'tick')).toHaveLength(stories);
-      const all = buildScene(session, worded(session, { messages: 'all' }), memory);
+      expect(scene.counts).toEqual({ shown: significantCount, quiet: flights.length - significantCount, ticks });
+      expect(scene.messages.filter((mark) => mark.form !== 'tick')).toHaveLength(significantCount);
+      const all = buildScene(session, createTranslatedView(session, { messages: 'all' }), cache);
       expect(all.counts).toEqual({ shown: flights.length, quiet: 0, ticks: 0 });
-      shown += stories;
-      quiet += flights.length - stories;
+      shown += significantCount;
+      quiet += flights.length - significantCount;
     }
     expect(Math.min(shown, quiet)).toBeGreaterThan(10);
   });
@@ -317,11 +317,11 @@ describe("message counts", () => {
 
 describe("duplicated message", () => {
   it("is marked as a copy", async () => {
-    const session = await sessionOf({ network: { duplicate: 0.5 } });
+    const session = await createTestSession({ network: { duplicate: 0.5 } });
     let copies = 0;
     for (let us = 100_000; us < 300_000; us += 5000) {
       session.seekUs(us);
-      for (const mark of buildScene(session, worded(session, { messages: 'all' }), memory)
+      for (const mark of buildScene(session, createTranslatedView(session, { messages: 'all' }), cache)
         .messages) {
         expect(mark.copy).toBe(/#\d+b$/.test(mark.name));
         if (mark.copy) copies++;

@@ -3,206 +3,206 @@
  * information known at the playhead is used, so a mark never reveals how its message will end.
  */
 import type { NodeId, Micros } from '../engine/protocol';
-import { story } from '../narration/story';
-import type { Flight, RunView } from '../session/types';
-import { burstOf, routeAt } from './bursts';
-import type { Burst, LastBurst } from './bursts';
-import type { LabelPlace } from './labels';
-import type { FlightPath } from './flightPaths';
-import { FlightPaths, pathAt } from './flightPaths';
-import { looksOfFlight, ticks } from './messageLooks';
-import type { Looks } from './messageLooks';
-import { TICK, dotSize, sizeOf, textOf } from './pillSizes';
-import { behindQueue, queuesOf } from './queues';
-import type { Queues, Waiting } from './queues';
-import type { Route } from './routes';
-import { Routes, alongAt, bareRoute, edgeAhead, middleAt, relaid } from './routes';
-import type { Positions } from './positions';
-import { linkChanges, progressAt } from './flightProgress';
-import type { LinkChange } from './flightProgress';
-import type { Box, Detail, MessageCounts, MessageForm, MessageMark, SceneView } from './types';
+import { isNotableMessage } from '../narration/story';
+import type { InFlightMessage, RunView } from '../session/types';
+import { layoutMessageBurst, interpolateRoute } from './bursts';
+import type { MessageBurstLayout, CachedBurstLayout } from './bursts';
+import type { LabelPlacement } from './labels';
+import type { MessagePath } from './flightPaths';
+import { MessagePathCache, getPointOnPath } from './flightPaths';
+import { getInFlightAppearance, isDrawnAsTick } from './messageLooks';
+import type { MessageAppearance } from './messageLooks';
+import { MESSAGE_TICK_SIZE, getMessageDotSize, measurePill, formatPillText } from './pillSizes';
+import { getStopBehindQueue, layoutMessageQueues } from './queues';
+import type { MessageQueueLayout, WaitingMessage } from './queues';
+import type { MessageRoute } from './routes';
+import { MessageRouteFinder, getDistanceAlongRoute, createDotRoute, getDistanceToLeadingEdge, getMessageCenter, moveRouteToPath } from './routes';
+import type { NodeLayout } from './positions';
+import { getCutLinksChanges, computeMessageProgress } from './flightProgress';
+import type { CutLinksChange } from './flightProgress';
+import type { Box, DetailLevel, MessageCounts, MessageDisplayForm, MessageMark, SceneViewOptions } from './types';
 
 /** Limit on the marks drawn during a message storm. All messages are still counted. */
-export const MARKS_MAX = 1500;
+export const MAX_MESSAGE_MARKS = 1500;
 
 export interface MessageMarks {
   readonly marks: readonly MessageMark[];
   readonly counts: MessageCounts;
 }
 
-interface Chosen {
-  readonly flight: Flight;
-  readonly look: Looks;
+interface VisibleMessage {
+  readonly flight: InFlightMessage;
+  readonly look: MessageAppearance;
   readonly story: boolean;
   readonly picked: boolean;
   /** The route used when the message is a dot or a tick, cached until a node moves. */
-  bare: Route | null;
+  bare: MessageRoute | null;
 }
 
-interface Choice {
-  readonly chosen: readonly Chosen[];
+interface VisibleMessages {
+  readonly chosen: readonly VisibleMessage[];
   readonly counts: MessageCounts;
   /** True if routine messages are shown in full too. */
   readonly all: boolean;
 }
 
-interface LastChoice {
+interface CachedVisibleMessages {
   readonly key: string;
   readonly run: RunView;
-  readonly paths: FlightPaths;
-  readonly choice: Choice;
+  readonly paths: MessagePathCache;
+  readonly choice: VisibleMessages;
 }
 
-interface Settled {
-  readonly plan: Positions;
-  readonly places: ReadonlyMap<NodeId, LabelPlace>;
-  readonly routes: Routes;
+interface CachedRoutes {
+  readonly plan: NodeLayout;
+  readonly places: ReadonlyMap<NodeId, LabelPlacement>;
+  readonly routes: MessageRouteFinder;
 }
 
 /** Results from the previous frame's message layout. */
-export interface MessageMemory {
+export interface MessageMarkCache {
   /** Valid until the next event, because no message is sent, ended or held between events. */
-  choice: LastChoice | null;
-  settled: Settled | null;
-  burst: LastBurst | null;
+  choice: CachedVisibleMessages | null;
+  settled: CachedRoutes | null;
+  burst: CachedBurstLayout | null;
 }
 
 /** Returns the messages to draw. The result is cached until the next event. */
-function chosenOf(
+function getVisibleMessages(
   run: RunView,
-  view: SceneView,
-  paths: FlightPaths,
-  memory: MessageMemory,
-): Choice {
+  view: SceneViewOptions,
+  paths: MessagePathCache,
+  cache: MessageMarkCache,
+): VisibleMessages {
   const { pickedMessage, messages } = view;
   // While messages are held, the user picks the next one to deliver and so must see all of them.
   const all = messages === 'all' || run.world.holding.includes('messages');
   const key = `${run.revision} ${run.playhead.event} ${pickedMessage} ${all}`;
-  const last = memory.choice;
+  const last = cache.choice;
   if (last?.key === key && last.run === run && last.paths === paths) return last.choice;
-  const choice = choose(run, pickedMessage, all);
-  memory.choice = { key, run, paths, choice };
+  const choice = selectVisibleMessages(run, pickedMessage, all);
+  cache.choice = { key, run, paths, choice };
   return choice;
 }
 
-function choose(run: RunView, pickedMessage: number | null, all: boolean): Choice {
-  const chosen: Chosen[] = [];
+function selectVisibleMessages(run: RunView, pickedMessage: number | null, all: boolean): VisibleMessages {
+  const chosen: VisibleMessage[] = [];
   let shown = 0;
   let quiet = 0;
   for (const flight of run.flights()) {
     if (flight.from === flight.to) continue;
-    const look = looksOfFlight(run, flight);
+    const look = getInFlightAppearance(run, flight);
     const picked = flight.sent === pickedMessage;
-    const isStory = all || picked || story(run, flight);
-    if (isStory) shown++;
+    const isSignificant = all || picked || isNotableMessage(run, flight);
+    if (isSignificant) shown++;
     else quiet++;
-    if (isStory || ticks(look)) {
-      chosen.push({ flight, look, story: isStory, picked, bare: null });
+    if (isSignificant || isDrawnAsTick(look)) {
+      chosen.push({ flight, look, story: isSignificant, picked, bare: null });
     }
   }
   const counts = { shown, quiet, ticks: chosen.length - shown };
-  if (chosen.length > MARKS_MAX) chosen.length = MARKS_MAX;
+  if (chosen.length > MAX_MESSAGE_MARKS) chosen.length = MAX_MESSAGE_MARKS;
   return { chosen, counts, all };
 }
 
-function isWaiting({ waiting, held, arrivesUs }: Flight, us: Micros): boolean {
+function isWaiting({ waiting, held, arrivesUs }: InFlightMessage, us: Micros): boolean {
   return waiting || (held && arrivesUs <= us);
 }
 
 /** The form, text and route of one message mark. */
-interface Drawn {
-  readonly form: MessageForm;
-  readonly route: Route;
+interface MessagePlacement {
+  readonly form: MessageDisplayForm;
+  readonly route: MessageRoute;
   readonly text: string;
   /** Distance along the path at which the message waits, in px. Null while it is moving. */
   readonly along: number | null;
 }
 
 /** Builds message marks from the state that all marks in a scene share. */
-class Scribe {
+class MessageMarkBuilder {
   private readonly us: Micros;
-  private readonly changes: readonly LinkChange[];
+  private readonly changes: readonly CutLinksChange[];
   private readonly dot: number;
   /** Send indexes of waiting messages, by directed link. */
   private readonly queued = new Map<string, Set<number>>();
 
   constructor(
     private readonly run: RunView,
-    private readonly view: SceneView,
-    private readonly paths: FlightPaths,
-    private readonly routes: Routes,
-    private readonly burst: Burst,
-    private readonly queues: Queues,
+    private readonly view: SceneViewOptions,
+    private readonly paths: MessagePathCache,
+    private readonly routes: MessageRouteFinder,
+    private readonly burst: MessageBurstLayout,
+    private readonly queues: MessageQueueLayout,
   ) {
     this.us = run.playhead.us;
-    this.dot = dotSize(paths.plan.detail);
-    this.changes = linkChanges(run, run.playhead.event);
+    this.dot = getMessageDotSize(paths.plan.detail);
+    this.changes = getCutLinksChanges(run, run.playhead.event);
     for (const [sent, { route }] of queues.places) {
       const { from, to } = route.path;
-      const there = this.queued.get(`${from}>${to}`);
-      if (there === undefined) this.queued.set(`${from}>${to}`, new Set([sent]));
-      else there.add(sent);
+      const queuedSends = this.queued.get(`${from}>${to}`);
+      if (queuedSends === undefined) this.queued.set(`${from}>${to}`, new Set([sent]));
+      else queuedSends.add(sent);
     }
   }
 
   /** Places a selected routine message, which is not part of any burst. */
-  private lone({ flight, look }: Chosen, detail: Exclude<Detail, 'dots'>): Drawn | null {
-    const text = textOf(look, detail, this.view);
-    const { w, h } = sizeOf(look.face.shape, text, detail);
-    const [route] = this.routes.of(this.paths.of(flight.from, flight.to), w, h);
+  private placeStandalonePill({ flight, look }: VisibleMessage, detail: Exclude<DetailLevel, 'dots'>): MessagePlacement | null {
+    const text = formatPillText(look, detail, this.view);
+    const { w, h } = measurePill(look.face.shape, text, detail);
+    const [route] = this.routes.getRoutes(this.paths.get(flight.from, flight.to), w, h);
     return route === undefined ? null : { form: 'pill', route, text, along: null };
   }
 
-  private drawn(one: Chosen): Drawn {
-    const { flight, look } = one;
+  private getPlacement(visible: VisibleMessage): MessagePlacement {
+    const { flight, look } = visible;
     const place = this.queues.places.get(flight.sent);
     if (place !== undefined) {
       const form = this.queues.detail === 'dots' ? 'dot' : 'pill';
       return { form, route: place.route, text: place.text, along: place.along };
     }
-    if (!one.story) return { form: 'tick', route: this.bare(one), text: '', along: null };
+    if (!visible.story) return { form: 'tick', route: this.getDotRoute(visible), text: '', along: null };
     const { detail, runs } = this.burst;
     const planned = runs.get(flight.sent);
     if (detail !== 'dots' && planned !== undefined) {
-      const text = textOf(look, planned.detail, this.view);
-      return { form: 'pill', route: routeAt(planned, this.us), text, along: null };
+      const text = formatPillText(look, planned.detail, this.view);
+      return { form: 'pill', route: interpolateRoute(planned, this.us), text, along: null };
     }
-    const lone = one.picked && detail !== 'dots' ? this.lone(one, detail) : null;
+    const lone = visible.picked && detail !== 'dots' ? this.placeStandalonePill(visible, detail) : null;
     if (lone !== null) return lone;
-    return { form: 'dot', route: this.bare(one), text: '', along: null };
+    return { form: 'dot', route: this.getDotRoute(visible), text: '', along: null };
   }
 
-  private bare(one: Chosen): Route {
-    const path = (): FlightPath => this.paths.of(one.flight.from, one.flight.to);
-    one.bare ??= bareRoute(path(), one.story ? this.dot : TICK.w);
-    return one.bare;
+  private getDotRoute(visible: VisibleMessage): MessageRoute {
+    const path = (): MessagePath => this.paths.get(visible.flight.from, visible.flight.to);
+    visible.bare ??= createDotRoute(path(), visible.story ? this.dot : MESSAGE_TICK_SIZE.w);
+    return visible.bare;
   }
 
   /**
    * Fast path for a dot or tick when no message is waiting and no link was ever cut. This covers
    * most marks, and all of them in a message storm.
    */
-  private plain(one: Chosen): MessageMark {
-    const { flight, look } = one;
-    const route = this.bare(one);
+  private buildSimpleMark(visible: VisibleMessage): MessageMark {
+    const { flight, look } = visible;
+    const route = this.getDotRoute(visible);
     const { path } = route;
     const { sentUs, arrivesUs } = flight;
     const share = arrivesUs > sentUs ? (this.us - sentUs) / (arrivesUs - sentUs) : 1;
-    const way = route.first + Math.max(0, Math.min(1, share)) * (route.last - route.first);
-    const { x, y } = middleAt(route, way);
+    const offset = route.first + Math.max(0, Math.min(1, share)) * (route.last - route.first);
+    const { x, y } = getMessageCenter(route, offset);
     return {
       name: flight.name,
       sent: flight.sent,
       from: flight.from,
       to: flight.to,
-      form: one.story ? 'dot' : 'tick',
+      form: visible.story ? 'dot' : 'tick',
       shape: look.face.shape,
-      colour: look.face.colour,
+      colour: look.face.color,
       text: '',
       x,
       y,
       w: route.w,
-      h: one.story ? route.h : TICK.h,
+      h: visible.story ? route.h : MESSAGE_TICK_SIZE.h,
       angle: path.angle,
       lineX: x,
       lineY: y,
@@ -213,44 +213,44 @@ class Scribe {
       word: this.getLegendWord(look),
       held: false,
       heldBack: flight.held && arrivesUs <= this.us,
-      picked: one.picked,
+      picked: visible.picked,
     };
   }
 
-  private getLegendWord({ type, face }: Chosen['look']): string {
+  private getLegendWord({ type, face }: VisibleMessage['look']): string {
     return this.view.plainLabels === true ? face.word : type;
   }
 
-  private isWritten({ flight: { sent } }: Chosen, form: MessageForm): boolean {
+  private hasFullLabel({ flight: { sent } }: VisibleMessage, form: MessageDisplayForm): boolean {
     const { queues, burst } = this;
     const { detail } = queues.places.has(sent) ? queues : (burst.runs.get(sent) ?? burst);
     return form === 'pill' && detail === 'words';
   }
 
-  mark(one: Chosen): MessageMark {
-    const { flight, look } = one;
-    const isBare = !one.story || this.burst.detail === 'dots';
+  buildMark(visible: VisibleMessage): MessageMark {
+    const { flight, look } = visible;
+    const isBare = !visible.story || this.burst.detail === 'dots';
     if (isBare && this.changes.length === 0 && this.queues.places.size === 0)
-      return this.plain(one);
-    const { form, text, along, ...planned } = this.drawn(one);
-    const path = this.paths.of(flight.from, flight.to);
+      return this.buildSimpleMark(visible);
+    const { form, text, along, ...planned } = this.getPlacement(visible);
+    const path = this.paths.get(flight.from, flight.to);
     const joins = along === null && this.queued.size > 0;
     const queued = joins ? this.queued.get(`${flight.from}>${flight.to}`) : undefined;
-    const whole = relaid(planned.route, path);
+    const fullRoute = moveRouteToPath(planned.route, path);
     const route =
-      queued === undefined ? whole : { ...whole, last: behindQueue(this.queues, queued, whole) };
+      queued === undefined ? fullRoute : { ...fullRoute, last: getStopBehindQueue(this.queues, queued, fullRoute) };
     const progress =
       along === null
-        ? progressAt({ ...flight, tearAt: path.tearAt }, this.us, this.changes)
+        ? computeMessageProgress({ ...flight, tearAt: path.tearAt }, this.us, this.changes)
         : { share: 1, held: true };
-    const torn = along === null && !this.run.world.linked(flight.from, flight.to);
-    const way =
+    const isCut = along === null && !this.run.world.linked(flight.from, flight.to);
+    const offset =
       along === null
-        ? alongAt(route, progress.share, torn)
-        : along + whole.last - planned.route.last;
-    const { x, y } = middleAt(route, way);
-    const h = form === 'tick' ? TICK.h : route.h;
-    const edge = form === 'pill' ? edgeAhead(path, route.w, h, route.shift) : 0;
+        ? getDistanceAlongRoute(route, progress.share, isCut)
+        : along + fullRoute.last - planned.route.last;
+    const { x, y } = getMessageCenter(route, offset);
+    const h = form === 'tick' ? MESSAGE_TICK_SIZE.h : route.h;
+    const edge = form === 'pill' ? getDistanceToLeadingEdge(path, route.w, h, route.shift) : 0;
     return {
       name: flight.name,
       sent: flight.sent,
@@ -258,7 +258,7 @@ class Scribe {
       to: flight.to,
       form,
       shape: look.face.shape,
-      colour: look.face.colour,
+      colour: look.face.color,
       text,
       x,
       y,
@@ -269,12 +269,12 @@ class Scribe {
       lineY: y - path.outY * route.shift + path.uy * edge,
       leaves: path.start,
       meets: path.end,
-      aim: torn && progress.share <= path.tearAt ? pathAt(path, path.tearAt) : path.end,
+      aim: isCut && progress.share <= path.tearAt ? getPointOnPath(path, path.tearAt) : path.end,
       copy: flight.name.endsWith('b'),
-      word: this.isWritten(one, form) ? '' : this.getLegendWord(look),
+      word: this.hasFullLabel(visible, form) ? '' : this.getLegendWord(look),
       held: progress.held,
       heldBack: flight.held && flight.arrivesUs <= this.us,
-      picked: one.picked,
+      picked: visible.picked,
     };
   }
 }
@@ -283,19 +283,19 @@ class Scribe {
  * Returns the route finder for the layout's final positions, so that routes are not recomputed in
  * every frame of a layout transition. The finder is reused until positions or labels change.
  */
-function routesOf(
-  plan: Positions,
-  places: ReadonlyMap<NodeId, LabelPlace>,
-  memory: MessageMemory,
-): Routes {
-  const last = memory.settled;
+function getRouteFinder(
+  plan: NodeLayout,
+  places: ReadonlyMap<NodeId, LabelPlacement>,
+  cache: MessageMarkCache,
+): MessageRouteFinder {
+  const last = cache.settled;
   if (last?.plan === plan && last.places === places) return last.routes;
   const labels = [...places].map(([id, { dx, dy, w, h }]): Box => {
     const { x, y } = plan.positions.get(id) ?? plan.centre;
     return { x: x + dx, y: y + dy, w, h };
   });
-  const routes = new Routes(new FlightPaths(plan, plan.positions), labels);
-  memory.settled = { plan, places, routes };
+  const routes = new MessageRouteFinder(new MessagePathCache(plan, plan.positions), labels);
+  cache.settled = { plan, places, routes };
   return routes;
 }
 
@@ -303,23 +303,23 @@ function routesOf(
  * Builds marks for all messages in flight at the playhead, in send order. `maxDetail` caps the
  * detail level, and `places` gives the node labels to avoid.
  */
-export function messageMarks(
+export function buildMessageMarks(
   run: RunView,
-  view: SceneView,
-  most: Detail,
-  paths: FlightPaths,
-  places: ReadonlyMap<NodeId, LabelPlace>,
-  memory: MessageMemory,
+  view: SceneViewOptions,
+  maxDetail: DetailLevel,
+  paths: MessagePathCache,
+  places: ReadonlyMap<NodeId, LabelPlacement>,
+  cache: MessageMarkCache,
 ): MessageMarks {
-  const { chosen, counts, all } = chosenOf(run, view, paths, memory);
+  const { chosen, counts, all } = getVisibleMessages(run, view, paths, cache);
   const { us } = run.playhead;
-  const routes = routesOf(paths.plan, places, memory);
-  const waiting: Waiting[] = chosen.filter((one) => one.story && isWaiting(one.flight, us));
-  const queues = queuesOf(waiting, most, routes, view);
+  const routes = getRouteFinder(paths.plan, places, cache);
+  const waiting: WaitingMessage[] = chosen.filter((visible) => visible.story && isWaiting(visible.flight, us));
+  const queues = layoutMessageQueues(waiting, maxDetail, routes, view);
   const flying = counts.shown > waiting.length;
   // Moving messages get no more detail than the queued ones that they will join, which keeps the
   // scene consistent.
-  const burst = burstOf(run, view, flying ? queues.detail : 'dots', all, routes, queues, memory);
-  const scribe = new Scribe(run, view, paths, routes, burst, queues);
-  return { marks: chosen.map((one) => scribe.mark(one)), counts };
+  const burst = layoutMessageBurst(run, view, flying ? queues.detail : 'dots', all, routes, queues, cache);
+  const builder = new MessageMarkBuilder(run, view, paths, routes, burst, queues);
+  return { marks: chosen.map((visible) => builder.buildMark(visible)), counts };
 }

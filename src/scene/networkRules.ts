@@ -2,19 +2,19 @@
  * Reads the network settings that commands have changed up to the playhead. Cut links are tracked
  * by the world instead.
  */
-import type { Blocked, NodeId } from '../engine/protocol';
-import { chronicleOf } from '../narration/chronicle';
+import type { BlockedMessages, NodeId } from '../engine/protocol';
+import { getRunHistory } from '../narration/chronicle';
 import type { NetworkRules } from '../narration/networkRules';
 import type { LinkRules } from '../scenario/types';
 import type { RunView } from '../session/types';
 
 /** Returns the same object until a command changes the rules. */
-export function networkRulesNow(run: RunView): NetworkRules {
-  return chronicleOf(run).rules.after(run.playhead.event);
+export function getCurrentNetworkRules(run: RunView): NetworkRules {
+  return getRunHistory(run).rules.after(run.playhead.event);
 }
 
 /** True if a command has changed the link's settings in either direction since the run began. */
-export function isAltered({ everywhere, links }: NetworkRules, a: NodeId, b: NodeId): boolean {
+export function hasModifiedLinkRules({ everywhere, links }: NetworkRules, a: NodeId, b: NodeId): boolean {
   return Object.keys(everywhere).length > 0 || links.has(`${a}>${b}`) || links.has(`${b}>${a}`);
 }
 
@@ -22,9 +22,9 @@ export function isAltered({ everywhere, links }: NetworkRules, a: NodeId, b: Nod
  * Returns the settings of one direction of a link at the playhead: the scenario's values,
  * overridden by later commands.
  */
-export function rulesNow(run: RunView, from: NodeId, to: NodeId): LinkRules {
+export function getEffectiveLinkRules(run: RunView, from: NodeId, to: NodeId): LinkRules {
   const { links, ...all } = run.scenario.network ?? {};
-  const { everywhere, links: set } = networkRulesNow(run);
+  const { everywhere, links: set } = getCurrentNetworkRules(run);
   const { delayMs, loss, duplicate, fifo } = {
     delayMs: [5, 15] as const,
     loss: 0,
@@ -39,19 +39,19 @@ export function rulesNow(run: RunView, from: NodeId, to: NodeId): LinkRules {
 }
 
 /** True if a message block applies to traffic from `a` to `b`. */
-export function stops({ from, to }: Blocked, a: NodeId, b: NodeId): boolean {
+export function doesBlockApplyToLink({ from, to }: BlockedMessages, a: NodeId, b: NodeId): boolean {
   return (from === null || from.includes(a)) && (to === null || to.includes(b));
 }
 
 /** Returns the message types that are blocked from one node to another. */
-export function blockedTypes(
+export function getBlockedMessageTypes(
   { blocked }: NetworkRules,
   from: NodeId,
   to: NodeId,
 ): readonly string[] {
   const found = new Set<string>();
   for (const block of blocked) {
-    if (stops(block, from, to)) for (const type of block.types) found.add(type);
+    if (doesBlockApplyToLink(block, from, to)) for (const type of block.types) found.add(type);
   }
   return [...found];
 }

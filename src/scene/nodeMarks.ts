@@ -3,47 +3,47 @@
  * only the state at the playhead, never later events.
  */
 import type {
-  Face,
-  Held,
+  Presentation,
+  BlockingLease,
   NodeId,
   VoterGroups,
   NodeView,
-  Ornament,
+  Decoration,
   TimerView,
   Micros,
   WorldView,
 } from '../engine/protocol';
-import { chronicleOf } from '../narration/chronicle';
-import { heldNow } from '../narration/obstacle';
-import { canBothLead } from '../narration/rivals';
-import { hasLed } from '../narration/state';
+import { getRunHistory } from '../narration/chronicle';
+import { findBlockingLease } from '../narration/obstacle';
+import { isSplitBrain } from '../narration/rivals';
+import { hasBeenLeader } from '../narration/state';
 import type { RunView } from '../session/types';
-import type { LabelForm } from './labelDetail';
-import type { LabelPlace } from './labels';
-import { chipsOf, plateOf } from './ornaments';
-import { ornamentOf, ringOf } from './rings';
-import type { Positions } from './positions';
+import type { NodeLabelFormat } from './labelDetail';
+import type { LabelPlacement } from './labels';
+import { buildLabelChips, buildNodeNumberPlate } from './ornaments';
+import { findDecoration, buildNodeRing } from './rings';
+import type { NodeLayout } from './positions';
 import type {
-  CellsMark,
-  FlagMark,
-  LabelMark,
+  LogCellsMark,
+  BelievedLeaderFlag,
+  NodeLabelMark,
   NodeGlyph,
   NodeMark,
   Point,
-  SceneView,
+  SceneViewOptions,
 } from './types';
 
 /** Number of most recent log entries shown beside a node. */
-const CELLS_MAX = 4;
+const MAX_LOG_CELLS = 4;
 /** Duration of the leader's heartbeat pulse, as a fraction of the heartbeat period. */
-const PULSE_SHARE = 0.45;
+const PULSE_DURATION_RATIO = 0.45;
 
 /** Values that are computed once per scene and shared by all node marks. */
-export interface Instant {
+export interface NodeMarkContext {
   readonly run: RunView;
   readonly world: WorldView;
   readonly us: Micros;
-  readonly face: Face;
+  readonly face: Presentation;
   readonly seated: ReadonlySet<NodeId>;
   /**
    * For each node, the leader that a majority of the live candidates in its partition believe in.
@@ -57,7 +57,7 @@ export interface Instant {
   /** The countdown timer shown for each live node. */
   readonly countdowns: ReadonlyMap<NodeId, TimerView>;
   /** The wait that must expire before a new leader can take over, or null. */
-  readonly held: Held | null;
+  readonly held: BlockingLease | null;
   /** True while there is no established leader. */
   readonly racing: boolean;
   /** The node that times out next while there is no established leader, otherwise null. */
@@ -68,7 +68,7 @@ export interface Instant {
  * Returns the timer to show as a node's countdown arc. Failure detection timeouts take priority,
  * then the earliest timer.
  */
-function countdownOf(node: NodeView, face: Face): TimerView | null {
+function findCountdownTimer(node: NodeView, face: Presentation): TimerView | null {
   if (face.roles[node.role]?.passive) return null;
   let best: TimerView | null = null;
   let bestDetects = false;
@@ -92,7 +92,7 @@ function countdownOf(node: NodeView, face: Face): TimerView | null {
  * Finds, within each partition group, the leader that more than half of the live candidates believe
  * in.
  */
-function commonBeliefs({ groups, node }: WorldView): Instant['common'] {
+function getMajorityBeliefs({ groups, node }: WorldView): NodeMarkContext['common'] {
   const common = new Map<NodeId, NodeId | null>();
   for (const group of groups) {
     const live = group.map(node).filter(({ up, candidate }) => up && candidate);
@@ -105,16 +105,16 @@ function commonBeliefs({ groups, node }: WorldView): Instant['common'] {
   return common;
 }
 
-export function instantOf(run: RunView, nodes: readonly NodeView[]): Instant {
-  const { face } = run.algorithm;
+export function createNodeMarkContext(run: RunView, nodes: readonly NodeView[]): NodeMarkContext {
+  const { presentation } = run.algorithm;
   const world = run.world;
-  const periods = face.periods(run.params);
+  const periods = presentation.periods(run.params);
   const countdowns = new Map<NodeId, TimerView>();
   const longestUs = new Map<string, Micros>();
   let first: NodeView | null = null;
   for (const node of nodes) {
     if (!node.up) continue;
-    const timer = countdownOf(node, face);
+    const timer = findCountdownTimer(node, presentation);
     if (timer === null) continue;
     countdowns.set(node.id, timer);
     const spanUs = timer.dueUs - timer.setUs;
@@ -122,62 +122,62 @@ export function instantOf(run: RunView, nodes: readonly NodeView[]): Instant {
     const best = first === null ? undefined : countdowns.get(first.id);
     if (!node.paused && (best === undefined || timer.dueUs < best.dueUs)) first = node;
   }
-  const racing = world.seats.length === 0;
+  const racing = world.leaderships.length === 0;
   return {
     run,
     world,
     us: run.playhead.us,
-    face,
-    seated: new Set(world.seats.map((seat) => seat.node)),
-    common: commonBeliefs(world),
+    face: presentation,
+    seated: new Set(world.leaderships.map((seat) => seat.node)),
+    common: getMajorityBeliefs(world),
     detectionUs: periods.detectionUs,
     routineUs: periods.routineUs,
     longestUs,
     countdowns,
-    held: heldNow(run),
+    held: findBlockingLease(run),
     racing,
     first: racing && first !== null ? first.id : null,
   };
 }
 
 /** True if a node is down and its disk has been erased. */
-export function isWiped(run: RunView, { id, up }: NodeView): boolean {
-  return !up && chronicleOf(run).node(id).wiped.after(run.playhead.event);
+export function isDiskWiped(run: RunView, { id, up }: NodeView): boolean {
+  return !up && getRunHistory(run).node(id).wiped.after(run.playhead.event);
 }
 
 /**
  * Returns 1 just after the leader sends heartbeats, fading to 0. The send time is inferred from
  * when the next heartbeat timer was set.
  */
-export function pulseOf(at: Instant, node: NodeView): number {
-  if (!node.up || node.paused || !at.seated.has(node.id)) return 0;
+export function getHeartbeatPulse(context: NodeMarkContext, node: NodeView): number {
+  if (!node.up || node.paused || !context.seated.has(node.id)) return 0;
   let age = Infinity;
   for (const timer of node.timers) {
-    if (at.face.waits[timer.name]?.heartbeat === true) age = Math.min(age, at.us - timer.setUs);
+    if (context.face.waits[timer.name]?.heartbeat === true) age = Math.min(age, context.us - timer.setUs);
   }
-  const whole = at.routineUs * PULSE_SHARE;
-  return whole > 0 && age < whole ? 1 - age / whole : 0;
+  const durationUs = context.routineUs * PULSE_DURATION_RATIO;
+  return durationUs > 0 && age < durationUs ? 1 - age / durationUs : 0;
 }
 
-export function glyphOf(at: Instant, node: NodeView): NodeGlyph {
-  return node.up ? (at.face.roles[node.role]?.glyph ?? 'plain') : 'crashed';
+export function getNodeGlyph(context: NodeMarkContext, node: NodeView): NodeGlyph {
+  return node.up ? (context.face.roles[node.role]?.glyph ?? 'plain') : 'crashed';
 }
 
 /**
  * Returns the flag that shows which leader a node follows. A node that believes in itself has a
  * crown instead.
  */
-export function flagOf(at: Instant, node: NodeView): FlagMark | null {
+export function buildLeaderFlag(context: NodeMarkContext, node: NodeView): BelievedLeaderFlag | null {
   if (!node.up || !node.candidate || node.belief.leader === node.id) return null;
   const leader = node.belief.leader;
-  const common = at.common.get(node.id);
+  const common = context.common.get(node.id);
   return { leader, differs: common !== undefined && common !== null && leader !== common };
 }
 
-export function cellsOf(node: NodeView, ornaments: readonly Ornament[]): CellsMark | null {
-  const log = ornamentOf(ornaments, 'log');
+export function buildLogCells(node: NodeView, decorations: readonly Decoration[]): LogCellsMark | null {
+  const log = findDecoration(decorations, 'log');
   if (log === undefined || log.cells.length === 0 || !node.up) return null;
-  const skipped = Math.max(0, log.cells.length - CELLS_MAX);
+  const skipped = Math.max(0, log.cells.length - MAX_LOG_CELLS);
   return {
     terms: log.cells.slice(skipped),
     committed: Math.max(0, log.committed - Math.max(0, log.first - 1) - skipped),
@@ -186,34 +186,34 @@ export function cellsOf(node: NodeView, ornaments: readonly Ornament[]): CellsMa
 }
 
 /** Returns whether a live node's clock runs fast or slow, or null if it is accurate. */
-export function clockOf({ up, clock }: NodeView): NodeMark['clock'] {
+export function getClockDrift({ up, clock }: NodeView): NodeMark['clock'] {
   if (!up || clock.ppm === 0) return null;
   return clock.ppm > 0 ? 'fast' : 'slow';
 }
 
 /** True if one of the node's timers is overdue because timers are being held. */
-export function holdsTimer({ world, us }: Instant, node: NodeView): boolean {
+export function hasHeldTimer({ world, us }: NodeMarkContext, node: NodeView): boolean {
   if (!node.up || node.paused || !world.holding.includes('timers')) return false;
   return node.timers.some((timer) => timer.dueUs < us);
 }
 
 /** Smallest node radius, in px, at which names on the vote ring are readable. */
-const NAMED_RING_MIN = 25;
+const MIN_RADIUS_FOR_VOTER_NAMES = 25;
 
-const NOTHING: readonly Ornament[] = [];
+const NO_DECORATIONS: readonly Decoration[] = [];
 
 /** Returns the decorations that the algorithm gives a node. A crashed node has none. */
-export function wornBy(at: Instant, node: NodeView): readonly Ornament[] {
-  return node.up ? at.face.ornaments(node.state, at.world, node.id) : NOTHING;
+export function getNodeDecorations(context: NodeMarkContext, node: NodeView): readonly Decoration[] {
+  return node.up ? context.face.decorations(node.state, context.world, node.id) : NO_DECORATIONS;
 }
 
 /**
  * Counts supporters against the majority needed. With several voter groups, reports the group that
  * is furthest from a majority.
  */
-function shareOf(some: readonly NodeId[], groups: VoterGroups) {
+function getQuorumProgress(supporters: readonly NodeId[], groups: VoterGroups) {
   const shares = groups.map((group) => ({
-    have: group.filter((id) => some.includes(id)).length,
+    have: group.filter((id) => supporters.includes(id)).length,
     need: (group.length >> 1) + 1,
   }));
   return shares.reduce((least, one) =>
@@ -226,15 +226,15 @@ function shareOf(some: readonly NodeId[], groups: VoterGroups) {
  * leadership rule requires. Shown if support is too low (a paused leader stays established while
  * the others elect a new one) or if some nodes are unreachable. Empty otherwise.
  */
-function agreed({ run, world, seated }: Instant, { id, belief }: NodeView): string {
-  const { mandate } = run.algorithm;
-  if (belief.leader !== id || mandate === 'granted') return '';
+function formatSupportTally({ run, world, seated }: NodeMarkContext, { id, belief }: NodeView): string {
+  const { leadershipRule } = run.algorithm;
+  if (belief.leader !== id || leadershipRule === 'granted') return '';
   const up = world.candidates.map((one) => world.node(one)).filter((one) => one.up);
-  const near = up.filter((one) => world.linked(id, one.id) && world.linked(one.id, id));
-  if (mandate !== 'majority' && seated.has(id) && near.length === up.length) return '';
-  const believers = near.filter((one) => one.belief.leader === id).map((one) => one.id);
-  if (mandate !== 'majority') return `${believers.length}/${near.length}`;
-  const { have, need } = shareOf(
+  const reachable = up.filter((one) => world.linked(id, one.id) && world.linked(one.id, id));
+  if (leadershipRule !== 'majority' && seated.has(id) && reachable.length === up.length) return '';
+  const believers = reachable.filter((one) => one.belief.leader === id).map((one) => one.id);
+  if (leadershipRule !== 'majority') return `${believers.length}/${reachable.length}`;
+  const { have, need } = getQuorumProgress(
     believers,
     run.algorithm.voters?.(world, id) ?? [world.candidates],
   );
@@ -245,40 +245,40 @@ function agreed({ run, world, seated }: Instant, { id, belief }: NodeView): stri
  * True if the node has just won and the others have not heard yet: enough of them are reachable and
  * none knows of a newer attempt. This distinguishes it from a stale leader.
  */
-function isElected({ run, world, us, seated }: Instant, { id, belief }: NodeView): boolean {
-  const { mandate } = run.algorithm;
-  if (belief.leader !== id || seated.has(id) || mandate === 'granted') return false;
-  if (mandate === 'majority' && hasLed(run, id, belief.attempt, us)) return false;
-  const near = world.candidates
+function isNewlyElected({ run, world, us, seated }: NodeMarkContext, { id, belief }: NodeView): boolean {
+  const { leadershipRule } = run.algorithm;
+  if (belief.leader !== id || seated.has(id) || leadershipRule === 'granted') return false;
+  if (leadershipRule === 'majority' && hasBeenLeader(run, id, belief.attempt, us)) return false;
+  const reachable = world.candidates
     .filter((one) => one !== id && world.linked(id, one) && world.linked(one, id))
     .map((one) => world.node(one))
     .filter((one) => one.up);
   const groups = run.algorithm.voters?.(world, id) ?? [world.candidates];
-  const { have, need } = shareOf([id, ...near.map((one) => one.id)], groups);
-  const isNewest = near.every(
+  const { have, need } = getQuorumProgress([id, ...reachable.map((one) => one.id)], groups);
+  const isNewest = reachable.every(
     (one) => one.belief.leader === id || (one.belief.attempt ?? -1) < (belief.attempt ?? 0),
   );
-  return (mandate !== 'majority' || have >= need) && isNewest;
+  return (leadershipRule !== 'majority' || have >= need) && isNewest;
 }
 
 /** True if the node is one of several simultaneous leaders that can each make decisions. */
-function isSplit({ run, world, seated }: Instant, { id, up }: NodeView): boolean {
-  return up && seated.has(id) && canBothLead(run, world.seats);
+function isInSplitBrain({ run, world, seated }: NodeMarkContext, { id, up }: NodeView): boolean {
+  return up && seated.has(id) && isSplitBrain(run, world.leaderships);
 }
 
-function isSuperseded({ run, world, seated }: Instant, { id, belief }: NodeView): boolean {
-  if (run.algorithm.mandate !== 'majority' || !seated.has(id)) return false;
-  return world.seats.some(({ attempt }) => attempt > (belief.attempt ?? 0));
+function isSuperseded({ run, world, seated }: NodeMarkContext, { id, belief }: NodeView): boolean {
+  if (run.algorithm.leadershipRule !== 'majority' || !seated.has(id)) return false;
+  return world.leaderships.some(({ attempt }) => attempt > (belief.attempt ?? 0));
 }
 
-function badgeOf(at: Instant, node: NodeView, view: SceneView): string {
+function formatBadge(context: NodeMarkContext, node: NodeView, view: SceneViewOptions): string {
   if (!node.up) return '';
-  const badge = (at.face.kinds?.[node.kind]?.badge ?? at.face.badge)(node.state);
+  const badge = (context.face.kinds?.[node.kind]?.badge ?? context.face.badge)(node.state);
   return badge === null ? '' : `${view.words(badge.word)} ${badge.value}`;
 }
 
 /** True for label formats with space for the badge, flag and chips. */
-function hasRows(form: LabelForm): boolean {
+function isMultiline(form: NodeLabelFormat): boolean {
   return form === 'rows' || form === 'short';
 }
 
@@ -286,23 +286,23 @@ function hasRows(form: LabelForm): boolean {
  * True if the node has voted for a candidate. Such a node has no leader yet, but is not shown with
  * a "?" flag.
  */
-function backs(ornaments: readonly Ornament[]): boolean {
-  return ornamentOf(ornaments, 'backs') !== undefined;
+function hasVoted(decorations: readonly Decoration[]): boolean {
+  return findDecoration(decorations, 'backs') !== undefined;
 }
 
 /** Builds a node's label with as much content as its format allows. */
-function labelMark(
-  at: Instant,
+function buildLabelMark(
+  context: NodeMarkContext,
   node: NodeView,
   point: Point,
-  place: LabelPlace,
+  place: LabelPlacement,
   words: { readonly badge: string; readonly tally: string },
-  ornaments: readonly Ornament[],
-  view: SceneView,
-): LabelMark {
+  decorations: readonly Decoration[],
+  view: SceneViewOptions,
+): NodeLabelMark {
   const { form } = place;
   const nameOnly = form === 'name' || form === 'small';
-  const rows = hasRows(form);
+  const rows = isMultiline(form);
   // A one-line label has space for the vote tally or the term, but not both.
   const badge = nameOnly || (form === 'line' && words.tally !== '') ? '' : words.badge;
   return {
@@ -312,68 +312,68 @@ function labelMark(
     align: place.align,
     badge,
     flag:
-      !rows || words.tally !== '' || (node.belief.leader === null && backs(ornaments))
+      !rows || words.tally !== '' || (node.belief.leader === null && hasVoted(decorations))
         ? null
-        : flagOf(at, node),
+        : buildLeaderFlag(context, node),
     tally: nameOnly ? '' : words.tally,
-    cells: form === 'rows' ? cellsOf(node, ornaments) : null,
-    chips: rows ? chipsOf(ornaments, view.words) : [],
+    cells: form === 'rows' ? buildLogCells(node, decorations) : null,
+    chips: rows ? buildLabelChips(decorations, view.words) : [],
   };
 }
 
-export function nodeMark(
-  at: Instant,
+export function buildNodeMark(
+  context: NodeMarkContext,
   node: NodeView,
-  ornaments: readonly Ornament[],
+  decorations: readonly Decoration[],
   point: Point,
-  plan: Positions,
-  place: LabelPlace | undefined,
-  view: SceneView,
+  plan: NodeLayout,
+  place: LabelPlacement | undefined,
+  view: SceneViewOptions,
 ): NodeMark {
-  const badge = badgeOf(at, node, view);
-  const named = plan.detail === 'words' && plan.nodeRadius >= NAMED_RING_MIN;
-  const ring = ringOf(at, node, ornaments, named);
-  const elected = node.up && isElected(at, node);
-  const isAlone = !node.up || elected;
+  const badge = formatBadge(context, node, view);
+  const named = plan.detail === 'words' && plan.nodeRadius >= MIN_RADIUS_FOR_VOTER_NAMES;
+  const ring = buildNodeRing(context, node, decorations, named);
+  const elected = node.up && isNewlyElected(context, node);
+  const omitsTally = !node.up || elected;
   const tally =
-    ring?.kind === 'voters' ? `${ring.have}/${ring.need}` : isAlone ? '' : agreed(at, node);
-  const kind = at.face.kinds?.[node.kind];
-  const queue = ornamentOf(ornaments, 'queue');
-  const role = at.face.roles[node.role];
+    ring?.kind === 'voters' ? `${ring.have}/${ring.need}` : omitsTally ? '' : formatSupportTally(context, node);
+  const kind = context.face.kinds?.[node.kind];
+  const queue = findDecoration(decorations, 'queue');
+  const role = context.face.roles[node.role];
   const roleWord = role?.word ?? '';
   return {
     id: node.id,
     x: point.x,
     y: point.y,
     radius: plan.nodeRadius,
-    glyph: glyphOf(at, node),
+    glyph: getNodeGlyph(context, node),
     kind: kind?.glyph ?? 'server',
     kindWord: kind?.word ?? '',
     roleWord,
     roleDoes: role?.does ?? roleWord,
     roleSaid: roleWord === '' ? '' : view.words(roleWord),
-    seated: node.up && at.seated.has(node.id),
-    superseded: isSuperseded(at, node),
+    seated: node.up && context.seated.has(node.id),
+    superseded: isSuperseded(context, node),
     elected,
-    split: isSplit(at, node),
+    split: isInSplitBrain(context, node),
     up: node.up,
     paused: node.up && node.paused,
     writing: node.up && node.writingUntilUs !== null,
-    clock: clockOf(node),
+    clock: getClockDrift(node),
     diskStuck: node.up && node.diskStuck,
-    heldTimer: holdsTimer(at, node),
-    wiped: isWiped(at.run, node),
+    heldTimer: hasHeldTimer(context, node),
+    wiped: isDiskWiped(context.run, node),
     belief: node.up ? node.belief.leader : null,
     badge,
     // A ring would hide the pulse.
-    pulse: ring === null ? pulseOf(at, node) : 0,
+    pulse: ring === null ? getHeartbeatPulse(context, node) : 0,
     ring,
-    plate: plateOf(ornaments),
+    plate: buildNodeNumberPlate(decorations),
     place: queue?.place ?? 0,
     label:
       place === undefined
         ? null
-        : labelMark(at, node, point, place, { badge, tally }, ornaments, view),
+        : buildLabelMark(context, node, point, place, { badge, tally }, decorations, view),
     selected: view.selected === node.id,
     gathered: view.gathered.includes(node.id),
   };

@@ -4,13 +4,13 @@
  */
 import { expect, it } from 'vitest';
 import { buildScene } from './buildScene';
-import { sessionOf, viewOf } from './testing/runs';
+import { createTestSession, createTestViewOptions } from './testing/runs';
 
 it.each([3, 4, 5, 6, 7, 8, 9])("shows both leaders' terms with %i nodes", async (nodes) => {
   const groups = [['leader'], ['rest']];
-  const run = await sessionOf({ nodes, commands: [{ atMs: 1000, do: 'partition', groups }] });
+  const run = await createTestSession({ nodes, commands: [{ atMs: 1000, do: 'partition', groups }] });
   run.seekUs(2.5e6);
-  const view = viewOf({ width: 390, height: 390, reserveRight: 0 });
+  const view = createTestViewOptions({ width: 390, height: 390, reserveRight: 0 });
   const { nodes: marks } = buildScene(run, view);
   const leading = marks.filter(({ id, belief }) => belief === id);
   expect(leading).toHaveLength(2);

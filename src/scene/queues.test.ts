@@ -5,22 +5,22 @@
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../scenario/types';
 import { buildScene } from './buildScene';
-import { distanceToBox, overlapArea } from './geometry';
-import { labelBoxes } from './geometryOf';
-import { sessionOf, viewOf } from './testing/runs';
-import type { Scene, SceneView } from './types';
+import { distanceToBox, getOverlapArea } from './geometry';
+import { getNodeLabelBoxes } from './geometryOf';
+import { createTestSession, createTestViewOptions } from './testing/runs';
+import type { Scene, SceneViewOptions } from './types';
 
-async function waitingAt(
+async function buildSceneAt(
   scenario: Partial<Scenario>,
   us: number,
-  size: Partial<SceneView>,
+  size: Partial<SceneViewOptions>,
 ): Promise<Scene> {
-  const session = await sessionOf(scenario);
+  const session = await createTestSession(scenario);
   session.seekUs(us);
-  const texts = session.algorithm.face.texts.en;
+  const texts = session.algorithm.presentation.texts.en;
   return buildScene(
     session,
-    viewOf({ words: (key) => texts[key] ?? key, messages: 'all', ...size }),
+    createTestViewOptions({ words: (key) => texts[key] ?? key, messages: 'all', ...size }),
   );
 }
 
@@ -39,7 +39,7 @@ describe("waiting messages", () => {
     ['at a node that is paused', { ...PAUSED, algorithm: 'raft' }, 440_000],
   ] as const)("do not overlap anything when %s", async (_, scenario, us) => {
     for (const size of [{}, { width: 390, height: 390, reserveRight: 0 }]) {
-      const scene = await waitingAt(scenario, us, size);
+      const scene = await buildSceneAt(scenario, us, size);
       const marks = scene.messages.filter((mark) => mark.held);
       expect(marks.length).toBeGreaterThan(1);
       const boxes = marks.map(({ x, y, w, h }) => ({ x: x - w / 2, y: y - h / 2, w, h }));
@@ -47,7 +47,7 @@ describe("waiting messages", () => {
         const mark = marks[index]!;
         for (const other of marks.slice(index + 1)) {
           if (mark.form === 'pill' && other.form === 'pill') {
-            expect(overlapArea(box, boxes[marks.indexOf(other)]!)).toBe(0);
+            expect(getOverlapArea(box, boxes[marks.indexOf(other)]!)).toBe(0);
           } else {
             expect(Math.hypot(mark.x - other.x, mark.y - other.y)).toBeGreaterThan(8);
           }
@@ -55,8 +55,8 @@ describe("waiting messages", () => {
         for (const node of scene.nodes) {
           if (mark.form === 'pill') expect(distanceToBox(node, box)).toBeGreaterThan(node.radius);
         }
-        for (const word of scene.nodes.flatMap(labelBoxes)) {
-          if (mark.form === 'pill') expect(overlapArea(word, box)).toBeLessThan(1);
+        for (const word of scene.nodes.flatMap(getNodeLabelBoxes)) {
+          if (mark.form === 'pill') expect(getOverlapArea(word, box)).toBeLessThan(1);
         }
         // The mark must lie on its path, between the two nodes.
         const long = Math.hypot(mark.meets.x - mark.leaves.x, mark.meets.y - mark.leaves.y);
@@ -72,7 +72,7 @@ describe("waiting messages", () => {
       [PAUSED, 440_000],
       [{ ...PAUSED, algorithm: 'bully', initial: { leader: 'n5' } }, 900_000],
     ] as const) {
-      const scene = await waitingAt(scenario, us, {});
+      const scene = await buildSceneAt(scenario, us, {});
       const queue = scene.messages.filter((mark) => mark.held && mark.form === 'pill');
       queue.forEach((mark, index) => {
         const behind = queue.slice(index + 1).find((o) => o.from === mark.from && o.to === mark.to);
@@ -94,7 +94,7 @@ describe("waiting messages", () => {
   });
 
   it("queue in send order, with the first closest to the receiver", async () => {
-    const scene = await waitingAt(PAUSED, 470_000, {});
+    const scene = await buildSceneAt(PAUSED, 470_000, {});
     const queue = scene.messages.filter((mark) => mark.held && mark.to === 'n2');
     expect(queue.length).toBeGreaterThan(1);
     const left = queue.map((mark) => Math.hypot(mark.meets.x - mark.x, mark.meets.y - mark.y));

@@ -3,32 +3,32 @@
  * countdown. Remaining time is measured on the clock that the timer runs on, using only the state
  * at the playhead.
  */
-import type { NodeView, Ornament, TimerView, Micros } from '../engine/protocol';
-import { leftUs, timerOf } from '../narration/left';
+import type { NodeView, Decoration, TimerView, Micros } from '../engine/protocol';
+import { getRemainingUs, findNodeTimer } from '../narration/left';
 import { TAU } from './geometry';
-import type { Instant } from './nodeMarks';
-import type { RingMark, SegmentMark } from './types';
+import type { NodeMarkContext } from './nodeMarks';
+import type { NodeRingMark, VoteSegmentMark } from './types';
 
-const TOP = -0.25 * TAU;
+const TOP_ANGLE = -0.25 * TAU;
 /**
  * If the holder's lease outlasts the service's by less than this fraction, the difference is too
  * small to draw.
  */
-const DANGER_MIN = 0.004;
+const MIN_DANGER_FRACTION = 0.004;
 
-type Of<K extends Ornament['kind']> = Extract<Ornament, { kind: K }>;
+type DecorationOfKind<K extends Decoration['kind']> = Extract<Decoration, { kind: K }>;
 
 /** Returns the first decoration of the given kind. */
-export function ornamentOf<K extends Ornament['kind']>(
-  ornaments: readonly Ornament[],
+export function findDecoration<K extends Decoration['kind']>(
+  decorations: readonly Decoration[],
   kind: K,
-): Of<K> | undefined {
-  return ornaments.find((one): one is Of<K> => one.kind === kind);
+): DecorationOfKind<K> | undefined {
+  return decorations.find((one): one is DecorationOfKind<K> => one.kind === kind);
 }
 
-function part(left: Micros | null, whole: Micros): number {
-  if (left === null || whole <= 0) return 0;
-  return Math.max(0, Math.min(1, left / whole));
+function getRemainingFraction(remainingUs: Micros | null, totalUs: Micros): number {
+  if (remainingUs === null || totalUs <= 0) return 0;
+  return Math.max(0, Math.min(1, remainingUs / totalUs));
 }
 
 /**
@@ -36,13 +36,13 @@ function part(left: Micros | null, whole: Micros): number {
  * shorter arc expires sooner. The scale is the longest detection timeout or, for much shorter waits
  * such as a ping reply, the longest such wait.
  */
-function scaleOf(at: Instant, timer: TimerView): Micros {
-  const longest = at.longestUs.get(timer.name) ?? 0;
-  return longest * 3 <= at.detectionUs ? longest : Math.max(at.detectionUs, longest);
+function getCountdownScaleUs(context: NodeMarkContext, timer: TimerView): Micros {
+  const longest = context.longestUs.get(timer.name) ?? 0;
+  return longest * 3 <= context.detectionUs ? longest : Math.max(context.detectionUs, longest);
 }
 
 /** More vote segments than this cannot be distinguished around a small node. */
-const SEGMENTS_MAX = 15;
+const MAX_VOTE_SEGMENTS = 15;
 
 /**
  * Builds a ring with one segment per voter, in the same order as the nodes on the stage. With many
@@ -50,112 +50,112 @@ const SEGMENTS_MAX = 15;
  * The two are never combined, because a gauge beside the segments of n1 and n2 would suggest that
  * those two had voted.
  */
-function votersRing(ornament: Of<'voters'>, named: boolean): RingMark {
-  const count = Math.max(1, ornament.voters.length);
+function buildVoteRing(decoration: DecorationOfKind<'voters'>, named: boolean): NodeRingMark {
+  const count = Math.max(1, decoration.voters.length);
   const size = TAU / count;
   const gap = Math.min(0.12, size * 0.16);
-  const start = TOP - size / 2;
-  const segments = ornament.voters.map((voter, index): SegmentMark => ({
+  const start = TOP_ANGLE - size / 2;
+  const segments = decoration.voters.map((voter, index): VoteSegmentMark => ({
     node: voter.node,
     from: start + index * size + gap / 2,
     to: start + (index + 1) * size - gap / 2,
     vote: voter.vote,
   }));
   let have = 0;
-  for (const voter of ornament.voters) if (voter.vote === 'yes') have++;
+  for (const voter of decoration.voters) if (voter.vote === 'yes') have++;
   return {
     kind: 'voters',
     segments,
-    need: ornament.notch,
+    need: decoration.notch,
     have,
-    crowd: count > SEGMENTS_MAX,
-    filled: TOP + Math.min(count, have) * size,
-    notch: TOP + Math.min(count, ornament.notch) * size,
+    crowd: count > MAX_VOTE_SEGMENTS,
+    filled: TOP_ANGLE + Math.min(count, have) * size,
+    notch: TOP_ANGLE + Math.min(count, decoration.notch) * size,
     named,
-    word: ornament.label ?? '',
+    word: decoration.label ?? '',
   };
 }
 
-function leaseRing(lease: Of<'lease'>, { world, us }: Instant): RingMark | null {
-  const holder = lease.holder === null ? null : leftUs(world, us, lease.holder);
-  const service = lease.service === null ? null : leftUs(world, us, lease.service);
-  const held = holder === null || holder <= 0 ? null : part(holder, lease.wholeUs);
-  const waits = service === null || service <= 0 ? null : part(service, lease.wholeUs);
+function buildLeaseRing(lease: DecorationOfKind<'lease'>, { world, us }: NodeMarkContext): NodeRingMark | null {
+  const holder = lease.holder === null ? null : getRemainingUs(world, us, lease.holder);
+  const service = lease.service === null ? null : getRemainingUs(world, us, lease.service);
+  const held = holder === null || holder <= 0 ? null : getRemainingFraction(holder, lease.wholeUs);
+  const waits = service === null || service <= 0 ? null : getRemainingFraction(service, lease.wholeUs);
   if (held === null && waits === null) return null;
   const from = waits ?? 0;
-  const danger = held !== null && held - from > DANGER_MIN ? ([from, held] as const) : null;
+  const danger = held !== null && held - from > MIN_DANGER_FRACTION ? ([from, held] as const) : null;
   return { kind: 'lease', holder: held, service: waits, danger, word: lease.label };
 }
 
-function windowRing(window: Of<'window'>, node: NodeView, us: Micros): RingMark | null {
-  const timer = timerOf(node, window.timer, window.key);
+function buildWindowRing(window: DecorationOfKind<'window'>, node: NodeView, us: Micros): NodeRingMark | null {
+  const timer = findNodeTimer(node, window.timer, window.key);
   if (timer === undefined) return null;
-  const share = part(timer.dueUs - us, timer.dueUs - timer.setUs);
+  const share = getRemainingFraction(timer.dueUs - us, timer.dueUs - timer.setUs);
   return { kind: 'window', share, word: window.label };
 }
 
-function arcRing(arc: Of<'arc'>, { world, us }: Instant): RingMark | null {
-  const left = leftUs(world, us, arc.until);
-  if (left === null || left <= 0) return null;
-  const share = part(left, arc.wholeUs);
+function buildArcRing(arc: DecorationOfKind<'arc'>, { world, us }: NodeMarkContext): NodeRingMark | null {
+  const remainingUs = getRemainingUs(world, us, arc.until);
+  if (remainingUs === null || remainingUs <= 0) return null;
+  const share = getRemainingFraction(remainingUs, arc.wholeUs);
   return { kind: 'arc', share, danger: arc.danger === true, word: arc.label };
 }
 
 /** Returns the ring for a decoration, or null if it has nothing to show now. */
-function ringOfOrnament(
-  at: Instant,
+function buildDecorationRing(
+  context: NodeMarkContext,
   node: NodeView,
-  ornament: Ornament,
+  decoration: Decoration,
   named: boolean,
-): RingMark | null {
-  switch (ornament.kind) {
+): NodeRingMark | null {
+  switch (decoration.kind) {
     case 'voters':
-      return at.seated.has(node.id) ? null : votersRing(ornament, named);
+      return context.seated.has(node.id) ? null : buildVoteRing(decoration, named);
     case 'lease':
-      return leaseRing(ornament, at);
+      return buildLeaseRing(decoration, context);
     case 'window':
-      return windowRing(ornament, node, at.us);
+      return buildWindowRing(decoration, node, context.us);
     case 'arc':
-      return arcRing(ornament, at);
+      return buildArcRing(decoration, context);
     default:
       return null;
   }
 }
 
 /** Shows the remaining time on the node that is delaying a leadership takeover. */
-function heldRing(at: Instant, node: NodeView): RingMark | null {
-  if (at.held === null) return null;
-  const { until, wholeUs, label } = at.held;
+function buildTakeoverDelayRing(context: NodeMarkContext, node: NodeView): NodeRingMark | null {
+  if (context.held === null) return null;
+  const { until, wholeUs, label } = context.held;
   const keeper = 'clock' in until ? until.clock : until.of;
-  return keeper === node.id ? arcRing({ kind: 'arc', until, wholeUs, label }, at) : null;
+  return keeper === node.id ? buildArcRing({ kind: 'arc', until, wholeUs, label }, context) : null;
 }
 
-const ORDER = ['voters', 'lease', 'window', 'arc'] as const;
+const RING_PRIORITY = ['voters', 'lease', 'window', 'arc'] as const;
 
 /** Returns the ring to draw around a node at the playhead, or null. */
-export function ringOf(
-  at: Instant,
+export function buildNodeRing(
+  context: NodeMarkContext,
   node: NodeView,
-  ornaments: readonly Ornament[],
+  decorations: readonly Decoration[],
   named: boolean,
-): RingMark | null {
+): NodeRingMark | null {
   if (!node.up) return null;
-  const held = heldRing(at, node);
+  const held = buildTakeoverDelayRing(context, node);
   if (held !== null) return held;
-  for (const kind of ORDER) {
-    for (const one of ornaments) {
+  for (const kind of RING_PRIORITY) {
+    for (const one of decorations) {
       if (one.kind !== kind) continue;
-      const ring = ringOfOrnament(at, node, one, named);
+      const ring = buildDecorationRing(context, node, one, named);
       if (ring !== null) return ring;
     }
   }
-  const timer = at.countdowns.get(node.id);
+  const timer = context.countdowns.get(node.id);
   if (timer === undefined) return null;
   return {
     kind: 'countdown',
-    share: part(timer.dueUs - at.us, scaleOf(at, timer)),
-    racing: at.racing,
-    first: at.first === node.id,
-    word: at.face.waits[timer.name]?.until ?? '',
+    share: getRemainingFraction(timer.dueUs - context.us, getCountdownScaleUs(context, timer)),
+    racing: context.racing,
+    first: context.first === node.id,
+    word: context.face.waits[timer.name]?.until ?? '',
   };
 }

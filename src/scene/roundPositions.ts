@@ -2,51 +2,51 @@
  * Computes the angles and sizes for nodes on a circle, including a circle that a partition splits
  * into groups.
  */
-import type { LabelRoom } from './labelDetail';
-import { CLOSE_FROM, WORDS_MAX } from './labelDetail';
-import { TAU, onCircle, turn } from './geometry';
-import type { Box, Detail, Point, TearMark } from './types';
+import type { NodeLabelSize } from './labelDetail';
+import { MIN_NODES_FOR_COMPACT_LAYOUT, MAX_NODES_FOR_FULL_LABELS } from './labelDetail';
+import { TAU, getPointOnEllipse, normalizeAngle } from './geometry';
+import type { Box, DetailLevel, Point, PartitionGapMark } from './types';
 
 const NODE_RADIUS_MAX = 34;
 /** Upper limit for the node radius on a large stage, where nodes grow with the circle. */
 const NODE_RADIUS_LARGE = 48;
 const NODE_RADIUS_MIN = 9;
 /** Up to this radius, a node may take a larger fraction of a small circle than of a large one. */
-const SMALL_RING_NODE = 18;
+const SMALL_CIRCLE_NODE_RADIUS = 18;
 /** Node radius as a fraction of the distance to the neighboring node. */
-const NODE_SHARE = 0.23;
+const NODE_RADIUS_RATIO = 0.23;
 const DOT_RADIUS_MAX = 16;
-const EDGE = 6;
+const STAGE_MARGIN = 6;
 /** Extra space above and below a large cluster, for a full label placed beyond the small ones. */
-const SMALL_NAMES = 14;
+const SMALL_LABEL_MARGIN = 14;
 /** Fraction of the full circle that partition gaps take in addition to the normal spacing. */
-const GAPS_SHARE = 0.2;
-const GAPS_SHARE_CLOSE = 0.13;
-const CLOSE_EDGE = 12;
-const GAP_MAX = (50 / 360) * TAU;
-const TEAR_WIDTH_MAX = 30;
+const GAP_TURN_FRACTION = 0.2;
+const COMPACT_GAP_TURN_FRACTION = 0.13;
+const COMPACT_STAGE_MARGIN = 12;
+const MAX_GAP_ANGLE = (50 / 360) * TAU;
+const MAX_PARTITION_GAP_WIDTH = 30;
 
 /** Returns the radius that a node needs, including its ring. */
-export function clearanceOf(nodeRadius: number): number {
+export function getNodeClearance(nodeRadius: number): number {
   return nodeRadius + Math.max(4, nodeRadius * 0.36);
 }
 
-export function nodeRadiusAt(pitch: number, detail: Detail, most = NODE_RADIUS_LARGE): number {
-  const wanted = pitch * NODE_SHARE;
+export function getNodeRadiusForSpacing(spacing: number, detail: DetailLevel, limit = NODE_RADIUS_LARGE): number {
+  const wanted = spacing * NODE_RADIUS_RATIO;
   if (detail === 'dots') return Math.max(NODE_RADIUS_MIN, Math.min(wanted * 1.1, DOT_RADIUS_MAX));
-  return Math.max(NODE_RADIUS_MIN, Math.min(wanted, most, NODE_RADIUS_LARGE));
+  return Math.max(NODE_RADIUS_MIN, Math.min(wanted, limit, NODE_RADIUS_LARGE));
 }
 
 /**
  * Returns a node's angle on the circle when there is no partition. The first node is at the top.
  */
-export function baseAngle(index: number, count: number): number {
+export function getDefaultNodeAngle(index: number, count: number): number {
   const start = count === 2 ? -0.5 * TAU : -0.25 * TAU;
   return start + (index * TAU) / count;
 }
 
 /** Returns the circular mean of the angles, or the first angle if they cancel out. */
-function meanAngle(angles: readonly number[]): number {
+function getMeanAngle(angles: readonly number[]): number {
   let x = 0;
   let y = 0;
   for (const angle of angles) {
@@ -57,7 +57,7 @@ function meanAngle(angles: readonly number[]): number {
 }
 
 /** Orders a group's members around the circle, starting after the widest gap between them. */
-function inOrder(members: readonly number[], count: number): readonly number[] {
+function sortAlongCircle(members: readonly number[], count: number): readonly number[] {
   let start = 0;
   let widest = -1;
   members.forEach((index, position) => {
@@ -72,7 +72,7 @@ function inOrder(members: readonly number[], count: number): readonly number[] {
 }
 
 /** True if each group occupies one unbroken arc of a ring of `count` nodes. */
-export function areArcs(groups: readonly (readonly number[])[], count: number): boolean {
+export function areGroupsContiguous(groups: readonly (readonly number[])[], count: number): boolean {
   return groups.every((members) => {
     const ends = members.filter((index) => !members.includes((index + 1) % count));
     return ends.length === 1;
@@ -83,19 +83,19 @@ export function areArcs(groups: readonly (readonly number[])[], count: number): 
  * Returns each node's angle and the center angle of each gap, for partition groups given as node
  * indexes.
  */
-export function tornAngles(
+export function computePartitionedAngles(
   groups: readonly (readonly number[])[],
   count: number,
 ): { readonly angles: readonly number[]; readonly gaps: readonly number[] } {
   const arcs = groups
-    .map((members) => inOrder(members, count))
+    .map((members) => sortAlongCircle(members, count))
     .map((members) => ({
       members,
-      middle: turn(meanAngle(members.map((index) => baseAngle(index, count))) + 0.25 * TAU),
+      middle: normalizeAngle(getMeanAngle(members.map((index) => getDefaultNodeAngle(index, count))) + 0.25 * TAU),
     }))
     .sort((a, b) => a.middle - b.middle || (a.members[0] ?? 0) - (b.members[0] ?? 0));
-  const share = count >= CLOSE_FROM && count <= WORDS_MAX ? GAPS_SHARE_CLOSE : GAPS_SHARE;
-  const extra = Math.min(GAP_MAX, (share * TAU) / groups.length);
+  const share = count >= MIN_NODES_FOR_COMPACT_LAYOUT && count <= MAX_NODES_FOR_FULL_LABELS ? COMPACT_GAP_TURN_FRACTION : GAP_TURN_FRACTION;
+  const extra = Math.min(MAX_GAP_ANGLE, (share * TAU) / groups.length);
   const step = (TAU - groups.length * extra) / count;
   const angles = new Array<number>(count).fill(0);
   const gaps: number[] = [];
@@ -108,17 +108,17 @@ export function tornAngles(
     gaps.push(at - step + (step + extra) / 2);
     at += extra;
   }
-  const shift = meanAngle(angles.map((angle, index) => baseAngle(index, count) - angle));
+  const shift = getMeanAngle(angles.map((angle, index) => getDefaultNodeAngle(index, count) - angle));
   return { angles: angles.map((angle) => angle + shift), gaps: gaps.map((gap) => gap + shift) };
 }
 
-export interface Circle {
+export interface CircleLayout {
   readonly radius: number;
   readonly nodeRadius: number;
 }
 
 /** Returns the distance between neighboring nodes on a circle of radius 1. */
-function chordOf(count: number): number {
+function getUnitChord(count: number): number {
   return count > 1 ? 2 * Math.sin(Math.PI / count) : 2;
 }
 
@@ -126,27 +126,27 @@ function chordOf(count: number): number {
  * Returns the horizontal space needed beside a node's center for its label and the stage margin, in
  * px.
  */
-function padOf(nodeRadius: number, beside: boolean, label: LabelRoom): number {
-  const clearance = clearanceOf(nodeRadius);
+function getSidePadding(nodeRadius: number, beside: boolean, label: NodeLabelSize): number {
+  const clearance = getNodeClearance(nodeRadius);
   const sideways = beside || label.form === 'name' || label.form === 'small';
-  return clearance + (sideways ? label.w : Math.max(0, label.w / 2 - clearance)) + EDGE;
+  return clearance + (sideways ? label.w : Math.max(0, label.w / 2 - clearance)) + STAGE_MARGIN;
 }
 
 /** An ellipse that is stretched further than this no longer looks like a ring. */
-const WIDE_MAX = 1.6;
+const MAX_ASPECT_RATIO = 1.6;
 
 /**
  * Returns how much the circle can be stretched horizontally within its box, to make space for
  * message labels.
  */
-export function widthOf(
-  { radius, nodeRadius }: Circle,
+export function getCircleAspectRatio(
+  { radius, nodeRadius }: CircleLayout,
   { w }: Box,
   beside: boolean,
-  label: LabelRoom,
+  label: NodeLabelSize,
 ): number {
-  const most = (w / 2 - padOf(nodeRadius, beside, label)) / radius;
-  return Math.max(1, Math.min(WIDE_MAX, most));
+  const limit = (w / 2 - getSidePadding(nodeRadius, beside, label)) / radius;
+  return Math.max(1, Math.min(MAX_ASPECT_RATIO, limit));
 }
 
 /**
@@ -156,46 +156,46 @@ export function widthOf(
 export function fitCircle(
   { w, h }: Box,
   count: number,
-  detail: Detail,
+  detail: DetailLevel,
   beside: boolean,
-  label: LabelRoom,
-): Circle {
-  const chord = chordOf(count);
-  const many = detail === 'dots' ? SMALL_NAMES : 0;
+  label: NodeLabelSize,
+): CircleLayout {
+  const chord = getUnitChord(count);
+  const many = detail === 'dots' ? SMALL_LABEL_MARGIN : 0;
   let nodeRadius = NODE_RADIUS_MAX;
   let radius = 0;
   for (let round = 0; round < 4; round++) {
-    const clearance = clearanceOf(nodeRadius);
-    const padX = padOf(nodeRadius, beside, label);
-    const close = beside && count >= CLOSE_FROM ? CLOSE_EDGE : 0;
-    const padY = clearance + (beside ? close : label.h + 3 + many) + EDGE;
+    const clearance = getNodeClearance(nodeRadius);
+    const padX = getSidePadding(nodeRadius, beside, label);
+    const close = beside && count >= MIN_NODES_FOR_COMPACT_LAYOUT ? COMPACT_STAGE_MARGIN : 0;
+    const padY = clearance + (beside ? close : label.h + 3 + many) + STAGE_MARGIN;
     radius = Math.max(20, Math.min(w / 2 - padX, h / 2 - padY));
     const largest = Math.max(NODE_RADIUS_MAX, Math.min(NODE_RADIUS_LARGE, radius * 0.155));
     // On a small circle, readable nodes matter more than the space between them.
-    const most = Math.max(radius * 0.2, Math.min(SMALL_RING_NODE, radius * 0.36));
-    nodeRadius = nodeRadiusAt(radius * chord, detail, Math.min(largest, most));
+    const limit = Math.max(radius * 0.2, Math.min(SMALL_CIRCLE_NODE_RADIUS, radius * 0.36));
+    nodeRadius = getNodeRadiusForSpacing(radius * chord, detail, Math.min(largest, limit));
   }
   return { radius, nodeRadius };
 }
 
-export function pitchOf(circle: Circle, count: number): number {
-  return circle.radius * chordOf(count);
+export function getCircleNodeSpacing(circle: CircleLayout, count: number): number {
+  return circle.radius * getUnitChord(count);
 }
 
 /**
  * Builds the center lines of a partition gap: one line across for two groups, or spokes from the
  * center for more.
  */
-export function tearOf(
+export function buildPartitionGapMark(
   centre: Point,
   radius: number,
   gaps: readonly number[],
   nodeRadius: number,
-  wide = 1,
-): TearMark {
+  aspectRatio = 1,
+): PartitionGapMark {
   const rim = radius + nodeRadius * 0.9;
-  const ends = gaps.map((gap) => onCircle(centre, rim, gap, wide));
-  const width = Math.max(16, Math.min(TEAR_WIDTH_MAX, radius * 0.15));
+  const ends = gaps.map((gap) => getPointOnEllipse(centre, rim, gap, aspectRatio));
+  const width = Math.max(16, Math.min(MAX_PARTITION_GAP_WIDTH, radius * 0.15));
   const [a, b] = ends;
   if (ends.length === 2 && a !== undefined && b !== undefined) {
     return { lines: [[a, b]], centre: null, width };

@@ -3,7 +3,7 @@
  * `cut` command otherwise.
  */
 import { describe, expect, it } from 'vitest';
-import { cutOff, deedOf, groupsWithout, strokeMark } from './stroke';
+import { createIsolateGroupCommand, getCommandForStroke, findConnectedGroups, previewPartitionStroke } from './stroke';
 import type { Point } from './types';
 
 const ids = ['n1', 'n2', 'n3', 'n4'];
@@ -13,8 +13,8 @@ const square = new Map<string, Point>([
   ['n3', { x: 100, y: 100 }],
   ['n4', { x: 0, y: 100 }],
 ]);
-const whole = { ids, linked: () => true };
-const across = [
+const fullyConnected = { ids, linked: () => true };
+const verticalStroke = [
   { x: 50, y: -20 },
   { x: 48, y: 60 },
   { x: 50, y: 120 },
@@ -22,68 +22,68 @@ const across = [
 
 describe("previewPartitionStroke", () => {
   it("reports the crossed links and the resulting groups", () => {
-    const mark = strokeMark(whole, square, across);
+    const mark = previewPartitionStroke(fullyConnected, square, verticalStroke);
     expect(mark.pairs).toHaveLength(4);
     expect(mark.groups).toEqual([
       ['n1', 'n4'],
       ['n2', 'n3'],
     ]);
-    expect(deedOf(whole, mark)).toEqual({ do: 'partition', groups: mark.groups });
+    expect(getCommandForStroke(fullyConnected, mark)).toEqual({ do: 'partition', groups: mark.groups });
   });
 
   it("cuts exactly the previewed links if the cluster stays connected", () => {
-    const mark = strokeMark(whole, square, [
+    const mark = previewPartitionStroke(fullyConnected, square, [
       { x: 50, y: -20 },
       { x: 50, y: 20 },
     ]);
     expect(mark.groups).toBeNull();
     expect(mark.pairs).toHaveLength(1);
-    const deed = deedOf(whole, mark);
-    expect(deed).toMatchObject({ do: 'cut' });
-    if (deed?.do !== 'cut') throw new Error('not a cut');
-    expect([deed.from, deed.to].flat().sort()).toEqual(['n1', 'n2']);
+    const command = getCommandForStroke(fullyConnected, mark);
+    expect(command).toMatchObject({ do: 'cut' });
+    if (command?.do !== 'cut') throw new Error('not a cut');
+    expect([command.from, command.to].flat().sort()).toEqual(['n1', 'n2']);
   });
 
   it("crosses nothing when drawn outside the cluster", () => {
-    const mark = strokeMark(whole, square, [
+    const mark = previewPartitionStroke(fullyConnected, square, [
       { x: -50, y: 0 },
       { x: -50, y: 100 },
     ]);
     expect(mark.pairs).toEqual([]);
-    expect(deedOf(whole, mark)).toBeNull();
+    expect(getCommandForStroke(fullyConnected, mark)).toBeNull();
   });
 
   it("ignores links that are already cut", () => {
-    const half = {
+    const partlyCut = {
       ids,
       linked: (a: string, b: string) => !(a === 'n1' && b === 'n2') && !(a === 'n2' && b === 'n1'),
     };
-    expect(strokeMark(half, square, across).pairs).toHaveLength(3);
+    expect(previewPartitionStroke(partlyCut, square, verticalStroke).pairs).toHaveLength(3);
   });
 
   it("uses a cut instead of a partition to preserve existing cuts within groups", () => {
-    const half = { ids, linked: (a: string, b: string) => !(a === 'n1' && b === 'n4') };
-    const mark = strokeMark(half, square, across);
+    const partlyCut = { ids, linked: (a: string, b: string) => !(a === 'n1' && b === 'n4') };
+    const mark = previewPartitionStroke(partlyCut, square, verticalStroke);
     expect(mark.groups).toBeNull();
-    expect(deedOf(half, mark)).toMatchObject({ do: 'cut' });
+    expect(getCommandForStroke(partlyCut, mark)).toMatchObject({ do: 'cut' });
   });
 });
 
 describe("node groups", () => {
   it("require links in both directions", () => {
     const oneWay = { ids, linked: (a: string, _b: string) => a !== 'n1' };
-    expect(groupsWithout(oneWay, [])).toEqual([['n1'], ['n2', 'n3', 'n4']]);
+    expect(findConnectedGroups(oneWay, [])).toEqual([['n1'], ['n2', 'n3', 'n4']]);
   });
 
   it("isolates the selected nodes from all others", () => {
-    expect(cutOff(whole, ['n3', 'n1'])).toEqual({
+    expect(createIsolateGroupCommand(fullyConnected, ['n3', 'n1'])).toEqual({
       do: 'partition',
       groups: [
         ['n1', 'n3'],
         ['n2', 'n4'],
       ],
     });
-    expect(cutOff(whole, [])).toBeNull();
-    expect(cutOff(whole, ids)).toBeNull();
+    expect(createIsolateGroupCommand(fullyConnected, [])).toBeNull();
+    expect(createIsolateGroupCommand(fullyConnected, ids)).toBeNull();
   });
 });

@@ -3,35 +3,35 @@
  * groups, and which command it produces. Pointer handling is in the UI.
  */
 import type { NodeId, WorldView } from '../engine/protocol';
-import type { Deed } from '../scenario/types';
-import { crossing } from './geometry';
-import type { Point, StrokeMark } from './types';
+import type { CommandAction } from '../scenario/types';
+import { findSegmentIntersection } from './geometry';
+import type { Point, PartitionStrokePreview } from './types';
 
-type Pair = readonly [NodeId, NodeId];
-type Linked = Pick<WorldView, 'ids' | 'linked'>;
+type NodePair = readonly [NodeId, NodeId];
+type Connectivity = Pick<WorldView, 'ids' | 'linked'>;
 
 /**
  * Returns the groups of nodes that stay connected in both directions after the given pairs are cut,
  * in list order.
  */
-export function groupsWithout(
-  world: Linked,
-  without: readonly Pair[],
+export function findConnectedGroups(
+  world: Connectivity,
+  cutPairs: readonly NodePair[],
 ): readonly (readonly NodeId[])[] {
-  const gone = new Set(without.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]));
+  const cutLinks = new Set(cutPairs.flatMap(([a, b]) => [`${a}>${b}`, `${b}>${a}`]));
   const groupOf = new Map<NodeId, number>();
   let groups = 0;
   for (const start of world.ids) {
     if (groupOf.has(start)) continue;
     const group = groups++;
-    const open = [start];
+    const stack = [start];
     groupOf.set(start, group);
-    for (let a = open.pop(); a !== undefined; a = open.pop()) {
+    for (let a = stack.pop(); a !== undefined; a = stack.pop()) {
       for (const b of world.ids) {
-        if (groupOf.has(b) || gone.has(`${a}>${b}`)) continue;
+        if (groupOf.has(b) || cutLinks.has(`${a}>${b}`)) continue;
         if (!world.linked(a, b) || !world.linked(b, a)) continue;
         groupOf.set(b, group);
-        open.push(b);
+        stack.push(b);
       }
     }
   }
@@ -40,15 +40,15 @@ export function groupsWithout(
   );
 }
 
-function crosses(points: readonly Point[], a: Point, b: Point): boolean {
+function doesStrokeCross(points: readonly Point[], a: Point, b: Point): boolean {
   for (let i = 1; i < points.length; i++) {
-    if (crossing(points[i - 1] as Point, points[i] as Point, a, b) !== null) return true;
+    if (findSegmentIntersection(points[i - 1] as Point, points[i] as Point, a, b) !== null) return true;
   }
   return false;
 }
 
 /** True if `p` lies to the left of the line from the stroke's first point to its last. */
-function leftOf(points: readonly Point[], p: Point): boolean {
+function isLeftOfStroke(points: readonly Point[], p: Point): boolean {
   const a = points[0] as Point;
   const b = points[points.length - 1] as Point;
   return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x) < 0;
@@ -58,7 +58,7 @@ function leftOf(points: readonly Point[], p: Point): boolean {
  * Returns the pairs that a `cut` command with these two lists would cut, since the command affects
  * every pair between them.
  */
-function between(world: Linked, from: readonly NodeId[], to: readonly NodeId[]): readonly Pair[] {
+function getPairsBetween(world: Connectivity, from: readonly NodeId[], to: readonly NodeId[]): readonly NodePair[] {
   return from.flatMap((a) =>
     to
       .filter((b) => a !== b && (world.linked(a, b) || world.linked(b, a)))
@@ -67,20 +67,20 @@ function between(world: Linked, from: readonly NodeId[], to: readonly NodeId[]):
 }
 
 /** True if a group contains cut links, which a `partition` command would restore. */
-function tornInside(world: Linked): boolean {
-  return groupsWithout(world, []).some((group) =>
+function hasCutsWithinGroups(world: Connectivity): boolean {
+  return findConnectedGroups(world, []).some((group) =>
     group.some((a) => group.some((b) => a !== b && !world.linked(a, b))),
   );
 }
 
 /** Computes the links that a stroke would cut, for display while the user is drawing. */
-export function strokeMark(
-  world: Linked,
+export function previewPartitionStroke(
+  world: Connectivity,
   positions: ReadonlyMap<NodeId, Point>,
   points: readonly Point[],
-): StrokeMark {
+): PartitionStrokePreview {
   if (points.length < 2) return { points, pairs: [], groups: null };
-  const crossed: Pair[] = [];
+  const crossed: NodePair[] = [];
   for (let i = 0; i < world.ids.length; i++) {
     for (let j = i + 1; j < world.ids.length; j++) {
       const a = world.ids[i] as NodeId;
@@ -89,24 +89,24 @@ export function strokeMark(
       const pb = positions.get(b);
       if (pa === undefined || pb === undefined) continue;
       if (!world.linked(a, b) && !world.linked(b, a)) continue;
-      if (!crosses(points, pa, pb)) continue;
-      crossed.push(leftOf(points, pa) || !leftOf(points, pb) ? [a, b] : [b, a]);
+      if (!doesStrokeCross(points, pa, pb)) continue;
+      crossed.push(isLeftOfStroke(points, pa) || !isLeftOfStroke(points, pb) ? [a, b] : [b, a]);
     }
   }
-  const before = groupsWithout(world, []);
-  const after = groupsWithout(world, crossed);
-  if (after.length > before.length && !tornInside(world)) {
+  const before = findConnectedGroups(world, []);
+  const after = findConnectedGroups(world, crossed);
+  if (after.length > before.length && !hasCutsWithinGroups(world)) {
     return { points, pairs: crossed, groups: after };
   }
   const from = world.ids.filter((id) => crossed.some(([a]) => a === id));
   const to = world.ids.filter((id) => crossed.some(([, b]) => b === id));
-  return { points, pairs: between(world, from, to), groups: null };
+  return { points, pairs: getPairsBetween(world, from, to), groups: null };
 }
 
 /**
  * Returns the `partition` or `cut` command for a finished stroke, or null if it crossed no link.
  */
-export function deedOf(world: Linked, mark: StrokeMark): Deed | null {
+export function getCommandForStroke(world: Connectivity, mark: PartitionStrokePreview): CommandAction | null {
   if (mark.groups !== null) return { do: 'partition', groups: mark.groups };
   if (mark.pairs.length === 0) return null;
   return {
@@ -120,9 +120,9 @@ export function deedOf(world: Linked, mark: StrokeMark): Deed | null {
  * Returns the command that partitions the selected nodes from the rest, or null if none or all are
  * selected.
  */
-export function cutOff(world: Linked, gathered: readonly NodeId[]): Deed | null {
-  const inside = world.ids.filter((id) => gathered.includes(id));
-  const rest = world.ids.filter((id) => !gathered.includes(id));
+export function createIsolateGroupCommand(world: Connectivity, selectedIds: readonly NodeId[]): CommandAction | null {
+  const inside = world.ids.filter((id) => selectedIds.includes(id));
+  const rest = world.ids.filter((id) => !selectedIds.includes(id));
   if (inside.length === 0 || rest.length === 0) return null;
   return { do: 'partition', groups: [inside, rest] };
 }

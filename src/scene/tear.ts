@@ -2,48 +2,48 @@
  * Finds where a line between two nodes crosses the partition gap. Blocked messages stop there, and
  * cut links end there.
  */
-import { crossing } from './geometry';
-import type { Point, TearMark } from './types';
+import { findSegmentIntersection } from './geometry';
+import type { Point, PartitionGapMark } from './types';
 
 /**
  * A cut link breaks at its midpoint if no partition gap crosses it, as with single cuts or nodes
  * that stay in place.
  */
-export const MIDDLE = 0.5;
+export const DEFAULT_CUT_FRACTION = 0.5;
 
 /**
  * Returns where a line first crosses the partition gap, as a fraction from `from`. Defaults to the
  * midpoint.
  */
-export function tearShare(tear: TearMark | null, from: Point, to: Point): number {
-  if (tear === null) return MIDDLE;
+export function findFirstGapCrossing(gap: PartitionGapMark | null, from: Point, to: Point): number {
+  if (gap === null) return DEFAULT_CUT_FRACTION;
   let first: number | null = null;
-  for (const [a, b] of tear.lines) {
-    const share = crossing(from, to, a, b);
+  for (const [a, b] of gap.lines) {
+    const share = findSegmentIntersection(from, to, a, b);
     if (share !== null && (first === null || share < first)) first = share;
   }
-  return first ?? MIDDLE;
+  return first ?? DEFAULT_CUT_FRACTION;
 }
 
 /** Slightly more than half the width of the gap in a single cut link, in px. */
-const BROKEN_HALF = 13;
+const CUT_LINK_MARGIN = 13;
 /** Distance that the jagged edges extend beyond the partition gap's nominal width, in px. */
-const JAGS = 7;
+const JAG_DEPTH = 7;
 
 /** Returns the fraction of a path at which a blocked message stops, just before the gap. */
-export function tearStop(tear: TearMark | null, from: Point, to: Point): number {
+export function getStopBeforeGap(gap: PartitionGapMark | null, from: Point, to: Point): number {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const length = Math.hypot(dx, dy) || 1;
-  let stop = MIDDLE - BROKEN_HALF / length;
+  let stop = DEFAULT_CUT_FRACTION - CUT_LINK_MARGIN / length;
   let first = Infinity;
-  for (const [a, b] of tear?.lines ?? []) {
-    const share = crossing(from, to, a, b);
+  for (const [a, b] of gap?.lines ?? []) {
+    const share = findSegmentIntersection(from, to, a, b);
     if (share === null || share >= first) continue;
     first = share;
     const along = Math.hypot(b.x - a.x, b.y - a.y) || 1;
     const sine = Math.abs(dx * (b.y - a.y) - dy * (b.x - a.x)) / (length * along);
-    stop = share - ((tear?.width ?? 0) / 2 + JAGS) / Math.max(0.3, sine) / length;
+    stop = share - ((gap?.width ?? 0) / 2 + JAG_DEPTH) / Math.max(0.3, sine) / length;
   }
   return Math.max(0.04, stop);
 }
@@ -52,15 +52,15 @@ export function tearStop(tear: TearMark | null, from: Point, to: Point): number 
  * Returns where a line last crosses the partition gap, which is where the far half of a cut link
  * ends.
  */
-export function tearShareFromEnd(tear: TearMark | null, from: Point, to: Point): number {
-  return 1 - tearShare(tear, to, from);
+export function findLastGapCrossing(gap: PartitionGapMark | null, from: Point, to: Point): number {
+  return 1 - findFirstGapCrossing(gap, to, from);
 }
 
 /**
  * Returns a zigzag line from `a` to `b` for the partition gap. The pattern is fixed, so the gap
  * does not flicker between frames.
  */
-export function jagged(a: Point, b: Point, depth: number, stepPx: number): readonly Point[] {
+export function buildJaggedLine(a: Point, b: Point, depth: number, stepPx: number): readonly Point[] {
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const steps = Math.max(2, Math.round(length / stepPx));
   const nx = -(b.y - a.y) / length;

@@ -4,14 +4,14 @@
  * carry color roles, which the style sheet maps to colors.
  */
 import type {
-  ColourRole,
-  KindGlyph,
+  ColorRole,
+  NodeKindGlyph,
   MessageShape,
   NodeId,
   RoleGlyph,
   Micros,
 } from '../engine/protocol';
-import type { LabelForm } from './labelDetail';
+import type { NodeLabelFormat } from './labelDetail';
 
 export interface Point {
   readonly x: number;
@@ -30,14 +30,14 @@ export interface Box {
  * A zoom factor (1 to 6), and the point of the enlarged scene that is at the stage's top-left
  * corner.
  */
-export interface Zoom {
+export interface StageZoom {
   readonly scale: number;
   readonly x: number;
   readonly y: number;
 }
 
 /** The view settings that affect a scene, independent of the run. */
-export interface SceneView {
+export interface SceneViewOptions {
   /** Stage size, in CSS px. */
   readonly width: number;
   readonly height: number;
@@ -51,7 +51,7 @@ export interface SceneView {
   /** Manually set node positions, as fractions (0 to 1) of the stage without `reserveRight`. */
   readonly positions: { readonly [node: NodeId]: readonly [number, number] };
   /** Null or absent when the whole scene is shown. */
-  readonly zoom?: Zoom | null;
+  readonly zoom?: StageZoom | null;
   readonly selected: NodeId | null;
   readonly gathered: readonly NodeId[];
   /**
@@ -74,10 +74,10 @@ export interface SceneView {
 }
 
 /** The amount of text shown: full labels up to 9 nodes, initials up to 15, and dots above that. */
-export type Detail = 'words' | 'initials' | 'dots';
+export type DetailLevel = 'words' | 'initials' | 'dots';
 
 /** The circle on which the nodes are arranged. */
-export interface TableMark {
+export interface ClusterCircleMark {
   readonly x: number;
   readonly y: number;
   readonly radius: number;
@@ -89,7 +89,7 @@ export interface TableMark {
 }
 
 /** The jagged gap drawn between the groups of a network partition. */
-export interface TearMark {
+export interface PartitionGapMark {
   /** The gap's center lines, which run from rim to rim or from the center to the rim. */
   readonly lines: readonly (readonly [Point, Point])[];
   /** The point where the lines meet if there are three or more, otherwise null. */
@@ -99,7 +99,7 @@ export interface TearMark {
 }
 
 /** A tint behind a node that shows its partition group, used when the nodes do not move apart. */
-export interface GroundMark {
+export interface PartitionTintMark {
   readonly group: number;
   /** True if the node is cut off from the majority of the service. */
   readonly apart: boolean;
@@ -132,7 +132,7 @@ export interface LinkMark {
 export type NodeGlyph = RoleGlyph | 'crashed';
 
 /** One voter's segment of a vote ring, between two angles. */
-export interface SegmentMark {
+export interface VoteSegmentMark {
   readonly node: NodeId;
   readonly from: number;
   readonly to: number;
@@ -143,7 +143,7 @@ export interface SegmentMark {
  * The ring around a node, of which there is at most one. Remaining times are fractions (0 to 1) of
  * a full circle.
  */
-export type RingMark =
+export type NodeRingMark =
   | {
       readonly kind: 'countdown';
       /**
@@ -182,7 +182,7 @@ export type RingMark =
     }
   | {
       readonly kind: 'voters';
-      readonly segments: readonly SegmentMark[];
+      readonly segments: readonly VoteSegmentMark[];
       /** Votes needed to win, and votes received so far. */
       readonly need: number;
       readonly have: number;
@@ -200,7 +200,7 @@ export type RingMark =
  * A counter, number or node name in a node's label. `swallowed` and `refused` chips are struck
  * through.
  */
-export interface ChipMark {
+export interface LabelChipMark {
   readonly what: 'count' | 'swallowed' | 'refused' | 'backs';
   readonly text: string;
   /** The algorithm's text key for the chip's legend entry, if it has one. */
@@ -209,7 +209,7 @@ export interface ChipMark {
 }
 
 /** The number shown inside a node's disc. */
-export interface PlateMark {
+export interface NodeNumberPlateMark {
   readonly what: 'token' | 'door' | 'queue';
   readonly text: string;
   /** True if the issuer has revoked the token. The number is then struck through. */
@@ -219,35 +219,35 @@ export interface PlateMark {
 }
 
 /** The label beside a node. Its box depends on the layout, not on the values shown. */
-export interface LabelMark {
+export interface NodeLabelMark {
   readonly box: Box;
   /** The stage's width, used to keep text that overflows the box on the stage. */
   readonly stageWidth: number;
-  readonly form: LabelForm;
+  readonly form: NodeLabelFormat;
   /** Horizontal alignment of the text within the box. */
   readonly align: 'start' | 'middle' | 'end';
   readonly badge: string;
-  readonly flag: FlagMark | null;
+  readonly flag: BelievedLeaderFlag | null;
   /**
    * For a candidate, votes received out of votes needed, such as `2/3`. For a leader whose support
    * is in doubt, the reachable supporters out of those required. Empty otherwise.
    */
   readonly tally: string;
-  readonly cells: CellsMark | null;
-  readonly chips: readonly ChipMark[];
+  readonly cells: LogCellsMark | null;
+  readonly chips: readonly LabelChipMark[];
 }
 
 /**
  * The leader that a node believes in, or null if it knows none. `differs` is true if most other
  * nodes follow a different leader.
  */
-export interface FlagMark {
+export interface BelievedLeaderFlag {
   readonly leader: NodeId | null;
   readonly differs: boolean;
 }
 
 /** The last entries of a node's log: the term of each, and how many of them are committed. */
-export interface CellsMark {
+export interface LogCellsMark {
   readonly terms: readonly (number | null)[];
   readonly committed: number;
   /** Number of log entries before the first one shown. */
@@ -255,7 +255,7 @@ export interface CellsMark {
 }
 
 /** A persistent line between two nodes: a watch (`sight`) or a client connection (`tie`). */
-export interface TieMark {
+export interface ConnectionMark {
   readonly kind: 'sight' | 'tie';
   readonly from: NodeId;
   readonly to: NodeId;
@@ -268,7 +268,7 @@ export interface TieMark {
 }
 
 /** An arrow from a node to its successor in a ring. */
-export interface RingStepMark {
+export interface RingEdgeMark {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly start: Point;
@@ -284,7 +284,7 @@ export interface NodeMark {
   readonly y: number;
   readonly radius: number;
   readonly glyph: NodeGlyph;
-  readonly kind: KindGlyph;
+  readonly kind: NodeKindGlyph;
   /** Text key for the node's kind. Empty if the algorithm has only one kind of node. */
   readonly kindWord: string;
   /**
@@ -322,12 +322,12 @@ export interface NodeMark {
   readonly badge: string;
   /** Intensity of the heartbeat pulse: 1 just after heartbeats are sent, fading to 0. */
   readonly pulse: number;
-  readonly ring: RingMark | null;
-  readonly plate: PlateMark | null;
+  readonly ring: NodeRingMark | null;
+  readonly plate: NodeNumberPlateMark | null;
   /** The node's position in a queue, starting at 1. It is 0 if the node is not queued. */
   readonly place: number;
   /** Null if there is no space for the node's label. */
-  readonly label: LabelMark | null;
+  readonly label: NodeLabelMark | null;
   readonly selected: boolean;
   readonly gathered: boolean;
 }
@@ -336,7 +336,7 @@ export interface NodeMark {
  * A `pill` has a label or an initial, a `dot` is a small unlabeled shape, and a `tick` is a routine
  * message in Focus mode.
  */
-export type MessageForm = 'pill' | 'dot' | 'tick';
+export type MessageDisplayForm = 'pill' | 'dot' | 'tick';
 
 export interface MessageMark {
   /** The message's unique name, such as `n1>n2#14`. */
@@ -344,9 +344,9 @@ export interface MessageMark {
   readonly sent: number;
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly form: MessageForm;
+  readonly form: MessageDisplayForm;
   readonly shape: MessageShape;
-  readonly colour: ColourRole;
+  readonly colour: ColorRole;
   /** The pill's label or initial. Empty for dots and ticks. */
   readonly text: string;
   /** Center of the mark. */
@@ -384,11 +384,11 @@ export interface MessageMark {
 /**
  * The way in which a message was dropped. `tear` is at a partition, and `rim` is at the receiver.
  */
-export type BreakKind = 'tear' | 'rim' | 'loss' | 'blocked';
+export type MessageDropKind = 'tear' | 'rim' | 'loss' | 'blocked';
 
-export interface BreakMark {
+export interface MessageDropMark {
   readonly sent: number;
-  readonly kind: BreakKind;
+  readonly kind: MessageDropKind;
   readonly x: number;
   readonly y: number;
   readonly angle: number;
@@ -407,7 +407,7 @@ export interface MessageCounts {
 }
 
 /** A partition tool stroke in progress, and its effect. */
-export interface StrokeMark {
+export interface PartitionStrokePreview {
   readonly points: readonly Point[];
   /** The node pairs whose links the stroke would cut. */
   readonly pairs: readonly (readonly [NodeId, NodeId])[];
@@ -419,16 +419,16 @@ export interface Scene {
   readonly us: Micros;
   readonly width: number;
   readonly height: number;
-  readonly detail: Detail;
-  readonly table: TableMark;
-  readonly tear: TearMark | null;
-  readonly grounds: readonly GroundMark[];
+  readonly detail: DetailLevel;
+  readonly table: ClusterCircleMark;
+  readonly tear: PartitionGapMark | null;
+  readonly grounds: readonly PartitionTintMark[];
   readonly links: readonly LinkMark[];
-  readonly ring: readonly RingStepMark[];
-  readonly ties: readonly TieMark[];
+  readonly ring: readonly RingEdgeMark[];
+  readonly ties: readonly ConnectionMark[];
   readonly nodes: readonly NodeMark[];
   readonly messages: readonly MessageMark[];
-  readonly breaks: readonly BreakMark[];
-  readonly stroke: StrokeMark | null;
+  readonly breaks: readonly MessageDropMark[];
+  readonly stroke: PartitionStrokePreview | null;
   readonly counts: MessageCounts;
 }

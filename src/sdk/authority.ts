@@ -9,17 +9,17 @@ import type { NodeId, WorldView } from '../engine/protocol';
  * Returns the established leader with the most reachable followers, preferring the higher rank on a
  * tie; null if there is no established leader.
  */
-export function authority(
+export function findEffectiveLeader(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
   let best: { readonly leader: NodeId; readonly token: number } | null = null;
-  let most = 0;
-  for (const seat of world.seats) {
-    const count = followersInReach(world, seat.node);
-    const token = world.node(seat.node).priority;
-    if (count < most || (best !== null && count === most && token < best.token)) continue;
-    best = { leader: seat.node, token };
-    most = count;
+  let maxFollowers = 0;
+  for (const leadership of world.leaderships) {
+    const count = countReachableFollowers(world, leadership.node);
+    const token = world.node(leadership.node).priority;
+    if (count < maxFollowers || (best !== null && count === maxFollowers && token < best.token)) continue;
+    best = { leader: leadership.node, token };
+    maxFollowers = count;
   }
   return best;
 }
@@ -28,7 +28,7 @@ export function authority(
  * Counts the live nodes that follow this leader and are connected to it in both directions,
  * including the leader.
  */
-function followersInReach(world: WorldView, leader: NodeId): number {
+function countReachableFollowers(world: WorldView, leader: NodeId): number {
   let count = 0;
   for (const id of world.candidates) {
     const { up, belief } = world.node(id);

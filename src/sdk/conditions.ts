@@ -1,25 +1,25 @@
 /** Helpers for recording and displaying the conditions of rules. */
-import type { Context, Guard, Json, Step, Values } from '../engine/protocol';
+import type { Context, RuleCondition, Json, Step, ConditionValues } from '../engine/protocol';
 
 /** Like `ctx.given`, for a condition that several rules share. */
 export function givenAll(
   ctx: Pick<Context, 'given'>,
   rules: readonly string[],
   holds: boolean,
-  values?: Values,
+  values?: ConditionValues,
 ): boolean {
   for (const id of rules) ctx.given(id, holds, values);
   return holds;
 }
 
 /** Formats a value as in pseudocode. Null, undefined and an empty list become `none`. */
-export function shown(value: Json | undefined): string {
+export function formatPseudocodeValue(value: Json | undefined): string {
   if (value === null || value === undefined) return 'none';
-  return Array.isArray(value) ? value.map(shown).join(', ') || 'none' : String(value);
+  return Array.isArray(value) ? value.map(formatPseudocodeValue).join(', ') || 'none' : String(value);
 }
 
 /** A rule is applied exactly when the step reaches it and all its conditions hold. */
-export function applies(guards: readonly Guard[] | null): boolean {
+export function doesRuleApply(guards: readonly RuleCondition[] | null): boolean {
   return guards !== null && guards.every(({ holds }) => holds);
 }
 
@@ -27,6 +27,6 @@ export function applies(guards: readonly Guard[] | null): boolean {
  * True if the step started a slow disk write. Rules after `persist` then apply only when the write
  * completes.
  */
-export function waitsForDisk(step: Step): boolean {
+export function isWaitingForDisk(step: Step): boolean {
   return step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0);
 }

@@ -2,11 +2,11 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Json, NodeId, Step } from '../engine/protocol';
-import { stepSentence } from '../narration/stepSentence';
-import { plainly } from '../narration/testing/plainly';
-import { say } from '../narration/words';
-import { assemble } from '../scenario/assemble';
-import { summarise } from '../session/summary';
+import { describeEvent } from '../narration/stepSentence';
+import { createTestTranslator } from '../narration/testing/plainly';
+import { formatPhrase } from '../narration/words';
+import { buildRunSpec } from '../scenario/assemble';
+import { buildRunSummary } from '../session/summary';
 import type { Session } from '../session/types';
 import { defineAlgorithm } from './defineAlgorithm';
 import { algorithm as heartbeat } from './testing/heartbeat';
@@ -18,11 +18,11 @@ const listSteps = (session: Session): readonly Step[] =>
 
 const listCaptions = (session: Session): readonly string[] =>
   listSteps(session).map(({ event }) =>
-    say(stepSentence(session, event.number), plainly(session.algorithm.face.texts.en)),
+    formatPhrase(describeEvent(session, event.number), createTestTranslator(session.algorithm.presentation.texts.en)),
   );
 
 function hashUnobserved(algorithm: Algorithm, { scenario }: Session): string {
-  const kernel = new Kernel(assemble(scenario, algorithm));
+  const kernel = new Kernel(buildRunSpec(scenario, algorithm));
   while (kernel.step());
   return kernel.hash();
 }
@@ -44,7 +44,7 @@ describe('a definition with only the required options', () => {
 
   it('hashes undeclared message fields by value, in any key order', () => {
     const hash = (fields: { readonly [field: string]: Json }) =>
-      summarise(runScenario(defineSender(fields))).traceHash;
+      buildRunSummary(runScenario(defineSender(fields))).traceHash;
     const original = hash({ a: 1, b: { c: ['x'], d: null } });
     expect(hash({ b: { d: null, c: ['x'] }, a: 1 })).toBe(original);
     expect(hash({ a: 2, b: { c: ['x'], d: null } })).not.toBe(original);
@@ -82,7 +82,7 @@ describe('state', () => {
       commands,
       untilMs: 2000,
     });
-    expect(summarise(session).traceHash).toBe(hashUnobserved(voting, session));
+    expect(buildRunSummary(session).traceHash).toBe(hashUnobserved(voting, session));
   });
 
   it('must be JSON', () => {
@@ -110,7 +110,7 @@ describe('state', () => {
 
 describe('the presentation', () => {
   const session = runScenario(voting, { untilMs: 1000 });
-  const leader = session.world.seats[0]?.node ?? '';
+  const leader = session.world.leaderships[0]?.node ?? '';
 
   it('has generic captions, and those of the rule table', () => {
     const captions = listCaptions(session).join('\n');
@@ -127,7 +127,7 @@ describe('the presentation', () => {
   });
 
   it('lists the variables, with the persistent ones first', () => {
-    const variables = voting.face.variables(session.world.node(leader).state);
+    const variables = voting.presentation.variables(session.world.node(leader).state);
     expect(variables.map(({ name, durable }) => `${name} ${durable}`)).toEqual([
       'term true',
       'votedFor true',
@@ -138,7 +138,7 @@ describe('the presentation', () => {
   });
 
   it('merges overrides into the default message styles', () => {
-    const getStyle = (type: string) => voting.face.messages[type]?.({ type });
+    const getStyle = (type: string) => voting.presentation.messages[type]?.({ type });
     expect(getStyle('Vote')).toMatchObject({ initial: 'V', shape: 'grant' });
     expect(getStyle('RequestVote')).toMatchObject({ initial: 'R', shape: 'request' });
     expect(getStyle('Heartbeat')).toMatchObject({ shape: 'routine' });
@@ -146,9 +146,9 @@ describe('the presentation', () => {
 });
 
 it('counts rounds, and only the heartbeats that announce a leader', () => {
-  const { elections } = summarise(runScenario(heartbeat, { network: { delayMs: 10 } }));
+  const { elections } = buildRunSummary(runScenario(heartbeat, { network: { delayMs: 10 } }));
   expect(elections).toMatchObject([{ winner: 'n3', protocolMessages: { Heartbeat: 6 } }]);
-  expect(summarise(runScenario(voting)).elections).toMatchObject([{ rounds: 1 }]);
+  expect(buildRunSummary(runScenario(voting)).elections).toMatchObject([{ rounds: 1 }]);
 });
 
 it('infers the types of parameters, state, messages and timers', () => {

@@ -1,10 +1,10 @@
 /** Builds a complete algorithm from its handlers. See docs/adding-an-algorithm.md. */
-import type { Algorithm, ElectionChecks, ElectionMessages, Face, Step } from '../engine/protocol';
-import { authority } from './authority';
+import type { Algorithm, ElectionChecks, ElectionMessages, Presentation, Step } from '../engine/protocol';
+import { findEffectiveLeader } from './authority';
 import { createParamResolver, createParamSpecs, inferPeriods } from './params';
 import { createPresentation } from './presentation';
 import { createProtocolLayer, mapValues } from './protocolLayer';
-import { guardsOf, pseudocodeOf } from './ruleTable';
+import { buildGuards, buildPseudocode } from './ruleTable';
 import type {
   AlgorithmDefinition,
   AnyDefinition,
@@ -19,7 +19,7 @@ export type { NodeContext, NodeState } from './types';
 const TIME_LIMIT_FACTOR = 10;
 
 /** The defaults are the properties that every election algorithm should have. */
-function createChecks({ checks }: AnyDefinition, periods: Face['periods']): ElectionChecks {
+function createChecks({ checks }: AnyDefinition, periods: Presentation['periods']): ElectionChecks {
   return {
     properties: ['eventualLeader', 'agreement', 'stability'],
     timeLimitUs: (params) => TIME_LIMIT_FACTOR * periods(params).detectionUs,
@@ -36,7 +36,7 @@ const announcesLeader = (_: unknown, { effects, node }: Step): boolean =>
   effects.some((effect) => effect.do === 'believes' && effect.leader === node);
 
 const isDuringElection = (message: unknown, step: Step): boolean =>
-  step.world.seats.length === 0 || changesLeader(message, step);
+  step.world.leaderships.length === 0 || changesLeader(message, step);
 
 /**
  * Every message counts toward an election except heartbeats, of which only a new leader's first ones do. If no
@@ -66,7 +66,7 @@ export function defineAlgorithm<
     rejoinsBy,
     quorum,
     voters,
-    doubts,
+    getParamWarnings,
   } = definition;
   const params = createParamSpecs(definition.params ?? {});
   const presentation = createPresentation(definition, inferPeriods(params));
@@ -74,23 +74,23 @@ export function defineAlgorithm<
     id,
     version: definition.version ?? 1,
     idea: definition.description ?? 'The nodes exchange messages to elect a leader.',
-    mandate: definition.leadershipRule ?? 'component',
+    leadershipRule: definition.leadershipRule ?? 'component',
     variantNames: [],
     params,
     resolveParams: createParamResolver(params),
     kinds: { replica: { parts: { [id]: createProtocolLayer(definition) }, order: [id] } },
     candidates: 'replica',
-    authority: definition.authority ?? authority,
+    authority: definition.authority ?? findEffectiveLeader,
     electionMessages: definition.electionMessages ?? inferElectionMessages(definition),
-    rules: pseudocodeOf(rules),
-    guards: guardsOf(rules),
-    face: presentation,
+    rules: buildPseudocode(rules),
+    guards: buildGuards(rules),
+    presentation,
     checks: createChecks(definition, presentation.periods),
     ...(recovers === false && { recovers }),
     ...(forwardsDuplicates && { forwardsDuplicates }),
     ...(rejoinsBy && { rejoinsBy }),
     ...(quorum && { quorum }),
     ...(voters && { voters }),
-    ...(doubts && { doubts }),
+    ...(getParamWarnings && { getParamWarnings }),
   };
 }

@@ -61,7 +61,7 @@ export function createParamResolver(specs: readonly ParamSpec[]): Algorithm['res
 }
 
 /** Takes the shortest duration as the heartbeat interval, and the longest as the failure detection time. */
-export function inferPeriods(specs: readonly ParamSpec[]): Algorithm['face']['periods'] {
+export function inferPeriods(specs: readonly ParamSpec[]): Algorithm['presentation']['periods'] {
   const names = specs
     .map(({ name }) => name)
     .filter(isDuration)

@@ -1,9 +1,9 @@
 /** The default presentation of an algorithm, derived from the names in its definition. */
 /* oxlint-disable conclave/no-restricted-syntax -- key order affects only what is displayed, never a run */
-import type { AnyMessage, Face, Json, MessageFace, PartState } from '../engine/protocol';
+import type { AnyMessage, Presentation, Json, MessageStyle, LayerState } from '../engine/protocol';
 import { createParamTexts } from './params';
 import { getFailureTimer, getTerm, mapValues } from './protocolLayer';
-import { sentencesOf, textsOf } from './ruleTable';
+import { buildCaptionFunctions, buildCaptionTexts } from './ruleTable';
 import type { AnyDefinition } from './types';
 
 type Texts = { [key: string]: string };
@@ -37,15 +37,15 @@ function createMessageStyles({
   onMessage,
   heartbeats,
   presentation,
-}: AnyDefinition): Face['messages'] {
+}: AnyDefinition): Presentation['messages'] {
   const types = Object.keys(onMessage);
   return mapValues(onMessage, (_, type) => {
-    const base: MessageFace = {
+    const base: MessageStyle = {
       word: `word.${type}`,
       initial: abbreviate(type, types),
       ...(heartbeats?.includes(type) === true
-        ? { shape: 'routine', colour: 'quiet' }
-        : { shape: 'request', colour: 'ask' }),
+        ? { shape: 'routine', color: 'quiet' }
+        : { shape: 'request', color: 'ask' }),
     };
     const override = presentation?.messages?.[type];
     if (typeof override === 'function')
@@ -55,13 +55,13 @@ function createMessageStyles({
   });
 }
 
-function listVariables({ stable, ...volatile }: PartState): ReturnType<Face['variables']> {
+function listVariables({ stable, ...volatile }: LayerState): ReturnType<Presentation['variables']> {
   const list = (variables: object, durable: boolean) =>
     Object.entries(variables).map(([name, value]) => ({ name, value: value as Json, durable }));
   return [...list(stable, true), ...list(volatile, false)];
 }
 
-function getTermBadge(state: PartState): ReturnType<Face['badge']> {
+function getTermBadge(state: LayerState): ReturnType<Presentation['badge']> {
   const term = getTerm(state);
   return term === undefined ? null : { word: 'badge.term', value: term };
 }
@@ -74,7 +74,7 @@ function numberTexts(prefix: string, sentences: readonly string[]): Texts {
   return Object.fromEntries(sentences.map((text, index) => [`${prefix}.${index + 1}`, text]));
 }
 
-export function createPresentation(definition: AnyDefinition, periods: Face['periods']): Face {
+export function createPresentation(definition: AnyDefinition, periods: Presentation['periods']): Presentation {
   const {
     about,
     actions = {},
@@ -117,7 +117,7 @@ export function createPresentation(definition: AnyDefinition, periods: Face['per
     ...createTexts('wait', onTimer, formatTimerName),
     ...createTexts('action', actions),
     ...createParamTexts(params),
-    ...textsOf(rules),
+    ...buildCaptionTexts(rules),
     ...assumptions,
     ...differences,
     ...texts,
@@ -129,15 +129,15 @@ export function createPresentation(definition: AnyDefinition, periods: Face['per
     messages: createMessageStyles(definition),
     routine: ({ type }) => heartbeats.includes(type),
     electedBy: ({ node, world, began }) =>
-      !began && world.seats.some((seat) => seat.node === node) ? 'elected.default' : null,
+      !began && world.leaderships.some((seat) => seat.node === node) ? 'elected.default' : null,
     badge: getTermBadge,
     variables: listVariables,
-    ornaments: () => [],
+    decorations: () => [],
     // Steps that apply no rule get the generic captions of `narration`.
-    sentences: sentencesOf(rules),
+    sentences: buildCaptionFunctions(rules),
     about: { assumes: Object.keys(assumptions), differs: Object.keys(differences) },
     layout: 'circle',
     texts: { en },
-    ...(overrides as Partial<Face>),
+    ...(overrides as Partial<Presentation>),
   };
 }

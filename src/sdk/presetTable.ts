@@ -5,7 +5,7 @@
 /* oxlint-disable conclave/no-restricted-syntax -- the order of the examples is that of the library; it decides no run */
 import type { Json, Preset } from '../engine/protocol';
 
-export interface Example {
+export interface PresetDefinition {
   readonly title: string;
   /** Describes what to watch for. A test verifies that it happens. */
   readonly watch: string;
@@ -13,10 +13,10 @@ export interface Example {
   readonly scenario: { readonly [field: string]: Json };
 }
 
-export type Examples = { readonly [id: string]: Example };
+export type PresetTable = { readonly [id: string]: PresetDefinition };
 
-export function presetsOf(examples: Examples): readonly Preset[] {
-  return Object.entries(examples).map(([id, { title, scenario }]) => ({
+export function buildPresets(table: PresetTable): readonly Preset[] {
+  return Object.entries(table).map(([id, { title, scenario }]) => ({
     id,
     title: `preset.${id}.title`,
     watch: `preset.${id}.watch`,
@@ -25,9 +25,9 @@ export function presetsOf(examples: Examples): readonly Preset[] {
 }
 
 /** Returns the titles and descriptions by translation key. */
-export function presetTextsOf(examples: Examples): { readonly [key: string]: string } {
+export function buildPresetTexts(table: PresetTable): { readonly [key: string]: string } {
   const texts: { [key: string]: string } = {};
-  for (const [id, { title, watch }] of Object.entries(examples)) {
+  for (const [id, { title, watch }] of Object.entries(table)) {
     texts[`preset.${id}.title`] = title;
     texts[`preset.${id}.watch`] = watch;
   }

@@ -1,12 +1,12 @@
 /** Adapts the handlers of a definition to the engine's protocol layer. */
 /* oxlint-disable conclave/no-restricted-syntax -- handlers are looked up by name, and copies keep their key order */
-import type { Context, Part, PartState, Schema } from '../engine/protocol';
+import type { Context, ProtocolLayer, LayerState, MessageSchema } from '../engine/protocol';
 import type { AnyDefinition, ElectionState } from './types';
 
-type State = ElectionState & PartState;
+type State = ElectionState & LayerState;
 
 /** Hashes all fields of a message, in the order of their names. */
-const ANY_FIELDS: Schema = { '*': 'json' };
+const ANY_FIELDS: MessageSchema = { '*': 'json' };
 
 export function mapValues<T, U>(
   record: { readonly [key: string]: T },
@@ -28,7 +28,7 @@ function copyDeep<T>(value: T): T {
   return copy;
 }
 
-function copyShallow(state: PartState): PartState {
+function copyShallow(state: LayerState): LayerState {
   return { ...state, stable: { ...state.stable } };
 }
 
@@ -66,7 +66,7 @@ export function getFailureTimer({ failureTimer, onTimer = {} }: AnyDefinition): 
   return failureTimer ?? Object.keys(onTimer)[0] ?? '';
 }
 
-export function createProtocolLayer(definition: AnyDefinition): Part {
+export function createProtocolLayer(definition: AnyDefinition): ProtocolLayer {
   const { id, initialState, copyState, messages, onMessage, onTimer = {}, checks } = definition;
   const { onStart, onRestart = onStart, onInitialState, onRequest, actions } = definition;
   // The engine shares nested values with past states, the disk and messages in flight.
@@ -75,7 +75,7 @@ export function createProtocolLayer(definition: AnyDefinition): Part {
   /** Returns a function that runs a handler and reports its changes. */
   const createRunner =
     (isStart: boolean) =>
-    (cause: string, layerState: PartState, ctx: Context, handle: (state: State) => void): void => {
+    (cause: string, layerState: LayerState, ctx: Context, handle: (state: State) => void): void => {
       const state = Object.assign(layerState, isolate(layerState)) as State;
       const before = isStart ? null : readStatus(state, ctx);
       handle(state);
@@ -98,23 +98,23 @@ export function createProtocolLayer(definition: AnyDefinition): Part {
       }
       return state;
     },
-    copyState: (copyState as Part['copyState'] | undefined) ?? copyShallow,
+    copyState: (copyState as ProtocolLayer['copyState'] | undefined) ?? copyShallow,
     onStart: (s, ctx) => start('start', s, ctx, (state) => onStart(state, ctx as never)),
     onRestart: (s, ctx) => start('restart', s, ctx, (state) => onRestart(state, ctx as never)),
     on: mapValues(
       onMessage,
-      (handle, type): Part['on'][string] =>
+      (handle, type): ProtocolLayer['on'][string] =>
         (s, message, ctx) =>
           run(type, s, ctx, (state) => handle(state, isolate(message) as never, ctx as never)),
     ),
     timeouts: mapValues(
       onTimer,
-      (handle, name): Part['timeouts'][string] =>
+      (handle, name): ProtocolLayer['timeouts'][string] =>
         (s, ctx, key) =>
           run(name, s, ctx, (state) => handle(state, ctx as never, key)),
     ),
     ...(onInitialState && {
-      onSeat: (s, initial, ctx) =>
+      onInitialState: (s, initial, ctx) =>
         start('start', s, ctx, (state) => onInitialState(state, isolate(initial), ctx as never)),
     }),
     ...(onRequest && {
@@ -124,7 +124,7 @@ export function createProtocolLayer(definition: AnyDefinition): Part {
     ...(actions && {
       actions: mapValues(
         actions,
-        (handle, name): NonNullable<Part['actions']>[string] =>
+        (handle, name): NonNullable<ProtocolLayer['actions']>[string] =>
           (s, args, ctx) =>
             run(name, s, ctx, (state) => handle(state, isolate(args), ctx as never)),
       ),

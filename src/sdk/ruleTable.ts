@@ -7,20 +7,20 @@
 /* oxlint-disable conclave/no-restricted-syntax -- the order of the rules is that of their telling; it decides no run */
 import type {
   AnyMessage,
-  Face,
-  Guard,
-  Guards,
+  Presentation,
+  RuleCondition as Guard,
+  RuleConditionTable,
   Json,
   Phrase,
-  Reason,
-  RuleText,
+  RuleDecision,
+  PseudocodeRule,
   Step,
-  Values,
+  ConditionValues,
 } from '../engine/protocol';
-import { shown } from './conditions';
+import { formatPseudocodeValue } from './conditions';
 
 /** The step in which a rule was applied, passed to functions that compute caption values. */
-export interface Told<S, P> {
+export interface RuleContext<S, P> {
   readonly step: Step;
   readonly before: S;
   readonly after: S;
@@ -28,11 +28,11 @@ export interface Told<S, P> {
   /** The message that was handled; an empty object if there was none. */
   readonly message: Omit<AnyMessage, 'type'>;
   /** The values that the handler recorded. */
-  readonly values: Values;
+  readonly values: ConditionValues;
 }
 
 /** Alternative captions. The value named by `by` selects one, and `other` is the fallback. */
-export interface Sentences {
+export interface CaptionVariants {
   readonly by: string;
   readonly [value: string]: string;
 }
@@ -41,7 +41,7 @@ export interface Sentences {
  * The text of a condition, or a function that formats both its text and the values that the handler recorded.
  * A rule that uses a function gives its pseudocode in `lines`.
  */
-export type Condition = string | ((values: Values, step: Step) => Omit<Guard, 'holds'>);
+export type RuleCondition = string | ((values: ConditionValues, step: Step) => Omit<Guard, 'holds'>);
 
 /** One rule. `S` is the state of the layer that applies it, and `P` is the resolved parameters. */
 export interface Rule<S = object, P = object> {
@@ -54,17 +54,17 @@ export interface Rule<S = object, P = object> {
    * comparison (`its term < currentTerm`) compares the first half of its recorded numbers with the
    * second half.
    */
-  readonly if?: Condition | readonly Condition[];
+  readonly if?: RuleCondition | readonly RuleCondition[];
   /**
    * Replaces `if` for a rule that several handlers reach through different conditions. Each condition is looked up
    * by the name of the first value recorded with it. A boolean there only names the condition and is not shown.
    */
-  readonly ifNamed?: { readonly [name: string]: Condition };
+  readonly ifNamed?: { readonly [name: string]: RuleCondition };
   /**
    * Makes this rule the else branch of rule `of`. It inherits that rule's conditions, with the last one negated
    * and worded as `if`, so the handler tests each condition only once.
    */
-  readonly else?: { readonly of: string; readonly if: Condition };
+  readonly else?: { readonly of: string; readonly if: RuleCondition };
   /**
    * The rule's action as pseudocode. It follows the conditions on the same line, or is indented
    * below them if it is an array.
@@ -76,41 +76,41 @@ export interface Rule<S = object, P = object> {
    * If a step applies several rules, the one with the highest priority provides the caption, and
    * the last one wins a tie. Defaults to 0.
    */
-  readonly news?: number;
+  readonly priority?: number;
   /**
    * The caption for a step that applied the rule. Placeholders take values recorded so far in the
    * step, or values from `getValues`. If no variant matches, another rule provides the caption.
    */
-  readonly say?: string | Sentences;
+  readonly caption?: string | CaptionVariants;
   /**
    * Computes caption values that the handler cannot record, such as the state after the step, a
    * manual action or a reformatted value.
    */
-  readonly tell?: { bivariant(told: Told<S, P>): Values }['bivariant'];
+  readonly getValues?: { bivariant(context: RuleContext<S, P>): ConditionValues }['bivariant'];
 }
 
 /** Use with `satisfies` to check a table while keeping its literal rule IDs. */
-export type Rules<S, P> = { readonly [id: string]: Rule<S, P> };
-export type RuleTable = Rules<never, never>;
+export type TypedRuleTable<S, P> = { readonly [id: string]: Rule<S, P> };
+export type RuleTable = TypedRuleTable<never, never>;
 
-const listed = <T extends Condition>(items: T | readonly T[] = []): readonly T[] =>
+const toArray = <T extends RuleCondition>(items: T | readonly T[] = []): readonly T[] =>
   typeof items === 'object' ? items : [items];
 
 // Pseudocode
 
-function linesOf({ if: conditions, do: deeds = [], lines }: Rule): readonly string[] {
+function buildPseudocodeLines({ if: conditions, do: actions = [], lines }: Rule): readonly string[] {
   if (lines !== undefined) return lines;
-  if (conditions === undefined) return listed(deeds);
-  const head = `if ${listed(conditions).join(' and ')}:`;
-  if (typeof deeds === 'string') return [`${head} ${deeds}`];
-  return [head, ...deeds.map((line) => `  ${line}`)];
+  if (conditions === undefined) return toArray(actions);
+  const head = `if ${toArray(conditions).join(' and ')}:`;
+  if (typeof actions === 'string') return [`${head} ${actions}`];
+  return [head, ...actions.map((line) => `  ${line}`)];
 }
 
 /** Builds the pseudocode of every rule, in table order. */
-export function pseudocodeOf(table: RuleTable): readonly RuleText[] {
+export function buildPseudocode(table: RuleTable): readonly PseudocodeRule[] {
   return Object.entries(table).map(([id, rule]) => {
     const { source, group } = rule;
-    return { id, source, group, lines: linesOf(rule as Rule) };
+    return { id, source, group, lines: buildPseudocodeLines(rule as Rule) };
   });
 }
 
@@ -120,8 +120,8 @@ export function pseudocodeOf(table: RuleTable): readonly RuleText[] {
  * Returns the reasons recorded for a rule in a step: from the evaluation that applied it, or else
  * the last one. Null if the step never reached the rule or reasons were not recorded.
  */
-function decided({ reasons = [] }: Step, id: string): readonly Reason[] | null {
-  let last: Reason[] | null = null;
+function findRuleReasons({ reasons = [] }: Step, id: string): readonly RuleDecision[] | null {
+  let last: RuleDecision[] | null = null;
   let isOver = true;
   for (const reason of reasons) {
     if (reason.rule !== id) continue;
@@ -136,50 +136,50 @@ function decided({ reasons = [] }: Step, id: string): readonly Reason[] | null {
 const COMPARISON = / (?:<|<=|=|>=|>) /;
 
 /** Compares two lists of numbers lexicographically. */
-function relation(a: readonly number[], b: readonly number[]): string {
+function getRelationSymbol(a: readonly number[], b: readonly number[]): string {
   const place = a.findIndex((one, at) => one !== b[at]);
   if (place < 0) return '=';
   return (a[place] ?? 0) < (b[place] ?? 0) ? '<' : '>';
 }
 
-const isNumbers = (values: readonly Json[]): values is readonly number[] =>
+const isEvenNumberList = (values: readonly Json[]): values is readonly number[] =>
   values.length > 0 && values.length % 2 === 0 && values.every((one) => typeof one === 'number');
 
 /**
  * Formats a recorded value. An algorithm can supply its own for numbers that are unreadable in raw
  * form.
  */
-type Write = (value: Json | undefined) => string;
+type ValueFormatter = (value: Json | undefined) => string;
 
-const row = (values: readonly number[], write: Write): string =>
-  values.length === 1 ? write(values[0]) : `(${values.map(write).join(', ')})`;
+const formatTuple = (values: readonly number[], format: ValueFormatter): string =>
+  values.length === 1 ? format(values[0]) : `(${values.map(format).join(', ')})`;
 
 /**
  * Formats a condition's recorded values: as a relation if the condition is a comparison, otherwise
  * as a list.
  */
-function found(text: string, values: Values, write: Write): string {
+function found(text: string, values: ConditionValues, format: ValueFormatter): string {
   const all = Object.entries(values);
   const found = Object.values(values);
-  if (COMPARISON.test(text) && isNumbers(found)) {
+  if (COMPARISON.test(text) && isEvenNumberList(found)) {
     const numbers: readonly number[] = found;
     const [a, b] = [numbers.slice(0, numbers.length / 2), numbers.slice(numbers.length / 2)];
-    return `${row(a, write)} ${relation(a, b)} ${row(b, write)}`;
+    return `${formatTuple(a, format)} ${getRelationSymbol(a, b)} ${formatTuple(b, format)}`;
   }
-  if (all.length === 1) return write(found[0]);
-  return all.map(([name, value]) => `${name} ${write(value)}`).join(', ');
+  if (all.length === 1) return format(found[0]);
+  return all.map(([name, value]) => `${name} ${format(value)}`).join(', ');
 }
 
 /**
  * Builds, for each rule, a function that explains why the rule was or was not applied in a step.
  */
-export function guardsOf(table: RuleTable, write: Write = shown): Guards {
-  const toGuard = (condition: Condition, { holds, values }: Reason, step: Step): Guard =>
+export function buildGuards(table: RuleTable, format: ValueFormatter = formatPseudocodeValue): RuleConditionTable {
+  const toGuard = (condition: RuleCondition, { holds, values }: RuleDecision, step: Step): Guard =>
     typeof condition === 'string'
-      ? { text: condition, value: found(condition, values, write), holds }
+      ? { text: condition, value: found(condition, values, format), holds }
       : { ...condition(values, step), holds };
 
-  const toNamedGuard = (named: NonNullable<Rule['ifNamed']>, reason: Reason, step: Step): Guard => {
+  const toNamedGuard = (named: NonNullable<Rule['ifNamed']>, reason: RuleDecision, step: Step): Guard => {
     const [name = '', value] = Object.entries(reason.values)[0] ?? [];
     const condition = named[name] ?? '';
     return typeof condition === 'string' && typeof value === 'boolean'
@@ -189,7 +189,7 @@ export function guardsOf(table: RuleTable, write: Write = shown): Guards {
 
   const inherit = (branch: NonNullable<Rule['else']>, step: Step): readonly Guard[] => {
     const guards = explain(branch.of, step) ?? [];
-    const last = decided(step, branch.of)?.at(-1);
+    const last = findRuleReasons(step, branch.of)?.at(-1);
     if (last?.as !== 'when') return guards;
     return [...guards.slice(0, -1), toGuard(branch.if, { ...last, holds: !last.holds }, step)];
   };
@@ -197,9 +197,9 @@ export function guardsOf(table: RuleTable, write: Write = shown): Guards {
   const explain = (id: string, step: Step): readonly Guard[] | null => {
     const rule = table[id];
     const inherited = rule?.else === undefined ? [] : inherit(rule.else, step);
-    const reasons = decided(step, id);
+    const reasons = findRuleReasons(step, id);
     if (reasons === null) return inherited.every(({ holds }) => holds) ? null : inherited;
-    const conditions = listed(rule?.if);
+    const conditions = toArray(rule?.if);
     const own = reasons
       .filter(({ as }) => as !== 'rule')
       .map((reason, place) =>
@@ -218,12 +218,12 @@ export function guardsOf(table: RuleTable, write: Write = shown): Guards {
 // Captions
 
 /** Returns all caption templates by translation key. */
-export function textsOf(table: RuleTable): { readonly [key: string]: string } {
+export function buildCaptionTexts(table: RuleTable): { readonly [key: string]: string } {
   const texts: { [key: string]: string } = {};
-  for (const [id, { say }] of Object.entries(table)) {
-    if (typeof say === 'string') texts[`say.${id}`] = say;
-    else if (say !== undefined) {
-      const { by: _, ...sentences } = say;
+  for (const [id, { caption }] of Object.entries(table)) {
+    if (typeof caption === 'string') texts[`say.${id}`] = caption;
+    else if (caption !== undefined) {
+      const { by: _, ...sentences } = caption;
       for (const [name, text] of Object.entries(sentences)) texts[`say.${id}.${name}`] = text;
     }
   }
@@ -234,70 +234,70 @@ export function textsOf(table: RuleTable): { readonly [key: string]: string } {
  * Returns the translation key of the matching caption. A variant with a count has plural forms
  * instead of a single key.
  */
-function keyOf(id: string, say: string | Sentences, values: Values): string | null {
-  if (typeof say === 'string') return `say.${id}`;
-  const chosen = String(values[say.by]);
-  const isThere = Object.hasOwn(say, chosen) || Object.hasOwn(say, `${chosen}_other`);
+function selectCaptionKey(id: string, caption: string | CaptionVariants, values: ConditionValues): string | null {
+  if (typeof caption === 'string') return `say.${id}`;
+  const chosen = String(values[caption.by]);
+  const isThere = Object.hasOwn(caption, chosen) || Object.hasOwn(caption, `${chosen}_other`);
   if (isThere) return `say.${id}.${chosen}`;
-  return say['other'] === undefined ? null : `say.${id}.other`;
+  return caption['other'] === undefined ? null : `say.${id}.other`;
 }
 
-function spoken(values: Values): NonNullable<Phrase['values']> {
-  const isWord = (value: Json): value is string | number =>
+function pickPlaceholderValues(values: ConditionValues): NonNullable<Phrase['values']> {
+  const isPrintable = (value: Json): value is string | number =>
     typeof value === 'string' || typeof value === 'number';
   return Object.fromEntries(
-    Object.entries(values).filter((one): one is [string, string | number] => isWord(one[1])),
+    Object.entries(values).filter((one): one is [string, string | number] => isPrintable(one[1])),
   );
 }
 
 /** Computes values that every caption of an algorithm may use, in addition to `node` and `from`. */
-export type Common = { bivariant(told: Told<never, never>): Values }['bivariant'];
+export type CommonValuesGetter = { bivariant(context: RuleContext<never, never>): ConditionValues }['bivariant'];
 
 /**
  * Builds one rule's caption for a step. Null if no variant matches or reasons were not recorded.
  */
-function sentenceOf(table: RuleTable, id: string, step: Step, common?: Common): Phrase | null {
+function buildRuleCaption(table: RuleTable, id: string, step: Step, common?: CommonValuesGetter): Phrase | null {
   const rule = table[id] as Rule | undefined;
   const { node, before, after, message, params, reasons = [] } = step;
-  const last = decided(step, id)?.at(-1);
-  if (rule?.say === undefined || node === null || after === null || last === undefined) return null;
+  const last = findRuleReasons(step, id)?.at(-1);
+  if (rule?.caption === undefined || node === null || after === null || last === undefined) return null;
   const known = reasons.slice(0, reasons.indexOf(last) + 1).map(({ values }) => values);
-  const noted = Object.assign({}, ...known) as Values;
-  const told = {
+  const recorded = Object.assign({}, ...known) as ConditionValues;
+  const context = {
     step,
     before: before ?? after,
     after,
     params,
     message: message ?? {},
-    values: noted,
+    values: recorded,
   };
   const from = step.from ?? '';
-  const values = { node, from, ...common?.(told as never), ...noted, ...rule.tell?.(told) };
-  const key = keyOf(id, rule.say, values);
-  return key === null ? null : { key, values: spoken(values) };
+  const values = { node, from, ...common?.(context as never), ...recorded, ...rule.getValues?.(context) };
+  const key = selectCaptionKey(id, rule.caption, values);
+  return key === null ? null : { key, values: pickPlaceholderValues(values) };
 }
 
 /** Selects the one applied rule that provides the step's caption. */
-function telling(
+function selectStepCaption(
   table: RuleTable,
   step: Step,
-  common?: Common,
+  common?: CommonValuesGetter,
 ): { readonly id: string; readonly phrase: Phrase } | null {
-  const news = (id: string): number => table[id]?.news ?? 0;
+  const getPriority = (id: string): number => table[id]?.priority ?? 0;
   const applied = step.effects.flatMap((effect) => (effect.do === 'rule' ? [effect.id] : []));
-  const ranked = applied.reverse().sort((a, b) => news(b) - news(a));
+  const ranked = applied.reverse().sort((a, b) => getPriority(b) - getPriority(a));
   for (const id of ranked) {
-    const phrase = sentenceOf(table, id, step, common);
+    const phrase = buildRuleCaption(table, id, step, common);
     if (phrase !== null) return { id, phrase };
   }
   return null;
 }
 
 /** Builds a caption function for each rule. For any step, at most one of them returns a caption. */
-export function sentencesOf(table: RuleTable, common?: Common): Face['sentences'] {
-  const say = (id: string) => (step: Step) => {
-    const told = telling(table, step, common);
-    return told?.id === id ? told.phrase : null;
+export function buildCaptionFunctions(table: RuleTable, common?: CommonValuesGetter): Presentation['sentences'] {
+  const caption = (id: string) => (step: Step) => {
+    const context = selectStepCaption(table, step, common);
+    return context?.id === id ? context.phrase : null;
   };
-  return Object.fromEntries(Object.keys(table).map((id) => [id, say(id)]));
+  return Object.fromEntries(Object.keys(table).map((id) => [id, caption(id)]));
 }

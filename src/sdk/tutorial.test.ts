@@ -1,10 +1,10 @@
 /** The example in docs/adding-an-algorithm.md is real, short and correct. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { reach } from '../fuzz/reach';
-import { itTellsTheTruth } from '../narration/testing/tellAll';
-import { libraryOf } from '../scenario/library';
-import { summarise } from '../session/summary';
+import { measureCoverage } from '../fuzz/reach';
+import { defineCaptionAccuracyTest } from '../narration/testing/tellAll';
+import { getAlgorithmLibraryEntries } from '../scenario/library';
+import { buildRunSummary } from '../session/summary';
 import { algorithm } from './testing/heartbeat';
 import { listViolations, runScenario } from './testing/runScenario';
 
@@ -21,18 +21,18 @@ it.each([
   ['leader-crash', ['n5', 'n4', 'n5']],
   ['partition', ['n5', 'n4']],
 ])('elects the highest live ID in the default scenario %s', (name, leaders) => {
-  const loaded = libraryOf(algorithm)
+  const loaded = getAlgorithmLibraryEntries(algorithm)
     .find(({ id }) => id === `heartbeat/${name}`)
     ?.load();
   if (loaded?.ok !== true) throw new Error(`Scenario ${name} is missing or invalid.`);
   const session = runScenario(algorithm, loaded.value.scenario);
-  expect(summarise(session).reigns.map(({ leader }) => leader)).toEqual(leaders);
-  expect(session.world.seats.map(({ node }) => node)).toEqual(['n5']);
+  expect(buildRunSummary(session).reigns.map(({ leader }) => leader)).toEqual(leaders);
+  expect(session.world.leaderships.map(({ node }) => node)).toEqual(['n5']);
   expect(listViolations(session)).toEqual({});
 });
 
 it('has only coverage goals that the fuzzer reaches', () => {
-  expect(reach(algorithm, 4).filter(({ verdict }) => verdict !== 'ok')).toEqual([]);
+  expect(measureCoverage(algorithm, 4).filter(({ verdict }) => verdict !== 'ok')).toEqual([]);
 });
 
-itTellsTheTruth('has true captions', 2, algorithm);
+defineCaptionAccuracyTest('has true captions', 2, algorithm);

@@ -4,19 +4,19 @@ import type {
   AnyMessage,
   Context,
   ElectionChecks,
-  Env,
-  Face,
+  NodeEnv,
+  Presentation,
   FieldsOf,
   Json,
-  MessageFace,
+  MessageStyle as MessageFace,
   MessageOf,
   NodeId,
-  Op,
+  ClientOperation,
   ParamSpec,
-  Schema,
-  Seating,
+  MessageSchema,
+  InitialState,
 } from '../engine/protocol';
-import type { Rules } from './ruleTable';
+import type { TypedRuleTable } from './ruleTable';
 
 /** The variables that the simulator reads after every handler. */
 export interface ElectionState {
@@ -33,7 +33,7 @@ export interface ElectionState {
 /** A node's state: the variables from `initialState`, plus `leader`. */
 export type NodeState<S = object> = Omit<S, 'leader'> & Pick<ElectionState, 'leader'>;
 
-export type Schemas = { readonly [type: string]: Schema };
+export type Schemas = { readonly [type: string]: MessageSchema };
 
 /** The fields of each message type. A type without a schema may have any JSON fields. */
 export type Messages<Type extends string, M> = {
@@ -75,15 +75,15 @@ type MessageStyle = Partial<MessageFace>;
 
 /** Overrides for the default presentation. Roles, messages, timers and texts are merged entry by entry. */
 export interface PresentationOptions<S = never> extends Partial<
-  Omit<Face, 'roles' | 'messages' | 'waits' | 'texts' | 'about' | 'badge' | 'variables'>
+  Omit<Presentation, 'roles' | 'messages' | 'waits' | 'texts' | 'about' | 'badge' | 'variables'>
 > {
-  readonly roles?: { readonly [role: string]: Partial<Face['roles'][string]> };
+  readonly roles?: { readonly [role: string]: Partial<Presentation['roles'][string]> };
   readonly messages?: {
     readonly [type: string]: MessageStyle | ((message: AnyMessage) => MessageStyle);
   };
-  readonly timers?: { readonly [timer: string]: Partial<Face['waits'][string]> };
-  readonly badge?: (state: S) => ReturnType<Face['badge']>;
-  readonly variables?: (state: S) => ReturnType<Face['variables']>;
+  readonly timers?: { readonly [timer: string]: Partial<Presentation['waits'][string]> };
+  readonly badge?: (state: S) => ReturnType<Presentation['badge']>;
+  readonly variables?: (state: S) => ReturnType<Presentation['variables']>;
   /** English text by key: `role.<role>`, `word.<message type>`, `wait.<timer>`, `toWin`. */
   readonly texts?: { readonly [key: string]: string };
 }
@@ -100,7 +100,7 @@ type EngineOptions = Partial<
     | 'rejoinsBy'
     | 'quorum'
     | 'voters'
-    | 'doubts'
+    | 'getParamWarnings'
   >
 >;
 
@@ -110,9 +110,9 @@ interface LifecycleHandlers<S, Ctx> {
   /** Runs after a crash, on the initial state with the persisted `stable`. Default: `onStart`. */
   readonly onRestart?: (state: S, ctx: Ctx) => void;
   /** Replaces `onStart` if the scenario has an `initial` leader. Without it, such scenarios are rejected. */
-  readonly onInitialState?: (state: S, initial: Seating, ctx: Ctx) => void;
+  readonly onInitialState?: (state: S, initial: InitialState, ctx: Ctx) => void;
   /** Handles the `request` command. */
-  readonly onRequest?: (state: S, request: Op, ctx: Ctx) => void;
+  readonly onRequest?: (state: S, request: ClientOperation, ctx: Ctx) => void;
   /** Handle the `act` command, by action name. */
   readonly actions?: { readonly [name: string]: (state: S, args: Json, ctx: Ctx) => void };
 }
@@ -132,11 +132,11 @@ export interface AlgorithmDefinition<S, Type extends string, M, Timer extends st
     readonly differences?: readonly string[];
   };
   /** When a leader counts as established. Default: `component`, once all nodes that it can reach follow it. */
-  readonly leadershipRule?: Algorithm['mandate'];
+  readonly leadershipRule?: Algorithm['leadershipRule'];
   /** A name that ends in `Ms` is a duration. */
   readonly params?: P;
   /** The algorithm's own variables. They must be JSON values. */
-  readonly initialState?: (env: Env<Params<NoInfer<P>>>) => S;
+  readonly initialState?: (env: NodeEnv<Params<NoInfer<P>>>) => S;
   /**
    * By default, nested values are copied before every handler, so handlers may mutate them. An algorithm that
    * only ever replaces nested values can pass a shallow copy of the state and of `stable`, which is faster.
@@ -170,7 +170,7 @@ export interface AlgorithmDefinition<S, Type extends string, M, Timer extends st
   /** The timer that detects a failed leader, which the `timeout` command fires. Default: the first timer. */
   readonly failureTimer?: NoInfer<Timer>;
   /** Pseudocode and captions for the rules that handlers cite with `ctx.when()` and `ctx.rule()`. */
-  readonly rules?: Rules<NodeState<NoInfer<S>>, Params<NoInfer<P>>>;
+  readonly rules?: TypedRuleTable<NodeState<NoInfer<S>>, Params<NoInfer<P>>>;
   readonly presentation?: PresentationOptions<NodeState<NoInfer<S>>>;
   /** Default properties: `eventualLeader`, `agreement` and `stability`. */
   readonly checks?: Partial<ElectionChecks<Params<NoInfer<P>>>>;

@@ -1,7 +1,7 @@
 /** The log of a run's scripted and manual commands, with their sampled times and outcomes. */
 import type { Fact, Micros } from '../engine/protocol';
-import { usOf } from '../scenario/assemble';
-import type { Command, Deed } from '../scenario/types';
+import { msToUs } from '../scenario/assemble';
+import type { Command, CommandAction } from '../scenario/types';
 import type { CommandRecord } from './types';
 
 type Outcome = NonNullable<CommandRecord['outcome']>;
@@ -10,7 +10,7 @@ type Outcome = NonNullable<CommandRecord['outcome']>;
 export class CommandLog {
   /** Replaced rather than mutated when a command is executed. */
   records: readonly CommandRecord[];
-  private walked = 0;
+  private factsRead = 0;
 
   /** `times` holds the sampled time of each command, in list order. */
   constructor(
@@ -28,20 +28,20 @@ export class CommandLog {
 
   /** Processes the facts added since the last call. */
   upTo(facts: readonly Fact[]): this {
-    for (; this.walked < facts.length; this.walked++) {
-      const fact = facts[this.walked];
-      if (fact?.fact === 'refused') this.takeRefusal(fact);
+    for (; this.factsRead < facts.length; this.factsRead++) {
+      const fact = facts[this.factsRead];
+      if (fact?.fact === 'refused') this.recordRefusal(fact);
       if (fact?.fact !== 'command') continue;
       const { index, event, us, targets, effect, why, message } = fact;
-      const about = message === undefined ? {} : { message };
-      const outcome: Outcome = { event, us, targets, effect, why, ...about };
+      const messageField = message === undefined ? {} : { message };
+      const outcome: Outcome = { event, us, targets, effect, why, ...messageField };
       this.records = this.records.map((one) => (one.index === index ? { ...one, outcome } : one));
     }
     return this;
   }
 
   /** A command with several targets counts as skipped only if none of them carries it out. */
-  private takeRefusal({ index, node, why }: Extract<Fact, { fact: 'refused' }>): void {
+  private recordRefusal({ index, node, why }: Extract<Fact, { fact: 'refused' }>): void {
     const record = this.records[index];
     if (record === undefined || record.outcome === null) return;
     const targets = record.outcome.targets.toSpliced(record.outcome.targets.indexOf(node), 1);
@@ -57,8 +57,8 @@ export class CommandLog {
  * Creates a user command at time `us`. `after` is the number of events at that time that precede
  * it.
  */
-export function byHand(deed: Deed, us: Micros, after: number): Command {
-  return { atMs: us / 1000, ...(after > 0 && { after }), ...deed, origin: 'hand' };
+export function createManualCommand(action: CommandAction, us: Micros, after: number): Command {
+  return { atMs: us / 1000, ...(after > 0 && { after }), ...action, origin: 'hand' };
 }
 
 /**
@@ -66,7 +66,7 @@ export function byHand(deed: Deed, us: Micros, after: number): Command {
  * drops. Commands are identified by index, so only the end of the log is dropped; a manual command
  * listed before scripted ones counts as scripted.
  */
-export function splitAt(
+export function splitCommandsAtEvent(
   records: readonly CommandRecord[],
   event: number,
 ): { readonly kept: readonly Command[]; readonly dropped: readonly CommandRecord[] } {
@@ -82,7 +82,7 @@ export function splitAt(
 /**
  * Returns the number of scripted commands at the start of the log. The user's commands follow them.
  */
-export function scriptLength(records: readonly Pick<CommandRecord, 'origin'>[]): number {
+export function countScriptedCommands(records: readonly Pick<CommandRecord, 'origin'>[]): number {
   return records.findLastIndex(({ origin }) => origin !== 'hand') + 1;
 }
 
@@ -90,7 +90,7 @@ export function scriptLength(records: readonly Pick<CommandRecord, 'origin'>[]):
  * Returns the earliest time at which a command that differs between the lists can run, or null if
  * the lists are equal.
  */
-export function firstChangeUs(
+export function findFirstChangeUs(
   before: readonly Command[],
   after: readonly Command[],
 ): Micros | null {
@@ -100,5 +100,5 @@ export function firstChangeUs(
     ...after.slice(from < 0 ? before.length : from),
   ];
   if (changed.length === 0) return null;
-  return Math.min(...changed.map(({ atMs }) => usOf(typeof atMs === 'number' ? atMs : atMs[0])));
+  return Math.min(...changed.map(({ atMs }) => msToUs(typeof atMs === 'number' ? atMs : atMs[0])));
 }

@@ -4,17 +4,17 @@
  * supported kinds.
  */
 import type { NodeId } from '../engine/protocol';
-import { usOf } from '../scenario/assemble';
-import type { Condition } from '../scenario/types';
-import { INSTANTS } from './instants';
-import type { Looked } from './instants';
+import { msToUs } from '../scenario/assemble';
+import type { EventCondition } from '../scenario/types';
+import { EVENT_CONDITIONS } from './instants';
+import type { ConditionSource } from './instants';
 import type { RunView } from './types';
 
-export type { Condition };
+export type { EventCondition };
 
 /** A condition and the event that matched it. */
-export interface Met {
-  readonly condition: Condition;
+export interface ConditionMatch {
+  readonly condition: EventCondition;
   readonly event: number;
 }
 
@@ -22,40 +22,40 @@ export interface Met {
  * Returns the first event in [from, to) that matches any condition; ties go to the first condition
  * listed. `nth` counts from event `since`.
  */
-export function firstMet(
-  run: Looked,
-  conditions: readonly Condition[],
+export function findFirstMatch(
+  run: ConditionSource,
+  conditions: readonly EventCondition[],
   from: number,
   to: number,
   since = 0,
-): Met | null {
-  let best: Met | null = null;
+): ConditionMatch | null {
+  let best: ConditionMatch | null = null;
   for (const condition of conditions) {
-    const event = eventOf(run, condition, from, best?.event ?? to, since);
+    const event = findMatchingEvent(run, condition, from, best?.event ?? to, since);
     if (event >= 0) best = { condition, event };
   }
   return best;
 }
 
 /** Returns the nodes that a condition names, or null if it matches any node. */
-export function nodesOf({ node }: Pick<Condition, 'node'>): readonly NodeId[] | null {
+export function getConditionNodes({ node }: Pick<EventCondition, 'node'>): readonly NodeId[] | null {
   if (node === undefined) return null;
   return typeof node === 'string' ? [node] : node;
 }
 
-function eventOf(
-  run: Looked,
-  condition: Condition,
+function findMatchingEvent(
+  run: ConditionSource,
+  condition: EventCondition,
   from: number,
   to: number,
   since: number,
 ): number {
   const { when, type = '', rule = '', nth, afterMs = 0 } = condition;
-  const wanted = { nodes: nodesOf(condition), type, rule };
-  const early = afterMs > 0 ? run.trace.countAt(usOf(afterMs) - 1) : 0;
-  const next = (given: number, end: number): number => {
-    const first = Math.max(given, early);
-    return first < end ? INSTANTS[when].find(run, wanted, first, end) : -1;
+  const filter = { nodes: getConditionNodes(condition), type, rule };
+  const firstAllowedEvent = afterMs > 0 ? run.trace.countAt(msToUs(afterMs) - 1) : 0;
+  const next = (start: number, end: number): number => {
+    const first = Math.max(start, firstAllowedEvent);
+    return first < end ? EVENT_CONDITIONS[when].find(run, filter, first, end) : -1;
   };
   let event = next(from, to);
   if (nth === undefined || event < 0) return event;
@@ -69,10 +69,10 @@ function eventOf(
  * True if the condition can match in this run: the named nodes, message type and rule exist, and
  * the algorithm has such events.
  */
-export function fits(run: Pick<RunView, 'algorithm' | 'world'>, condition: Condition): boolean {
+export function isConditionApplicable(run: Pick<RunView, 'algorithm' | 'world'>, condition: EventCondition): boolean {
   const { when, type, rule } = condition;
-  if (nodesOf(condition)?.some((id) => !run.world.ids.includes(id)) === true) return false;
-  if (INSTANTS[when].happens?.(run) === false) return false;
+  if (getConditionNodes(condition)?.some((id) => !run.world.ids.includes(id)) === true) return false;
+  if (EVENT_CONDITIONS[when].happens?.(run) === false) return false;
   if (rule !== undefined && !run.algorithm.rules.some(({ id }) => id === rule)) return false;
-  return type === undefined || Object.hasOwn(run.algorithm.face.messages, type);
+  return type === undefined || Object.hasOwn(run.algorithm.presentation.messages, type);
 }

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
-import { toy } from '../engine/testing/toy';
-import { assemble } from '../scenario/assemble';
+import { toyAlgorithm } from '../engine/testing/toy';
+import { buildRunSpec } from '../scenario/assemble';
 import type { Scenario } from '../scenario/types';
 import { ENGINE_VERSION } from '../engine/spec';
 import { createSession } from './createSession';
@@ -27,12 +27,12 @@ const SCENARIO: Scenario = {
 };
 
 function open(scenario: Scenario = SCENARIO): Session {
-  return createSession(scenario, toy, undefined, () => []);
+  return createSession(scenario, toyAlgorithm, undefined, () => []);
 }
 
 /** Returns the hash after `events` events of a fresh run of the session's scenario. */
-function oracle(session: Session, events = session.playhead.event): string {
-  const kernel = new Kernel(assemble(session.toScenario(), toy));
+function computeFreshHash(session: Session, events = session.playhead.event): string {
+  const kernel = new Kernel(buildRunSpec(session.toScenario(), toyAlgorithm));
   while (kernel.events < events) kernel.step();
   return kernel.hash();
 }
@@ -47,7 +47,7 @@ describe('the playhead', () => {
       session.seekEvent(event);
       expect(session.playhead.event).toBe(event);
       expect(session.world.events).toBe(event);
-      expect(session.hashAt()).toBe(oracle(session));
+      expect(session.hashAt()).toBe(computeFreshHash(session));
     }
   });
 
@@ -131,7 +131,7 @@ describe("user actions", () => {
     expect([index, dropped]).toEqual([4, []]);
     expect(session.world.node('n2').up).toBe(false);
     session.advanceTo(2_800_000, Infinity);
-    expect(session.hashAt()).toBe(oracle(session));
+    expect(session.hashAt()).toBe(computeFreshHash(session));
     const copy = open(session.toScenario());
     copy.seekEvent(session.playhead.event);
     expect(copy.hashAt()).toBe(session.hashAt());
@@ -170,7 +170,7 @@ describe("user actions", () => {
     const session = open();
     session.seekUs(1_000_000);
     const hash = session.hashAt();
-    session.open({ ...SCENARIO, seed: '8' }, toy);
+    session.open({ ...SCENARIO, seed: '8' }, toyAlgorithm);
     expect(session.scenario.seed).toBe('8');
     session.undo();
     expect(session.scenario.seed).toBe('7');
@@ -180,7 +180,7 @@ describe("user actions", () => {
 });
 
 describe("documents with manual commands", () => {
-  const listed: Scenario = {
+  const withManualCommands: Scenario = {
     ...SCENARIO,
     commands: [
       { atMs: 2000, do: 'crash', node: 'n1', origin: 'hand' },
@@ -190,7 +190,7 @@ describe("documents with manual commands", () => {
   };
 
   it("keep manual commands listed before scripted ones, so indices never change", () => {
-    const session = open(listed);
+    const session = open(withManualCommands);
     session.seekUs(1_000_000);
     const past = session.hashAt();
     const { index, dropped } = session.act({ do: 'restart', node: 'crashed' });
@@ -204,15 +204,15 @@ describe("documents with manual commands", () => {
     session.stepBack();
     expect(session.hashAt()).toBe(past);
     session.seekUs(2_500_000);
-    expect(session.hashAt()).toBe(oracle(session));
+    expect(session.hashAt()).toBe(computeFreshHash(session));
   });
 
   it("are exported unchanged except for their view settings", () => {
-    const session = open({ ...listed, view: { at: 12, pace: 'auto' } });
+    const session = open({ ...withManualCommands, view: { at: 12, pace: 'auto' } });
     session.seekUs(2_500_000);
-    expect(session.toScenario()).toEqual(listed);
+    expect(session.toScenario()).toEqual(withManualCommands);
     const { at, made, scenario } = session.toLink();
-    expect(scenario).toEqual(listed);
+    expect(scenario).toEqual(withManualCommands);
     expect(at).toEqual({ event: session.playhead.event, hash: session.hashAt() });
     expect(made).toEqual({ engine: ENGINE_VERSION, algorithm: 1 });
   });
@@ -233,18 +233,18 @@ describe("several actions at the same time", () => {
       'done',
     ]);
     session.seekUs(900_000);
-    expect(session.hashAt()).toBe(oracle(session));
+    expect(session.hashAt()).toBe(computeFreshHash(session));
     expect(session.commands[0]?.outcome?.effect).toBe('done');
     expect(session.undo()?.deed).toEqual({ do: 'crash', node: 'n2' });
     expect(session.world.node('n2').up).toBe(true);
-    expect(session.hashAt()).toBe(oracle(session));
+    expect(session.hashAt()).toBe(computeFreshHash(session));
   });
 });
 
 describe("opening a scenario", () => {
   it("can start at a given event and can be undone", () => {
     const session = open();
-    session.open({ ...SCENARIO, seed: '9' }, toy, 123);
+    session.open({ ...SCENARIO, seed: '9' }, toyAlgorithm, 123);
     expect(session.playhead.event).toBe(123);
     expect(session.undo()?.kind).toBe('edit');
     expect(session.scenario.seed).toBe('7');
@@ -268,7 +268,7 @@ describe("opening a scenario", () => {
     expect(changed()).toBe(true);
     session.undo();
     expect(changed()).toBe(true);
-    session.open(SCENARIO, toy);
+    session.open(SCENARIO, toyAlgorithm);
     expect(changed()).toBe(true);
   });
 });

@@ -5,47 +5,47 @@
 import type {
   Algorithm,
   AnyMessage,
-  Flight,
-  Pending,
+  InFlightMessage,
+  PendingEvent,
   Step,
   Micros,
   WorldView,
 } from '../engine/protocol';
 import type { RunSpec } from '../engine/spec';
-import { propertiesOf } from '../properties/registry';
-import { History } from '../properties/reigns';
-import type { Finding, Property } from '../properties/types';
-import { assemble, assembleCommands } from '../scenario/assemble';
-import { shiftUsOf } from '../scenario/shift';
-import { versionsNow } from '../scenario/versions';
-import type { Command, Deed, LinkContent, Scenario } from '../scenario/types';
-import { CommandLog, byHand, firstChangeUs, scriptLength, splitAt } from './commandLog';
-import { Details } from './details';
-import { Recorder, delaysOf } from './recorder';
-import { Replay } from './replay';
+import { getLoadedProperties } from '../properties/registry';
+import { LeadershipHistory } from '../properties/reigns';
+import type { PropertyResult, Property } from '../properties/types';
+import { buildRunSpec, buildCommandSpecs } from '../scenario/assemble';
+import { getScenarioShiftUs } from '../scenario/shift';
+import { getCurrentVersions } from '../scenario/versions';
+import type { Command, CommandAction, LinkContent, Scenario } from '../scenario/types';
+import { CommandLog, createManualCommand, findFirstChangeUs, countScriptedCommands, splitCommandsAtEvent } from './commandLog';
+import { StepDetailsCache } from './details';
+import { RunRecorder, getRunDelayBounds } from './recorder';
+import { ReplayKernel } from './replay';
 import type {
-  Acted,
-  Change,
+  ActionResult,
+  UndoableChange,
   CommandRecord,
   Election,
   Playhead,
-  Reign,
+  LeadershipPeriod,
   RunEnd,
-  SelfBelief,
+  LeadershipClaim,
   Session,
   TraceView,
 } from './types';
 
-const UNDO_MAX = 100;
+const MAX_UNDO_STEPS = 100;
 
 /** Undo and redo recompute at most this many of the previously computed events. */
-const REACH_AGAIN_EVENTS = 100_000;
+const MAX_RECOMPUTED_EVENTS = 100_000;
 
 /** Returns the properties to check for an algorithm and workload. */
-export type PropertiesOf = (algorithmId: string, workload?: string) => readonly Property[];
+export type PropertyLookup = (algorithmId: string, workload?: string) => readonly Property[];
 
 /** A state of the run that undo and redo can restore. */
-interface Version {
+interface RunVersion {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
   readonly commands: readonly Command[];
@@ -53,39 +53,39 @@ interface Version {
   readonly frontierUs: Micros;
 }
 
-interface Done {
-  readonly change: Change;
-  readonly before: Version;
-  readonly after: Version;
+interface UndoEntry {
+  readonly change: UndoableChange;
+  readonly before: RunVersion;
+  readonly after: RunVersion;
   /** The event up to which both versions are identical; -1 if they are different runs. */
   readonly forkEvent: number;
 }
 
 /** Rounds down, and maps negative numbers and NaN to 0. */
-function whole(value: number): number {
+function toNonNegativeInteger(value: number): number {
   return value > 0 ? Math.floor(value) : 0;
 }
 
-class Player implements Session {
+class SessionImpl implements Session {
   revision = 0;
   dropped: readonly Command[] = [];
   private document!: Scenario;
   private module!: Algorithm;
   private spec!: RunSpec;
   private log = new CommandLog([], []);
-  private recorder!: Recorder;
-  private viewer!: Replay;
-  private details!: Details;
+  private recorder!: RunRecorder;
+  private viewer!: ReplayKernel;
+  private details!: StepDetailsCache;
   delayUs!: { readonly min: Micros; readonly mean: Micros; readonly max: Micros };
   private head: Playhead = { event: 0, us: 0 };
-  private history = new History([]);
-  private readonly undone: Done[] = [];
-  private readonly done: Done[] = [];
+  private history = new LeadershipHistory([]);
+  private readonly undone: UndoEntry[] = [];
+  private readonly done: UndoEntry[] = [];
 
   constructor(
     scenario: Scenario,
     algorithm: Algorithm,
-    private readonly propertiesOf: PropertiesOf,
+    private readonly propertiesOf: PropertyLookup,
     at?: number,
   ) {
     this.start(scenario, algorithm, scenario.commands ?? []);
@@ -96,17 +96,17 @@ class Player implements Session {
   private start(scenario: Scenario, algorithm: Algorithm, commands: readonly Command[]): void {
     this.document = scenario;
     this.module = algorithm;
-    this.spec = assemble({ ...scenario, commands }, algorithm);
-    this.recorder = new Recorder(
+    this.spec = buildRunSpec({ ...scenario, commands }, algorithm);
+    this.recorder = new RunRecorder(
       this.spec,
       this.propertiesOf(algorithm.id, algorithm.workload?.id),
     );
     this.log = new CommandLog(commands, this.recorder.kernel.commandTimes());
-    this.viewer = new Replay(this.recorder);
-    this.details = new Details(this.recorder);
-    this.delayUs = delaysOf(this.spec);
+    this.viewer = new ReplayKernel(this.recorder);
+    this.details = new StepDetailsCache(this.recorder);
+    this.delayUs = getRunDelayBounds(this.spec);
     const candidates = this.spec.actors.filter((actor) => actor.candidate).map(({ id }) => id);
-    this.history = new History(candidates, (this.spec.initial.seating?.leader ?? null) !== null);
+    this.history = new LeadershipHistory(candidates, (this.spec.initial.state?.leader ?? null) !== null);
     this.head = { event: 0, us: 0 };
     this.dropped = [];
     this.revision++;
@@ -114,7 +114,7 @@ class Player implements Session {
 
   /** Switches to a new command list from `event` onward. Earlier events are unchanged. */
   private fork(event: number, us: Micros, commands: readonly Command[]): void {
-    const specs = assembleCommands(commands, shiftUsOf(this.document));
+    const specs = buildCommandSpecs(commands, getScenarioShiftUs(this.document));
     this.recorder.fork(event, us, specs);
     this.log = new CommandLog(commands, this.recorder.kernel.commandTimes());
     this.viewer.setCommands(specs);
@@ -150,19 +150,19 @@ class Player implements Session {
   get trace(): TraceView {
     return this.recorder.trace;
   }
-  get facts(): Recorder['facts'] {
+  get facts(): RunRecorder['facts'] {
     return this.recorder.facts;
   }
   get ended(): RunEnd | null {
     return this.recorder.ended;
   }
-  get reigns(): readonly Reign[] {
+  get reigns(): readonly LeadershipPeriod[] {
     return this.history.upTo(this.recorder.facts, this.revision).reigns;
   }
   get elections(): readonly Election[] {
     return this.history.upTo(this.recorder.facts, this.revision).elections;
   }
-  get selfBeliefs(): readonly SelfBelief[] {
+  get selfBeliefs(): readonly LeadershipClaim[] {
     return this.history.upTo(this.recorder.facts, this.revision).selfBeliefs;
   }
   get commands(): readonly CommandRecord[] {
@@ -173,15 +173,15 @@ class Player implements Session {
     return this.recorder.deviations;
   }
 
-  findings(): readonly Finding[] {
+  findings(): readonly PropertyResult[] {
     return this.recorder.findings();
   }
 
-  flights(): readonly Flight[] {
+  flights(): readonly InFlightMessage[] {
     return this.viewer.kernel.flights();
   }
 
-  pending(): readonly Pending[] {
+  pending(): readonly PendingEvent[] {
     return this.viewer.kernel.pending();
   }
 
@@ -198,19 +198,19 @@ class Player implements Session {
   }
 
 
-  forgetFrom(place: Playhead): void {
+  forgetFrom(position: Playhead): void {
     const { event, us } = this.head;
-    this.fork(place.event, place.us, this.log.commands);
+    this.fork(position.event, position.us, this.log.commands);
     this.moveHead(event, us);
   }
 
   advanceTo(us: Micros, eventsMax: number): boolean {
-    const goal = Math.max(this.head.us, this.recorder.clamp(whole(us)));
+    const targetUs = Math.max(this.head.us, this.recorder.clamp(toNonNegativeInteger(us)));
     // Events before the frontier are already computed. Replaying them is cheap, but still counts
     // toward the budget.
-    const known = this.recorder.trace.countAt(goal) - this.head.event;
-    if (goal < this.recorder.reachedUs && known <= eventsMax) {
-      this.moveHead(this.head.event + known, goal);
+    const known = this.recorder.trace.countAt(targetUs) - this.head.event;
+    if (targetUs < this.recorder.reachedUs && known <= eventsMax) {
+      this.moveHead(this.head.event + known, targetUs);
       return true;
     }
     if (known > eventsMax) {
@@ -218,14 +218,14 @@ class Player implements Session {
       this.moveHead(event, Math.max(this.head.us, this.timeAt(event)));
       return false;
     }
-    const there = this.recorder.reach(goal, eventsMax - known);
-    const reached = there ? this.recorder.clamp(goal) : this.recorder.kernel.us;
+    const there = this.recorder.reach(targetUs, eventsMax - known);
+    const reached = there ? this.recorder.clamp(targetUs) : this.recorder.kernel.us;
     this.moveHead(this.recorder.events, Math.max(this.head.us, reached));
     return there;
   }
 
   computeTo(us: Micros, eventsMax: number): boolean {
-    return this.recorder.reach(whole(us), eventsMax);
+    return this.recorder.reach(toNonNegativeInteger(us), eventsMax);
   }
 
   stepForward(): boolean {
@@ -243,47 +243,47 @@ class Player implements Session {
   }
 
   seekEvent(event: number): void {
-    const wanted = whole(event);
+    const wanted = toNonNegativeInteger(event);
     this.recorder.reachEvent(wanted);
     const there = Math.min(wanted, this.recorder.events);
     this.moveHead(there, there === 0 ? 0 : this.recorder.trace.timeUs(there - 1));
   }
 
   seekUs(us: Micros): void {
-    const wanted = whole(us);
+    const wanted = toNonNegativeInteger(us);
     // More events may be left at exactly the frontier's timestamp.
     if (wanted >= this.recorder.reachedUs) this.recorder.reach(wanted, Infinity);
-    const goal = this.recorder.clamp(wanted);
-    this.moveHead(this.recorder.trace.countAt(goal), goal);
+    const targetUs = this.recorder.clamp(wanted);
+    this.moveHead(this.recorder.trace.countAt(targetUs), targetUs);
   }
 
 
-  act(deed: Deed): Acted {
+  act(action: CommandAction): ActionResult {
     const { event, us } = this.head;
     const { kernel } = this.viewer;
     const before = this.version();
-    const { kept, dropped } = splitAt(this.commands, event);
-    const command = byHand(deed, us, kernel.us === us ? kernel.instantCount : 0);
+    const { kept, dropped } = splitCommandsAtEvent(this.commands, event);
+    const command = createManualCommand(action, us, kernel.us === us ? kernel.instantCount : 0);
     this.fork(event, us, [...kept, command]);
     this.dropped = dropped.map((one) => one.command);
     const index = kept.length;
     // A scripted command at the same position runs first.
     while (this.commands[index]?.outcome === null && this.stepForward());
     // The node accepts or refuses in a separate event, and the caller needs that outcome.
-    if (deed.do === 'request' || deed.do === 'act') this.recorder.reach(us, Infinity);
-    this.remember({ kind: 'act', deed }, before, event);
+    if (action.do === 'request' || action.do === 'act') this.recorder.reach(us, Infinity);
+    this.remember({ kind: 'act', deed: action }, before, event);
     return { index, dropped };
   }
 
-  amend(byPerson: readonly Command[]): boolean {
+  amend(manualCommands: readonly Command[]): boolean {
     const before = this.version();
     const { commands, playhead, frontierUs } = before;
-    const changed = [...commands.slice(0, scriptLength(this.commands)), ...byPerson];
-    const fromUs = firstChangeUs(commands, changed);
+    const changed = [...commands.slice(0, countScriptedCommands(this.commands)), ...manualCommands];
+    const fromUs = findFirstChangeUs(commands, changed);
     if (fromUs === null) return false;
     const event = this.recorder.trace.countAt(fromUs - 1);
     this.fork(event, this.timeAt(event), changed);
-    this.recorder.reach(frontierUs, REACH_AGAIN_EVENTS);
+    this.recorder.reach(frontierUs, MAX_RECOMPUTED_EVENTS);
     this.seekUs(Math.min(playhead.us, this.recorder.reachedUs));
     this.remember({ kind: 'act', deed: null }, before, event);
     return true;
@@ -296,7 +296,7 @@ class Player implements Session {
     this.remember({ kind: 'edit', deed: null }, before, -1);
   }
 
-  private version(): Version {
+  private version(): RunVersion {
     return {
       scenario: this.document,
       algorithm: this.module,
@@ -306,9 +306,9 @@ class Player implements Session {
     };
   }
 
-  private remember(change: Change, before: Version, forkEvent: number): void {
+  private remember(change: UndoableChange, before: RunVersion, forkEvent: number): void {
     this.done.push({ change, before, after: this.version(), forkEvent });
-    if (this.done.length > UNDO_MAX) this.done.shift();
+    if (this.done.length > MAX_UNDO_STEPS) this.done.shift();
     this.undone.length = 0;
   }
 
@@ -319,7 +319,7 @@ class Player implements Session {
     return this.undone.length > 0;
   }
 
-  undo(): Change | null {
+  undo(): UndoableChange | null {
     const last = this.done.pop();
     if (last === undefined) return null;
     // Save the current position, so that redo returns to it.
@@ -328,7 +328,7 @@ class Player implements Session {
     return last.change;
   }
 
-  redo(): Change | null {
+  redo(): UndoableChange | null {
     const next = this.undone.pop();
     if (next === undefined) return null;
     this.done.push(next);
@@ -336,11 +336,11 @@ class Player implements Session {
     return next.change;
   }
 
-  private goTo(version: Version, forkEvent: number): void {
+  private goTo(version: RunVersion, forkEvent: number): void {
     if (forkEvent < 0) this.start(version.scenario, version.algorithm, version.commands);
     else this.fork(forkEvent, this.timeAt(forkEvent), version.commands);
     // Limit the recomputation to keep undo fast. Later events are recomputed on demand.
-    this.recorder.reach(version.frontierUs, REACH_AGAIN_EVENTS);
+    this.recorder.reach(version.frontierUs, MAX_RECOMPUTED_EVENTS);
     this.recorder.reachEvent(version.playhead.event);
     this.moveHead(version.playhead.event, version.playhead.us);
   }
@@ -367,7 +367,7 @@ class Player implements Session {
     return {
       scenario: this.toScenario(),
       at: { event, hash: this.hashAt() },
-      made: versionsNow(this.module),
+      made: getCurrentVersions(this.module),
     };
   }
 }
@@ -380,7 +380,7 @@ export function createSession(
   scenario: Scenario,
   algorithm: Algorithm,
   at?: number,
-  properties: PropertiesOf = propertiesOf,
+  properties: PropertyLookup = getLoadedProperties,
 ): Session {
-  return new Player(scenario, algorithm, properties, at);
+  return new SessionImpl(scenario, algorithm, properties, at);
 }

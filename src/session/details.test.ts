@@ -3,10 +3,10 @@
  * fixed.
  */
 import { describe, expect, it } from 'vitest';
-import { toy } from '../engine/testing/toy';
+import { toyAlgorithm } from '../engine/testing/toy';
 import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
-import { fromZero, portrait } from './testing/oracle';
+import { runFromStart, serializeWorld } from './testing/oracle';
 import type { Session } from './types';
 
 const SCENARIO: Scenario = {
@@ -24,24 +24,24 @@ const SCENARIO: Scenario = {
   untilMs: 3000,
 };
 
-function opened(): Session {
-  const session = createSession(SCENARIO, toy, undefined, () => []);
+function runScenario(): Session {
+  const session = createSession(SCENARIO, toyAlgorithm, undefined, () => []);
   session.seekUs(3_000_000);
   return session;
 }
 
 /** Returns a deterministic, scattered sequence of indices. */
-function places(count: number, below: number): number[] {
+function getScatteredIndices(count: number, below: number): number[] {
   return Array.from({ length: count }, (_, i) => (i * 7919 + 13) % below);
 }
 
 describe('a step', () => {
   it("is the same regardless of the order in which steps are requested", () => {
-    const session = opened();
-    const { steps } = fromZero(session, session.frontier.event);
-    const whole = steps.map((_, event) => event);
-    const backwards = [...whole].reverse();
-    for (const order of [places(300, steps.length), backwards, whole]) {
+    const session = runScenario();
+    const { steps } = runFromStart(session, session.frontier.event);
+    const forwards = steps.map((_, event) => event);
+    const backwards = [...forwards].reverse();
+    for (const order of [getScatteredIndices(300, steps.length), backwards, forwards]) {
       for (const event of order) {
         const { world: _w, ...step } = session.step(event);
         const { world: _v, ...expected } = steps[event] as (typeof steps)[number];
@@ -51,14 +51,14 @@ describe('a step', () => {
   });
 
   it("keeps its own world state while other steps are requested", () => {
-    const session = opened();
-    const numbers = places(12, session.frontier.event);
-    const held = numbers.map((event) => session.step(event));
+    const session = runScenario();
+    const numbers = getScatteredIndices(12, session.frontier.event);
+    const savedSteps = numbers.map((event) => session.step(event));
     session.seekEvent(1);
     for (const [i, event] of numbers.entries()) {
-      const { world } = held[i] as (typeof held)[number];
-      const { kernel } = fromZero(session, event + 1);
-      expect(portrait(world)).toEqual(portrait(kernel.view));
+      const { world } = savedSteps[i] as (typeof savedSteps)[number];
+      const { kernel } = runFromStart(session, event + 1);
+      expect(serializeWorld(world)).toEqual(serializeWorld(kernel.view));
       expect(world.linked('n1', 'n2')).toBe(kernel.view.linked('n1', 'n2'));
       expect(world.part('n1', 'toy')).toEqual(kernel.view.part('n1', 'toy'));
     }
@@ -66,7 +66,7 @@ describe('a step', () => {
   });
 
   it("throws RangeError for an event outside the run", () => {
-    const session = opened();
+    const session = runScenario();
     for (const event of [-1, session.frontier.event, NaN]) {
       expect(() => session.step(event)).toThrow(RangeError);
     }
@@ -75,7 +75,7 @@ describe('a step', () => {
   });
 
   it("reflects the new timeline after a fork", () => {
-    const session = opened();
+    const session = runScenario();
     const event = session.trace.countAt(500_000) + 20;
     const before = session.step(event);
     session.seekUs(500_000);
@@ -89,8 +89,8 @@ describe('a step', () => {
 
 describe('a message', () => {
   it("has its fields even if a disk write deferred its sending", () => {
-    const session = opened();
-    const { steps } = fromZero(session, session.frontier.event);
+    const session = runScenario();
+    const { steps } = runFromStart(session, session.frontier.event);
     let seen = 0;
     for (const step of steps) {
       for (const effect of step.effects) {

@@ -5,22 +5,22 @@
 import type {
   NodeId,
   NodeView,
-  PartState,
-  Seat,
+  LayerState,
+  Leadership,
   Step,
   Micros,
   WorldView,
 } from '../engine/protocol';
 import type { CommandSpec } from '../engine/spec';
-import type { Recorder } from './recorder';
-import { Replay } from './replay';
+import type { RunRecorder } from './recorder';
+import { ReplayKernel } from './replay';
 
 /** Number of preceding steps that are cached along with a requested step. */
-const WINDOW = 128;
-const KEPT_MAX = 2048;
+const PREFETCH_STEPS = 128;
+const MAX_CACHED_STEPS = 2048;
 
 /** Copies a live node view, so that later kernel steps do not change it. */
-function copyOf(node: NodeView): NodeView {
+function copyNodeView(node: NodeView): NodeView {
   return {
     id: node.id,
     index: node.index,
@@ -43,14 +43,14 @@ function copyOf(node: NodeView): NodeView {
 }
 
 /** The world just after a given event. It stores nothing, and replays to that event when read. */
-class WorldAfter implements WorldView {
+class ReplayedWorldView implements WorldView {
   constructor(
-    private readonly replay: Replay,
+    private readonly replay: ReplayKernel,
     readonly events: number,
     readonly us: Micros,
   ) {}
 
-  private stand(): WorldView {
+  private seekView(): WorldView {
     this.replay.moveTo(this.events);
     return this.replay.kernel.view;
   }
@@ -62,60 +62,60 @@ class WorldAfter implements WorldView {
     return this.replay.kernel.view.candidates;
   }
   get params(): object {
-    return this.stand().params;
+    return this.seekView().params;
   }
   get holding(): WorldView['holding'] {
-    return this.stand().holding;
+    return this.seekView().holding;
   }
   get groups(): readonly (readonly NodeId[])[] {
-    return this.stand().groups;
+    return this.seekView().groups;
   }
-  get seats(): readonly Seat[] {
-    return this.stand().seats;
+  get leaderships(): readonly Leadership[] {
+    return this.seekView().leaderships;
   }
-  readonly node = (id: NodeId): NodeView => copyOf(this.stand().node(id));
-  readonly part = (id: NodeId, part: string): PartState => this.stand().part(id, part);
-  readonly linked = (from: NodeId, to: NodeId): boolean => this.stand().linked(from, to);
+  readonly node = (id: NodeId): NodeView => copyNodeView(this.seekView().node(id));
+  readonly part = (id: NodeId, part: string): LayerState => this.seekView().part(id, part);
+  readonly linked = (from: NodeId, to: NodeId): boolean => this.seekView().linked(from, to);
 }
 
-export class Details {
-  private readonly replay: Replay;
+export class StepDetailsCache {
+  private readonly replay: ReplayKernel;
   /** Steps as the kernel reported them. Their `world` is a live view and may be out of date. */
-  private readonly told = new Map<number, Step>();
-  private readonly whole = new Map<number, Step>();
+  private readonly rawSteps = new Map<number, Step>();
+  private readonly completeSteps = new Map<number, Step>();
 
-  constructor(private readonly recorder: Recorder) {
-    this.replay = new Replay(recorder);
+  constructor(private readonly recorder: RunRecorder) {
+    this.replay = new ReplayKernel(recorder);
   }
 
   setCommands(commands: readonly CommandSpec[]): void {
-    this.told.clear();
-    this.whole.clear();
+    this.rawSteps.clear();
+    this.completeSteps.clear();
     this.replay.setCommands(commands);
   }
 
   /** Returns the full step for an event. Throws RangeError if the run has no such event. */
   step(event: number): Step {
-    const known = this.whole.get(event);
-    if (known !== undefined) return known;
+    const cached = this.completeSteps.get(event);
+    if (cached !== undefined) return cached;
     const record = this.recorder.trace.event(event);
-    const told = this.told.get(event) ?? this.tell(event);
-    const world = new WorldAfter(this.replay, event + 1, record.us);
-    const step: Step = { ...told, event: record, world };
-    this.whole.set(event, step);
+    const rawStep = this.rawSteps.get(event) ?? this.replayStep(event);
+    const world = new ReplayedWorldView(this.replay, event + 1, record.us);
+    const step: Step = { ...rawStep, event: record, world };
+    this.completeSteps.set(event, step);
     return step;
   }
 
-  private tell(event: number): Step {
-    if (this.told.size + WINDOW > KEPT_MAX) {
-      this.told.clear();
-      this.whole.clear();
+  private replayStep(event: number): Step {
+    if (this.rawSteps.size + PREFETCH_STEPS > MAX_CACHED_STEPS) {
+      this.rawSteps.clear();
+      this.completeSteps.clear();
     }
-    const from = Math.max(0, event - WINDOW);
+    const from = Math.max(0, event - PREFETCH_STEPS);
     const { events } = this.replay.kernel;
     if (events < from || events > event) this.replay.moveTo(from);
-    this.replay.moveTo(event + 1, (step) => this.told.set(step.event.number, step));
-    const step = this.told.get(event);
+    this.replay.moveTo(event + 1, (step) => this.rawSteps.set(step.event.number, step));
+    const step = this.rawSteps.get(event);
     if (step === undefined) throw new Error(`No step was recorded for event ${event}`);
     return step;
   }

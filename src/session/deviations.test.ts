@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../algorithms/registry';
 import type { Command, Scenario } from '../scenario/types';
 import { runToEnd } from './runToEnd';
-import { summarise } from './summary';
+import { buildRunSummary } from './summary';
 import type { Session } from './types';
 
 type Setup = Partial<Scenario> & Pick<Scenario, 'algorithm'>;
@@ -71,7 +71,7 @@ describe('a deviation', () => {
     "is reported only when its fault occurs: %s",
     async (_, setup, commands, keys) => {
       expect(listKeys(await play({ ...setup, commands }))).toEqual(keys);
-      expect(summarise(await play(setup))).not.toHaveProperty('deviations');
+      expect(buildRunSummary(await play(setup))).not.toHaveProperty('deviations');
     },
   );
 
@@ -87,7 +87,7 @@ describe('a deviation', () => {
     const session = await play({ algorithm: 'raft' });
     session.seekUs(1_000_000);
     session.act({ do: 'wipe', node: 'n1' });
-    expect(summarise(session).deviations).toEqual([
+    expect(buildRunSummary(session).deviations).toEqual([
       { atMs: 1000, text: expect.stringContaining('wiped server') },
     ]);
     session.undo();

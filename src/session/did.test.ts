@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { loadProperties } from '../properties/registry';
-import type { Command, Deed, Scenario } from '../scenario/types';
+import type { Command, CommandAction, Scenario } from '../scenario/types';
 import { runToEnd } from './runToEnd';
-import { summarise } from './summary';
+import { buildRunSummary } from './summary';
 
 const BASE: Scenario = {
   v: 2,
@@ -15,15 +15,15 @@ const BASE: Scenario = {
   disk: { writeMs: 3 },
 };
 
-type Given = Deed & { readonly atMs: number };
+type TimedCommand = CommandAction & { readonly atMs: number };
 
-async function said(commands: readonly Given[], untilMs = 3000) {
+async function summarizeCommands(commands: readonly TimedCommand[], untilMs = 3000) {
   await loadProperties('raft');
   const scenario = { ...BASE, commands: commands as readonly Command[], untilMs };
-  return summarise(runToEnd(scenario, raft)).commands;
+  return buildRunSummary(runToEnd(scenario, raft)).commands;
 }
 
-const NODES: readonly (readonly [Given, string])[] = [
+const NODES: readonly (readonly [TimedCommand, string])[] = [
   [{ atMs: 10, do: 'request', node: 'n1', op: { put: ['x', '1'] } }, 'n1 asked to put x = 1'],
   [{ atMs: 20, do: 'request', node: 'n1', op: { get: 'x' } }, 'n1 asked to get x'],
   [{ atMs: 100, do: 'crash', node: ['n2', 'n3'] }, 'n2, n3 crashed'],
@@ -54,7 +54,7 @@ const NODES: readonly (readonly [Given, string])[] = [
   ],
 ];
 
-const LINKS: readonly (readonly [Given, string])[] = [
+const LINKS: readonly (readonly [TimedCommand, string])[] = [
   [
     { atMs: 100, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
     'network partitioned: n1, n2 | n3, n4, n5',
@@ -99,7 +99,7 @@ const LINKS: readonly (readonly [Given, string])[] = [
   ],
 ];
 
-const MESSAGES: readonly (readonly [Given, string])[] = [
+const MESSAGES: readonly (readonly [TimedCommand, string])[] = [
   [{ atMs: 1, do: 'drop', message: 'n1>n2#1' }, 'n1>n2#1 (AppendEntries) dropped'],
   [{ atMs: 1, do: 'duplicate', message: 'n1>n3#1' }, 'n1>n3#1 (AppendEntries) duplicated'],
   [
@@ -123,14 +123,14 @@ describe("command descriptions", () => {
     ['to links', LINKS],
     ['to messages and what is held', MESSAGES],
   ])("describes commands applied %s", async (_, list) => {
-    const commands = await said(list.map(([given]) => given));
+    const commands = await summarizeCommands(list.map(([given]) => given));
     expect(commands.map(({ effect, did, why }) => [effect, did, why])).toEqual(
       list.map(([, did]) => ['done', did, '']),
     );
   });
 
   it("are empty for skipped and pending commands", async () => {
-    const commands = await said(
+    const commands = await summarizeCommands(
       [
         { atMs: 1, do: 'drop', message: 'n1>n2#9' },
         { atMs: 1, do: 'deliver', message: 'n1>n2#1', type: 'RequestVote' },

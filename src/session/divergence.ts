@@ -9,13 +9,13 @@ import { Trace } from '../engine/trace';
 import type { Session, TraceView } from './types';
 
 /** A run that can be compared with another. */
-export interface ComparedRun {
+export interface ComparableRun {
   /** Number of events computed so far. */
   readonly events: number;
   /** Returns the trace hash after the given number of events. */
   hashAt(events: number): string;
   /** Describes an event and its effects in one line. */
-  tell(event: number): string;
+  describeEvent(event: number): string;
 }
 
 /** The first event that differs. */
@@ -30,16 +30,16 @@ export interface Divergence {
  * An event-by-event record of a run. Plain data, so that it can come from another JavaScript
  * engine.
  */
-export interface RunRecord {
+export interface RecordedRun {
   /** Hash after 0, 1, 2 ... events. */
   readonly hashes: readonly string[];
   /** A one-line description of each event. */
   readonly lines: readonly string[];
 }
 
-const msText = (us: Micros): string => `${us / 1000} ms`;
+const formatMs = (us: Micros): string => `${us / 1000} ms`;
 
-function keyed(name: string, key: string): string {
+function formatTimerName(name: string, key: string): string {
   return key === '' ? name : `${name} ${key}`;
 }
 
@@ -47,14 +47,14 @@ function keyed(name: string, key: string): string {
  * Describes an effect that contributes to the hash. Returns null for rules, notes and other
  * unhashed effects.
  */
-function effectText(effect: Effect): string | null {
+function formatEffect(effect: Effect): string | null {
   switch (effect.do) {
     case 'send': {
       const { type, ...fields } = effect.message;
       return `sends ${type} to ${effect.to} ${JSON.stringify(fields)}`;
     }
     case 'setTimer':
-      return `sets timer ${keyed(effect.name, effect.key)} for ${msText(effect.us)}`;
+      return `sets timer ${formatTimerName(effect.name, effect.key)} for ${formatMs(effect.us)}`;
     case 'persist':
       return 'writes to disk';
     case 'becomes':
@@ -66,58 +66,58 @@ function effectText(effect: Effect): string | null {
   }
 }
 
-function whatText({ event }: Step, trace: TraceView): string {
+function formatEvent({ event }: Step, trace: TraceView): string {
   const { kind, message, timer, command } = event;
   if (message !== null) {
     const { name, type } = trace.sent(message);
     return `${kind} ${name} ${type}`;
   }
-  if (timer !== null) return `${kind} ${keyed(timer.name, timer.key)}`;
+  if (timer !== null) return `${kind} ${formatTimerName(timer.name, timer.key)}`;
   return command === null ? kind : `${kind} ${command}`;
 }
 
 /** Formats a step as one line: time, node, event and effects. */
-function stepText(step: Step, trace: TraceView): string {
-  const effects = step.effects.map(effectText).filter((text) => text !== null);
+function formatStep(step: Step, trace: TraceView): string {
+  const effects = step.effects.map(formatEffect).filter((text) => text !== null);
   const who = step.node === null ? '' : `${step.node} `;
   const did = effects.length === 0 ? 'nothing' : effects.join(', ');
-  return `${msText(step.event.us)} ${who}${whatText(step, trace)}: ${did}`;
+  return `${formatMs(step.event.us)} ${who}${formatEvent(step, trace)}: ${did}`;
 }
 
 /** Runs to the end, or for at most `eventsMax` events, and records each hash and step. */
-export function recordRun(spec: RunSpec, eventsMax = Infinity): RunRecord {
+export function recordRun(spec: RunSpec, eventsMax = Infinity): RecordedRun {
   const kernel = new Kernel(spec);
   const trace = new Trace(spec.actors.map(({ id }) => id));
   const lines: string[] = [];
   const hashes = [kernel.hash()];
   // Format each step immediately, because its world view changes with the next event.
-  const onStep = (step: Step): void => void lines.push(stepText(step, trace));
+  const onStep = (step: Step): void => void lines.push(formatStep(step, trace));
   kernel.observe({ trace, facts: null, onStep });
   while (kernel.events < eventsMax && kernel.step()) hashes.push(kernel.hash());
   return { hashes, lines };
 }
 
-export function comparedRecord({ hashes, lines }: RunRecord): ComparedRun {
+export function toComparableRecording({ hashes, lines }: RecordedRun): ComparableRun {
   return {
     events: lines.length,
     hashAt: (events) => hashes[events] ?? '',
-    tell: (event) => lines[event] ?? '',
+    describeEvent: (event) => lines[event] ?? '',
   };
 }
 
 /** Adapts the computed part of a session for comparison. */
-export function comparedSession(session: Session): ComparedRun {
+export function toComparableSession(session: Session): ComparableRun {
   return {
     events: session.trace.length,
     hashAt: (events) => session.hashAt(events),
-    tell: (event) => stepText(session.step(event), session.trace),
+    describeEvent: (event) => formatStep(session.step(event), session.trace),
   };
 }
 
 /**
  * Returns the first event at which two runs differ, or null if they are identical and equally long.
  */
-export function firstDivergence(a: ComparedRun, b: ComparedRun): Divergence | null {
+export function findFirstDivergence(a: ComparableRun, b: ComparableRun): Divergence | null {
   const shared = Math.min(a.events, b.events);
   const isSame = (events: number): boolean => a.hashAt(events) === b.hashAt(events);
   let event = shared;
@@ -134,10 +134,10 @@ export function firstDivergence(a: ComparedRun, b: ComparedRun): Divergence | nu
     }
     event = Math.max(0, differs - 1);
   }
-  const told = (run: ComparedRun): string | null => (event < run.events ? run.tell(event) : null);
-  return { event, a: told(a), b: told(b) };
+  const describeEventIn = (run: ComparableRun): string | null => (event < run.events ? run.describeEvent(event) : null);
+  return { event, a: describeEventIn(a), b: describeEventIn(b) };
 }
 
-export function divergenceText({ event, a, b }: Divergence): string {
+export function formatDivergence({ event, a, b }: Divergence): string {
   return `The runs first differ at event ${event}.\n  first:  ${a ?? 'already ended'}\n  second: ${b ?? 'already ended'}`;
 }

@@ -3,11 +3,11 @@
  * milliseconds, and null while the election is in progress.
  */
 import type { NodeId } from '../engine/protocol';
-import { sharedUs } from './leaderless';
-import type { Span } from './leaderless';
+import { sumSpansInRange } from './leaderless';
+import type { TimeSpan } from './leaderless';
 import type { Election } from './types';
 
-export interface ElectionFigures {
+export interface ElectionMetrics {
   readonly startMs: number;
   /** Time from the start of the election until the winner considered itself the leader. */
   readonly electedMs: number | null;
@@ -21,15 +21,15 @@ export interface ElectionFigures {
 }
 
 /** `leaderless` lists the time ranges of the run that have no established leader. */
-export function electionFigures(
+export function computeElectionMetrics(
   { startUs, electedUs, endUs, rounds, winner }: Election,
-  leaderless: readonly Span[],
-): ElectionFigures {
+  leaderless: readonly TimeSpan[],
+): ElectionMetrics {
   return {
     startMs: startUs / 1000,
     electedMs: electedUs === null ? null : (electedUs - startUs) / 1000,
     endMs: endUs === null ? null : endUs / 1000,
-    downtimeMs: endUs === null ? null : sharedUs(leaderless, startUs, endUs) / 1000,
+    downtimeMs: endUs === null ? null : sumSpansInRange(leaderless, startUs, endUs) / 1000,
     doubtMs: endUs === null ? null : (endUs - startUs) / 1000,
     rounds,
     winner,

@@ -3,12 +3,12 @@
  * bounded number of events.
  */
 import { describe, expect, it } from 'vitest';
-import { otherNodesOf } from '../scenario/assemble';
-import { NODES_MAX, TIME_MS_MIN } from '../scenario/limits';
+import { getAuxiliaryNodeIds } from '../scenario/assemble';
+import { MAX_NODES, MIN_TIME_MS } from '../scenario/limits';
 import { loadVariants, openDocument } from './testing/documents';
 
 /** A few seconds of work with all properties checked. */
-const EVENTS_MAX = 200_000;
+const MAX_EVENTS = 200_000;
 const UNTIL_MS = 5000;
 
 /** A delay of 0 is invalid, so the shortest is one microsecond. */
@@ -16,10 +16,10 @@ const NETWORKS = [
   {},
   { duplicate: 1 },
   { loss: 1 },
-  { delayMs: TIME_MS_MIN },
-  { delayMs: TIME_MS_MIN, duplicate: 1 },
+  { delayMs: MIN_TIME_MS },
+  { delayMs: MIN_TIME_MS, duplicate: 1 },
   { duplicate: 1, fifo: true },
-  { delayMs: TIME_MS_MIN, duplicate: 1, loss: 1 },
+  { delayMs: MIN_TIME_MS, duplicate: 1, loss: 1 },
 ];
 const FAILOVER = [
   { atMs: 3000, do: 'crash', node: 'leader' },
@@ -27,7 +27,7 @@ const FAILOVER = [
 ];
 
 describe.each(await loadVariants())('$name', ({ base, algorithm }) => {
-  const nodesMax = NODES_MAX - otherNodesOf({ v: 2, ...base, nodes: 1 }, algorithm).length;
+  const nodesMax = MAX_NODES - getAuxiliaryNodeIds({ v: 2, ...base, nodes: 1 }, algorithm).length;
 
   it.each([1, 2, 5, nodesMax])(
     'with %i nodes ends or stops at a limit',
@@ -41,7 +41,7 @@ describe.each(await loadVariants())('$name', ({ base, algorithm }) => {
           commands: FAILOVER,
           untilMs: UNTIL_MS,
         });
-        session.computeTo(UNTIL_MS * 1000, EVENTS_MAX);
+        session.computeTo(UNTIL_MS * 1000, MAX_EVENTS);
         const label = JSON.stringify(network);
         expect(['until', 'quiet', 'guardMessages', 'guardInstant'], label).toContain(
           session.ended?.reason,

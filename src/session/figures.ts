@@ -3,12 +3,12 @@
  * range, a counter reports its increase and a gauge reports its final value.
  */
 import type { Micros } from '../engine/protocol';
-import { leaderlessSpans, sharedUs } from './leaderless';
-import { splitAuthorityUs, splitBrainUs } from './summary';
+import { findLeaderlessSpans, sumSpansInRange } from './leaderless';
+import { computeSplitAuthorityUs, computeSplitBrainUs } from './summary';
 import type { Playhead, RunView, TraceView } from './types';
 
 /** The run data needed to compute metrics. */
-export type Counted = Pick<
+export type MetricSource = Pick<
   RunView,
   | 'algorithm'
   | 'facts'
@@ -21,17 +21,17 @@ export type Counted = Pick<
   | 'revision'
 >;
 
-interface RunFigure {
+interface RunMetric {
   /** A user-facing description of the metric. */
   readonly words: string;
   /** The text that follows a value, as in `20 messages` or `500 ms without a leader`. */
   readonly amount: string;
   /** Computes the metric from the start of the run to the given position. */
-  readonly at: (run: Counted, place: Playhead) => number;
+  readonly at: (run: MetricSource, position: Playhead) => number;
 }
 
 /** Returns the records that start before `us`, with their ends clamped to `us`. */
-function before<R extends { readonly fromUs: Micros; readonly toUs: Micros | null }>(
+function clipRecordsTo<R extends { readonly fromUs: Micros; readonly toUs: Micros | null }>(
   records: readonly R[],
   us: Micros,
 ): readonly R[] {
@@ -40,53 +40,53 @@ function before<R extends { readonly fromUs: Micros; readonly toUs: Micros | nul
     .map((record) => ({ ...record, toUs: Math.min(record.toUs ?? us, us) }));
 }
 
-function factsOf(kind: 'crashed' | 'seated'): RunFigure['at'] {
+function createFactCounter(kind: 'crashed' | 'seated'): RunMetric['at'] {
   return ({ facts }, { event }) =>
     facts.reduce((count, one) => count + (one.fact === kind && one.event < event ? 1 : 0), 0);
 }
 
 /** Indices of the sends that are network duplicates, among the first `seen` sends. */
-interface Copies {
+interface DuplicateIndex {
   readonly revision: number;
   readonly sent: number[];
   seen: number;
 }
 
-const copies = new WeakMap<TraceView, Copies>();
+const duplicateCache = new WeakMap<TraceView, DuplicateIndex>();
 
-function copiesBefore({ trace, revision }: Counted, end: number): number {
-  let known = copies.get(trace);
-  if (known?.revision !== revision) copies.set(trace, (known = { revision, sent: [], seen: 0 }));
-  for (; known.seen < end; known.seen++) {
-    if (trace.sent(known.seen).name.endsWith('b')) known.sent.push(known.seen);
+function countDuplicatesBefore({ trace, revision }: MetricSource, end: number): number {
+  let cached = duplicateCache.get(trace);
+  if (cached?.revision !== revision) duplicateCache.set(trace, (cached = { revision, sent: [], seen: 0 }));
+  for (; cached.seen < end; cached.seen++) {
+    if (trace.sent(cached.seen).name.endsWith('b')) cached.sent.push(cached.seen);
   }
-  const later = known.sent.findIndex((sent) => sent >= end);
-  return later < 0 ? known.sent.length : later;
+  const later = cached.sent.findIndex((sent) => sent >= end);
+  return later < 0 ? cached.sent.length : later;
 }
 
 /** Counts the messages that nodes sent, excluding duplicates made by the network. */
-function sendsBefore(run: Counted, { event }: Playhead): number {
+function countSendsBefore(run: MetricSource, { event }: Playhead): number {
   const end = event === 0 ? 0 : run.trace.event(event - 1).sends[1];
-  return end - copiesBefore(run, end);
+  return end - countDuplicatesBefore(run, end);
 }
 
 /** The built-in metrics, available for every run. */
-export const RUN_FIGURES = {
+export const RUN_METRICS = {
   leaderlessMs: {
     words: 'time without a leader',
     amount: 'without a leader',
-    at: ({ reigns }, { us }) => sharedUs(leaderlessSpans(before(reigns, us), us), 0, us) / 1000,
+    at: ({ reigns }, { us }) => sumSpansInRange(findLeaderlessSpans(clipRecordsTo(reigns, us), us), 0, us) / 1000,
   },
   splitBrainMs: {
     words: 'time during which two or more nodes believed they were the leader',
     amount: 'of split brain',
-    at: ({ selfBeliefs }, { us }) => splitBrainUs(before(selfBeliefs, us), us) / 1000,
+    at: ({ selfBeliefs }, { us }) => computeSplitBrainUs(clipRecordsTo(selfBeliefs, us), us) / 1000,
   },
   splitAuthorityMs: {
     words: 'time during which two or more leaders could both act',
     amount: 'with two active leaders',
     at: ({ reigns, algorithm }, { us }) =>
-      splitAuthorityUs(before(reigns, us), algorithm.mandate, us) / 1000,
+      computeSplitAuthorityUs(clipRecordsTo(reigns, us), algorithm.leadershipRule, us) / 1000,
   },
   elections: {
     words: 'elections started',
@@ -97,22 +97,22 @@ export const RUN_FIGURES = {
   leaders: {
     words: 'number of times a node became the leader',
     amount: 'successful elections',
-    at: factsOf('seated'),
+    at: createFactCounter('seated'),
   },
-  crashes: { words: 'crashes', amount: 'crashes', at: factsOf('crashed') },
-  messages: { words: 'messages sent', amount: 'messages', at: sendsBefore },
-} as const satisfies Readonly<Record<string, RunFigure>>;
+  crashes: { words: 'crashes', amount: 'crashes', at: createFactCounter('crashed') },
+  messages: { words: 'messages sent', amount: 'messages', at: countSendsBefore },
+} as const satisfies Readonly<Record<string, RunMetric>>;
 
-export type RunFigureName = keyof typeof RUN_FIGURES;
+export type RunMetricName = keyof typeof RUN_METRICS;
 
-const isOfRun = (name: string): name is RunFigureName => Object.hasOwn(RUN_FIGURES, name);
+const isRunMetric = (name: string): name is RunMetricName => Object.hasOwn(RUN_METRICS, name);
 
 /** Returns all workload metrics at a position, or an empty object if there is no workload. */
-function workloadAt(run: Counted, { event, us }: Playhead): { readonly [name: string]: number } {
+function getWorkloadMetricsAt(run: MetricSource, { event, us }: Playhead): { readonly [name: string]: number } {
   const { workload } = run.algorithm;
   if (workload === undefined) return {};
   const world = run.trace.length === 0 ? run.world : run.step(Math.max(0, event - 1)).world;
-  return workload.figures(
+  return workload.metrics(
     world,
     run.facts.filter((fact) => fact.event < event),
     us,
@@ -120,32 +120,32 @@ function workloadAt(run: Counted, { event, us }: Playhead): { readonly [name: st
 }
 
 /** Returns the names of all the run's metrics, built-in metrics first. */
-export function figureNames(run: Counted): readonly string[] {
-  return [...Object.keys(RUN_FIGURES), ...Object.keys(workloadAt(run, { event: 0, us: 0 }))];
+export function listMetricNames(run: MetricSource): readonly string[] {
+  return [...Object.keys(RUN_METRICS), ...Object.keys(getWorkloadMetricsAt(run, { event: 0, us: 0 }))];
 }
 
 /**
  * Returns a metric's value from the start of the run to a position, or null for an unknown name.
  */
-export function figureAt(run: Counted, name: string, place: Playhead): number | null {
-  if (isOfRun(name)) return RUN_FIGURES[name].at(run, place);
-  const figures = workloadAt(run, place);
-  return Object.hasOwn(figures, name) ? (figures[name] ?? null) : null;
+export function getMetricAt(run: MetricSource, name: string, position: Playhead): number | null {
+  if (isRunMetric(name)) return RUN_METRICS[name].at(run, position);
+  const metrics = getWorkloadMetricsAt(run, position);
+  return Object.hasOwn(metrics, name) ? (metrics[name] ?? null) : null;
 }
 
 /** True if the metric is a counter that only increases, rather than a gauge. */
-export function countsUp(run: Pick<RunView, 'algorithm'>, name: string): boolean {
+export function isCumulativeMetric(run: Pick<RunView, 'algorithm'>, name: string): boolean {
   return run.algorithm.workload?.levels?.includes(name) !== true;
 }
 
 /** Returns a counter's increase over the range, or a gauge's value at its end. */
-export function figureOver(
-  run: Counted,
+export function getMetricOverRange(
+  run: MetricSource,
   name: string,
   from: Playhead,
   to: Playhead,
 ): number | null {
-  const end = figureAt(run, name, to);
-  if (end === null || !countsUp(run, name)) return end;
-  return end - (from.event === 0 && from.us === 0 ? 0 : (figureAt(run, name, from) ?? 0));
+  const end = getMetricAt(run, name, to);
+  if (end === null || !isCumulativeMetric(run, name)) return end;
+  return end - (from.event === 0 && from.us === 0 ? 0 : (getMetricAt(run, name, from) ?? 0));
 }

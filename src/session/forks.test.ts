@@ -9,25 +9,25 @@ import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
 import { Trace } from '../engine/trace';
-import type { Command, Deed, Scenario } from '../scenario/types';
-import { actAt, inOrder, movedTo } from './byHand';
+import type { Command, CommandAction, Scenario } from '../scenario/types';
+import { createManualCommandAtMs, sortCommandsByTime, moveCommandTo } from './byHand';
 import { createSession } from './createSession';
-import { Keyframes } from './keyframes';
-import { Replay } from './replay';
-import { ListModel } from './testing/listModel';
+import { KeyframeStore } from './keyframes';
+import { ReplayKernel } from './replay';
+import { SessionModel } from './testing/listModel';
 import type { Session } from './types';
-import { isWhole } from '../lib/testing/amount';
+import { isFullTestRun } from '../lib/testing/amount';
 
 /** Total number of sequences across both algorithms. */
-const SEQUENCES = isWhole ? 1500 : 500;
+const SEQUENCES = isFullTestRun ? 1500 : 500;
 const UNTIL_MS = 240;
-const MOVES_MAX = 12;
+const MAX_MOVES = 12;
 
 /**
  * A short but eventful run, with an election, a crash, a slow disk, and lost and duplicated
  * messages.
  */
-const SMALL: Omit<Scenario, 'algorithm'> = {
+const SHORT_SCENARIO: Omit<Scenario, 'algorithm'> = {
   v: 2,
   nodes: 3,
   seed: '5',
@@ -41,7 +41,7 @@ const SMALL: Omit<Scenario, 'algorithm'> = {
   untilMs: UNTIL_MS,
 };
 
-const deeds = fc.constantFrom<Deed>(
+const actionArbitrary = fc.constantFrom<CommandAction>(
   { do: 'crash', node: 'any' },
   { do: 'restart', node: 'crashed' },
   { do: 'wipe', node: 'n1' },
@@ -57,11 +57,11 @@ const deeds = fc.constantFrom<Deed>(
   { do: 'set', network: { delayMs: [1, 60], loss: 0 } },
 );
 
-type Move = fc.Command<ListModel, Session>;
+type Move = fc.Command<SessionModel, Session>;
 
 /** Asserts that the session's position, hash, commands and undo state match the model's. */
-function compare(model: ListModel, session: Session): void {
-  const { commands, event, us } = model.place;
+function compare(model: SessionModel, session: Session): void {
+  const { commands, event, us } = model.position;
   const found = {
     ...session.playhead,
     hash: session.hashAt(),
@@ -72,7 +72,7 @@ function compare(model: ListModel, session: Session): void {
   const wanted = {
     event,
     us,
-    hash: model.truth.hashes[event],
+    hash: model.referenceRun.hashes[event],
     commands,
     canUndo: model.done.length > 0,
     canRedo: model.undone.length > 0,
@@ -83,10 +83,10 @@ function compare(model: ListModel, session: Session): void {
 }
 
 /** Asserts that the records up to the frontier match those of a fresh run. */
-function compareRecords(model: ListModel, session: Session): void {
-  const { hashes, times, facts } = model.truth;
+function compareRecords(model: SessionModel, session: Session): void {
+  const { hashes, times, facts } = model.referenceRun;
   const { event } = session.frontier;
-  expect(event).toBeGreaterThanOrEqual(model.place.event);
+  expect(event).toBeGreaterThanOrEqual(model.position.event);
   expect(session.hashAt(event)).toBe(hashes[event]);
   const { trace } = session;
   expect(Array.from({ length: trace.length }, (_, at) => trace.timeUs(at))).toEqual(
@@ -107,14 +107,14 @@ function compareRecords(model: ListModel, session: Session): void {
 /**
  * Creates a user action that is applied to both model and session. `canRun` is its precondition.
  */
-function move(
+function createMove(
   name: string,
-  onModel: (model: ListModel) => void,
+  onModel: (model: SessionModel) => void,
   onSession: (session: Session) => void,
-  can: (model: ListModel) => boolean = () => true,
+  canRun: (model: SessionModel) => boolean = () => true,
 ): Move {
   return {
-    check: can,
+    check: canRun,
     run: (model, session) => {
       onModel(model);
       onSession(session);
@@ -125,13 +125,13 @@ function move(
 }
 
 /** Creates an action that only reads from the session, which must not change it. */
-function read(share: number): Move {
-  const name = `read at ${share}`;
+function createReadMove(fraction: number): Move {
+  const name = `read at ${fraction}`;
   return {
     check: () => true,
     run: (model, session) => {
-      const event = Math.floor(session.trace.length * share);
-      expect(session.hashAt(event)).toBe(model.truth.hashes[event]);
+      const event = Math.floor(session.trace.length * fraction);
+      expect(session.hashAt(event)).toBe(model.referenceRun.hashes[event]);
       if (event < session.trace.length) session.step(event).world.node('n1');
       session.pending();
       session.findings();
@@ -141,37 +141,37 @@ function read(share: number): Move {
   };
 }
 
-function moves(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>> {
+function createMoveSequences(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>> {
   /** The command list last applied to the model, so that the session receives the same one. */
   let list: readonly Command[] = [];
-  const scenario: Scenario = { ...SMALL, algorithm: algorithm.id };
-  const act = deeds.map((deed) =>
-    move(
-      `act ${JSON.stringify(deed)}`,
-      (m) => m.act(deed),
-      (s) => void s.act(deed),
+  const scenario: Scenario = { ...SHORT_SCENARIO, algorithm: algorithm.id };
+  const act = actionArbitrary.map((action) =>
+    createMove(
+      `act ${JSON.stringify(action)}`,
+      (m) => m.act(action),
+      (s) => void s.act(action),
     ),
   );
   /** Moves, removes or adds one manual command, chosen by index and time. */
   const amend = fc
-    .tuple(fc.constantFrom('move', 'remove', 'add'), fc.nat(5), fc.nat(UNTIL_MS), deeds)
-    .map(([how, place, atMs, deed]) => {
+    .tuple(fc.constantFrom('move', 'remove', 'add'), fc.nat(5), fc.nat(UNTIL_MS), actionArbitrary)
+    .map(([how, place, atMs, action]) => {
       const changed = (commands: readonly Command[]): readonly Command[] => {
-        const mine = commands.slice(commands.findLastIndex(({ origin }) => origin !== 'hand') + 1);
-        if (how === 'add') return inOrder([...mine, actAt(deed, atMs)]);
-        const at = place % mine.length;
-        if (how === 'remove') return mine.toSpliced(at, 1);
-        return inOrder(mine.with(at, movedTo(mine[at]!, atMs)));
+        const manual = commands.slice(commands.findLastIndex(({ origin }) => origin !== 'hand') + 1);
+        if (how === 'add') return sortCommandsByTime([...manual, createManualCommandAtMs(action, atMs)]);
+        const at = place % manual.length;
+        if (how === 'remove') return manual.toSpliced(at, 1);
+        return sortCommandsByTime(manual.with(at, moveCommandTo(manual[at]!, atMs)));
       };
-      return move(
-        `${how} ${place} ${atMs} ${JSON.stringify(deed)}`,
-        (m) => (list = changed(m.place.commands)) && m.amend(list),
+      return createMove(
+        `${how} ${place} ${atMs} ${JSON.stringify(action)}`,
+        (m) => (list = changed(m.position.commands)) && m.amend(list),
         (s) => void s.amend(list),
-        (m) => how === 'add' || m.place.commands.at(-1)?.origin === 'hand',
+        (m) => how === 'add' || m.position.commands.at(-1)?.origin === 'hand',
       );
     });
   const undo = fc.constant(
-    move(
+    createMove(
       'undo',
       (m) => m.undo(),
       (s) => void s.undo(),
@@ -179,7 +179,7 @@ function moves(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>> {
     ),
   );
   const redo = fc.constant(
-    move(
+    createMove(
       'redo',
       (m) => m.redo(),
       (s) => void s.redo(),
@@ -187,41 +187,41 @@ function moves(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>> {
     ),
   );
   const seekUs = fc.nat(UNTIL_MS * 1000).map((us) =>
-    move(
+    createMove(
       `seek ${us} us`,
       (m) => m.seekUs(us),
       (s) => s.seekUs(us),
     ),
   );
   const seekEvent = fc.nat(90).map((event) =>
-    move(
+    createMove(
       `seek event ${event}`,
       (m) => m.seekEvent(event),
       (s) => s.seekEvent(event),
     ),
   );
   const forward = fc.constant(
-    move(
+    createMove(
       'forward',
       (m) => m.forward(),
       (s) => void s.stepForward(),
     ),
   );
   const back = fc.constant(
-    move(
+    createMove(
       'back',
       (m) => m.back(),
       (s) => void s.stepBack(),
     ),
   );
   const open = fc.constantFrom('5', '6').map((seed) =>
-    move(
+    createMove(
       `open seed ${seed}`,
       (m) => m.open({ ...scenario, seed }),
       (s) => s.open({ ...scenario, seed }, algorithm),
     ),
   );
-  const looks = fc.constantFrom(0, 0.3, 0.7, 1).map(read);
+  const reads = fc.constantFrom(0, 0.3, 0.7, 1).map(createReadMove);
   return fc.commands(
     [
       act,
@@ -238,10 +238,10 @@ function moves(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>> {
       redo,
       forward,
       back,
-      looks,
+      reads,
       open,
     ],
-    { maxCommands: MOVES_MAX, size: 'max' },
+    { maxCommands: MAX_MOVES, size: 'max' },
   );
 }
 
@@ -249,12 +249,12 @@ function moves(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>> {
  * Checks `numRuns` random sequences. Returns the number of changes made and the failure report, if
  * any.
  */
-function sequences(algorithm: Algorithm, numRuns: number): { made: number; failed: string } {
-  const scenario: Scenario = { ...SMALL, algorithm: algorithm.id };
+function checkSequences(algorithm: Algorithm, numRuns: number): { made: number; failed: string } {
+  const scenario: Scenario = { ...SHORT_SCENARIO, algorithm: algorithm.id };
   let made = 0;
   const details = fc.check(
-    fc.property(moves(algorithm), (sequence) => {
-      const model = new ListModel(algorithm, scenario);
+    fc.property(createMoveSequences(algorithm), (sequence) => {
+      const model = new SessionModel(algorithm, scenario);
       const real = createSession(scenario, algorithm, undefined, () => []);
       fc.modelRun(() => ({ model, real }), sequence);
       compareRecords(model, real);
@@ -267,7 +267,7 @@ function sequences(algorithm: Algorithm, numRuns: number): { made: number; faile
 
 describe.each([raft, bully])('$id', (algorithm) => {
   it("forks, undoes and redoes like the list model", { timeout: 60_000 }, () => {
-    const { made, failed } = sequences(algorithm, SEQUENCES / 2);
+    const { made, failed } = checkSequences(algorithm, SEQUENCES / 2);
     expect(failed).toBe('');
     // Verify that the sequences actually change the run.
     expect(made).toBeGreaterThan(SEQUENCES / 2);
@@ -278,18 +278,18 @@ describe("the model comparison detects", () => {
   afterEach(() => vi.restoreAllMocks());
 
   it("keyframes that are not discarded after a fork", () => {
-    vi.spyOn(Keyframes.prototype, 'truncate').mockImplementation(() => undefined);
-    vi.spyOn(Keyframes.prototype, 'wants').mockReturnValue(true);
-    expect(sequences(raft, 100).failed).not.toBe('');
+    vi.spyOn(KeyframeStore.prototype, 'truncate').mockImplementation(() => undefined);
+    vi.spyOn(KeyframeStore.prototype, 'wants').mockReturnValue(true);
+    expect(checkSequences(raft, 100).failed).not.toBe('');
   });
 
   it("a trace that is not truncated after a fork", () => {
     vi.spyOn(Trace.prototype, 'truncate').mockImplementation(() => undefined);
-    expect(sequences(raft, 100).failed).not.toBe('');
+    expect(checkSequences(raft, 100).failed).not.toBe('');
   });
 
   it("a replay that keeps the old commands", () => {
-    vi.spyOn(Replay.prototype, 'setCommands').mockImplementation(() => undefined);
-    expect(sequences(raft, 100).failed).not.toBe('');
+    vi.spyOn(ReplayKernel.prototype, 'setCommands').mockImplementation(() => undefined);
+    expect(checkSequences(raft, 100).failed).not.toBe('');
   });
 });

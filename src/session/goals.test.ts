@@ -3,23 +3,23 @@
  * the run grows. Goals that can be decided only at the end are reported at the end.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadDocument } from '../scenario/load';
-import { findEntry } from '../scenario/library';
+import { loadScenarioDocument } from '../scenario/load';
+import { findLibraryEntry } from '../scenario/library';
 import { loadProperties } from '../properties/registry';
 import type { Goal } from '../scenario/types';
 import { createSession } from './createSession';
-import { RUN_FIGURES, figureAt, figureNames, figureOver } from './figures';
-import { isAwaited, judgeGoal, watchGoal } from './goals';
-import { summarise } from './summary';
+import { RUN_METRICS, getMetricAt, listMetricNames, getMetricOverRange } from './figures';
+import { isAwaitableGoal, evaluateGoal, watchGoal } from './goals';
+import { buildRunSummary } from './summary';
 import type { Playhead, Session } from './types';
 
 const START: Playhead = { event: 0, us: 0 };
 
-async function runOf(source: string | object, ms: number): Promise<Session> {
+async function runScenario(source: string | object, ms: number): Promise<Session> {
   const loaded =
     typeof source === 'string'
-      ? (await findEntry(source))!.load()
-      : await loadDocument(source, 'link');
+      ? (await findLibraryEntry(source))!.load()
+      : await loadScenarioDocument(source, 'link');
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const { scenario, algorithm } = loaded.value;
   await loadProperties(algorithm.id, algorithm.workload?.id);
@@ -45,30 +45,30 @@ const BULLY = {
 let bully: Session;
 let payments: Session;
 beforeAll(async () => {
-  bully = await runOf(BULLY, 6000);
-  payments = await runOf('payments/twice', 6000);
+  bully = await runScenario(BULLY, 6000);
+  payments = await runScenario('payments/twice', 6000);
 });
-const inBully = (goal: Goal, from = START) => judgeGoal(bully, goal, from, bully.playhead);
+const evaluateInBully = (goal: Goal, from = START) => evaluateGoal(bully, goal, from, bully.playhead);
 
 describe("a lasting state", () => {
   it("is met after its duration, counted from the start of the range", () => {
     const since = bully.selfBeliefs.find(({ fromUs }) => fromUs > 1_000_000)!.fromUs;
-    expect(inBully({ when: 'rivals', forMs: 500 }).at?.us).toBe(since + 500_000);
-    expect(inBully({ when: 'rivals', forMs: 500, node: 'n5' }).at?.us).toBe(since + 500_000);
-    expect(inBully({ when: 'rivals', forMs: 500, node: 'n1' })).toEqual({ met: false, at: null });
+    expect(evaluateInBully({ when: 'rivals', forMs: 500 }).at?.us).toBe(since + 500_000);
+    expect(evaluateInBully({ when: 'rivals', forMs: 500, node: 'n5' }).at?.us).toBe(since + 500_000);
+    expect(evaluateInBully({ when: 'rivals', forMs: 500, node: 'n1' })).toEqual({ met: false, at: null });
     const later = { event: bully.trace.countAt(2_000_000), us: 2_000_000 };
-    expect(inBully({ when: 'rivals', forMs: 500 }, later).at?.us).toBe(2_500_000);
-    expect(inBully({ when: 'rivals', forMs: 60_000 }).met).toBe(false);
+    expect(evaluateInBully({ when: 'rivals', forMs: 500 }, later).at?.us).toBe(2_500_000);
+    expect(evaluateInBully({ when: 'rivals', forMs: 60_000 }).met).toBe(false);
   });
 
   it("detects having a leader, having no leader and losing the majority", () => {
     const [first] = bully.reigns;
-    expect(inBully({ when: 'led', forMs: 100 }).at?.us).toBe(first!.fromUs + 100_000);
-    expect(inBully({ when: 'led', node: 'n1', forMs: 1 }).met).toBe(false);
-    expect(inBully({ when: 'leaderless', forMs: 1 }).at?.us).toBe(1000);
+    expect(evaluateInBully({ when: 'led', forMs: 100 }).at?.us).toBe(first!.fromUs + 100_000);
+    expect(evaluateInBully({ when: 'led', node: 'n1', forMs: 1 }).met).toBe(false);
+    expect(evaluateInBully({ when: 'leaderless', forMs: 1 }).at?.us).toBe(1000);
     // From 4500 to 4700 ms, two nodes are down and one is paused, which leaves two of five.
-    expect(inBully({ when: 'majorityLost', forMs: 200 }).at?.us).toBe(4_700_000);
-    expect(inBully({ when: 'majorityLost', forMs: 201 }).met).toBe(false);
+    expect(evaluateInBully({ when: 'majorityLost', forMs: 200 }).at?.us).toBe(4_700_000);
+    expect(evaluateInBully({ when: 'majorityLost', forMs: 201 }).met).toBe(false);
   });
 });
 
@@ -82,21 +82,21 @@ it("counts the majority among the replicas if the algorithm uses a store", async
   });
   const lost = { when: 'majorityLost', forMs: 100 } as const;
   const [replicas, candidates] = [
-    await runOf(crash(['s1', 's2']), 1000),
-    await runOf(crash(['n1', 'n2']), 1000),
+    await runScenario(crash(['s1', 's2']), 1000),
+    await runScenario(crash(['n1', 'n2']), 1000),
   ];
-  expect(judgeGoal(replicas, lost, START, replicas.playhead).at?.us).toBe(600_000);
-  expect(judgeGoal(candidates, lost, START, candidates.playhead).met).toBe(false);
+  expect(evaluateGoal(replicas, lost, START, replicas.playhead).at?.us).toBe(600_000);
+  expect(evaluateGoal(candidates, lost, START, candidates.playhead).met).toBe(false);
 });
 
 describe("a metric", () => {
   it("matches the summary over a whole run", async () => {
     const network = { duplicate: 0.3, loss: 0.1 };
-    const copied = await runOf({ v: 2, algorithm: 'raft', nodes: 5, network }, 1000);
+    const copied = await runScenario({ v: 2, algorithm: 'raft', nodes: 5, network }, 1000);
     for (const run of [bully, payments, copied]) {
-      const summary = summarise(run);
+      const summary = buildRunSummary(run);
       const { leaderlessMs, splitBrainMs, splitAuthorityMs, elections, messages } = summary;
-      const of = (name: string) => figureOver(run, name, START, run.frontier);
+      const of = (name: string) => getMetricOverRange(run, name, START, run.frontier);
       expect(of('leaderlessMs')).toBe(leaderlessMs);
       expect(of('splitBrainMs')).toBe(splitBrainMs);
       expect(of('splitAuthorityMs')).toBe(splitAuthorityMs);
@@ -106,44 +106,44 @@ describe("a metric", () => {
         expect([name, of(name)]).toEqual([name, value]);
       }
     }
-    expect(figureNames(payments)).toEqual([
-      ...Object.keys(RUN_FIGURES),
-      ...Object.keys(summarise(payments).workload ?? {}),
+    expect(listMetricNames(payments)).toEqual([
+      ...Object.keys(RUN_METRICS),
+      ...Object.keys(buildRunSummary(payments).workload ?? {}),
     ]);
   });
 
   it("is met at the first position where it has increased by the given amount", () => {
-    const { at } = judgeGoal(
+    const { at } = evaluateGoal(
       payments,
       { figure: 'doubleCharges', atLeast: 1 },
       START,
       payments.frontier,
     );
     const charged = (event: number) =>
-      figureAt(payments, 'doubleCharges', { event, us: payments.trace.timeUs(event - 1) });
+      getMetricAt(payments, 'doubleCharges', { event, us: payments.trace.timeUs(event - 1) });
     expect([charged(at!.event - 1), charged(at!.event)]).toEqual([0, 1]);
     // A time metric can reach its threshold between two events.
     const since = bully.selfBeliefs.find(({ fromUs }) => fromUs > 1_000_000)!.fromUs;
-    expect(inBully({ figure: 'splitBrainMs', atLeast: 123.456 }).at?.us).toBe(since + 123_456);
-    expect(inBully({ figure: 'crashes', atLeast: 3 }).met).toBe(false);
+    expect(evaluateInBully({ figure: 'splitBrainMs', atLeast: 123.456 }).at?.us).toBe(since + 123_456);
+    expect(evaluateInBully({ figure: 'crashes', atLeast: 3 }).met).toBe(false);
   });
 
   it("counts only within the range", () => {
     const half = { event: bully.trace.countAt(2_000_000), us: 2_000_000 };
-    const [whole, first, second] = [
-      figureOver(bully, 'messages', START, bully.frontier)!,
-      figureOver(bully, 'messages', START, half)!,
-      figureOver(bully, 'messages', half, bully.frontier)!,
+    const [expected, first, second] = [
+      getMetricOverRange(bully, 'messages', START, bully.frontier)!,
+      getMetricOverRange(bully, 'messages', START, half)!,
+      getMetricOverRange(bully, 'messages', half, bully.frontier)!,
     ];
-    expect([first > 0, second > 0, first + second]).toEqual([true, true, whole]);
-    expect(inBully({ figure: 'messages', atLeast: second }, half).met).toBe(true);
-    expect(inBully({ figure: 'messages', atLeast: second + 1 }, half).met).toBe(false);
+    expect([first > 0, second > 0, first + second]).toEqual([true, true, expected]);
+    expect(evaluateInBully({ figure: 'messages', atLeast: second }, half).met).toBe(true);
+    expect(evaluateInBully({ figure: 'messages', atLeast: second + 1 }, half).met).toBe(false);
   });
 
   it("is decided at the end if it has an upper bound or is a gauge", async () => {
-    expect(inBully({ figure: 'crashes', atMost: 2 })).toEqual({ met: true, at: null });
-    expect(inBully({ figure: 'crashes', atMost: 1 })).toEqual({ met: false, at: null });
-    const apis = await runOf(
+    expect(evaluateInBully({ figure: 'crashes', atMost: 2 })).toEqual({ met: true, at: null });
+    expect(evaluateInBully({ figure: 'crashes', atMost: 1 })).toEqual({ met: false, at: null });
+    const apis = await runScenario(
       {
         v: 2,
         algorithm: 'raft',
@@ -153,40 +153,40 @@ describe("a metric", () => {
       },
       2000,
     );
-    const up = figureOver(apis, 'apisUp', START, { event: 1, us: 0 })!;
-    expect(figureOver(apis, 'apisUp', START, apis.frontier)).toBe(up - 1);
-    expect(isAwaited(apis, { figure: 'apisUp', atLeast: 1 })).toBe(false);
-    expect(isAwaited(apis, { figure: 'apiDownMs', atLeast: 1 })).toBe(true);
+    const up = getMetricOverRange(apis, 'apisUp', START, { event: 1, us: 0 })!;
+    expect(getMetricOverRange(apis, 'apisUp', START, apis.frontier)).toBe(up - 1);
+    expect(isAwaitableGoal(apis, { figure: 'apisUp', atLeast: 1 })).toBe(false);
+    expect(isAwaitableGoal(apis, { figure: 'apiDownMs', atLeast: 1 })).toBe(true);
   });
 });
 
 describe("combined goals", () => {
-  const LED = { when: 'seated' } as const;
-  const FELL = { when: 'crashes' } as const;
+  const LEADER_ESTABLISHED = { when: 'seated' } as const;
+  const NODE_CRASHED = { when: 'crashes' } as const;
 
   it("meets all at the last goal, any at the first, and not at the end", () => {
-    const [led, fell] = [inBully(LED).at!, inBully(FELL).at!];
-    expect(inBully({ all: [FELL, LED] })).toEqual({ met: true, at: fell });
-    expect(inBully({ any: [FELL, LED] })).toEqual({ met: true, at: led });
-    expect(inBully({ not: FELL })).toEqual({ met: false, at: null });
-    expect(inBully({ not: { when: 'crashes', nth: 3 } })).toEqual({ met: true, at: null });
-    expect(inBully({ all: [LED, { not: { when: 'crashes', nth: 3 } }] })).toEqual({
+    const [establishedAt, crashedAt] = [evaluateInBully(LEADER_ESTABLISHED).at!, evaluateInBully(NODE_CRASHED).at!];
+    expect(evaluateInBully({ all: [NODE_CRASHED, LEADER_ESTABLISHED] })).toEqual({ met: true, at: crashedAt });
+    expect(evaluateInBully({ any: [NODE_CRASHED, LEADER_ESTABLISHED] })).toEqual({ met: true, at: establishedAt });
+    expect(evaluateInBully({ not: NODE_CRASHED })).toEqual({ met: false, at: null });
+    expect(evaluateInBully({ not: { when: 'crashes', nth: 3 } })).toEqual({ met: true, at: null });
+    expect(evaluateInBully({ all: [LEADER_ESTABLISHED, { not: { when: 'crashes', nth: 3 } }] })).toEqual({
       met: true,
       at: null,
     });
-    expect(inBully({ any: [{ when: 'crashes', nth: 3 }, { not: LED }] }).met).toBe(false);
+    expect(evaluateInBully({ any: [{ when: 'crashes', nth: 3 }, { not: LEADER_ESTABLISHED }] }).met).toBe(false);
   });
 
   it("meets the goals of then in order, evaluating the last over the remaining range", () => {
-    const fell = inBully(FELL).at!;
-    const again = inBully({ then: [FELL, FELL] }).at!;
+    const crashedAt = evaluateInBully(NODE_CRASHED).at!;
+    const again = evaluateInBully({ then: [NODE_CRASHED, NODE_CRASHED] }).at!;
     // Both nodes crash by one command.
-    expect(inBully({ then: [LED, FELL] }).at).toEqual(fell);
+    expect(evaluateInBully({ then: [LEADER_ESTABLISHED, NODE_CRASHED] }).at).toEqual(crashedAt);
     expect(again).toBeNull();
-    expect(inBully({ then: [FELL, LED] }).met).toBe(false);
-    expect(inBully({ then: [{ when: 'rivals', forMs: 1 }, FELL] }).met).toBe(true);
-    expect(inBully({ then: [FELL, { not: { when: 'rivals' } }] })).toEqual({ met: true, at: null });
-    expect(inBully({ then: [LED, { not: FELL }] }).met).toBe(false);
+    expect(evaluateInBully({ then: [NODE_CRASHED, LEADER_ESTABLISHED] }).met).toBe(false);
+    expect(evaluateInBully({ then: [{ when: 'rivals', forMs: 1 }, NODE_CRASHED] }).met).toBe(true);
+    expect(evaluateInBully({ then: [NODE_CRASHED, { not: { when: 'rivals' } }] })).toEqual({ met: true, at: null });
+    expect(evaluateInBully({ then: [LEADER_ESTABLISHED, { not: NODE_CRASHED }] }).met).toBe(false);
   });
 });
 
@@ -204,24 +204,24 @@ describe("a watcher queried repeatedly as the run grows", () => {
   ];
 
   it.each(GOALS)("%j is always met at the same position and never earlier", (goal) => {
-    const whole = judgeGoal(bully, goal, START, bully.playhead).at;
+    const expected = evaluateGoal(bully, goal, START, bully.playhead).at;
     const watch = watchGoal(goal, START);
     let found: Playhead | null = null;
     for (let event = 1; event <= bully.trace.length; event += 7) {
       const to = { event, us: bully.trace.timeUs(event - 1) };
       found ??= watch.metBy(bully, to);
       const isPast =
-        whole !== null && (event > whole.event || (event === whole.event && to.us >= whole.us));
-      expect([event, watch.metBy(bully, to)]).toEqual([event, isPast ? whole : null]);
+        expected !== null && (event > expected.event || (event === expected.event && to.us >= expected.us));
+      expect([event, watch.metBy(bully, to)]).toEqual([event, isPast ? expected : null]);
     }
     found ??= watch.metBy(bully, bully.playhead);
-    expect(found).toEqual(whole);
-    if (whole !== null && whole.event > 0) {
+    expect(found).toEqual(expected);
+    if (expected !== null && expected.event > 0) {
       const before = {
-        event: whole.event - 1,
-        us: bully.trace.timeUs(Math.max(0, whole.event - 2)),
+        event: expected.event - 1,
+        us: bully.trace.timeUs(Math.max(0, expected.event - 2)),
       };
-      expect(judgeGoal(bully, goal, START, before).met).toBe(false);
+      expect(evaluateGoal(bully, goal, START, before).met).toBe(false);
     }
   });
 });

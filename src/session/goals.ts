@@ -4,20 +4,20 @@
  * once reached, but `not` and `atMost` can be decided only at the end of the range.
  */
 import type { Micros } from '../engine/protocol';
-import { usOf } from '../scenario/assemble';
-import type { Condition, FigureGoal, Goal, Lasting } from '../scenario/types';
-import { firstMet, nodesOf } from './conditions';
-import { countsUp, figureAt, figureOver } from './figures';
-import type { Counted } from './figures';
-import type { Looked } from './instants';
-import { spansOf } from './lasting';
+import { msToUs } from '../scenario/assemble';
+import type { EventCondition, MetricGoal, Goal, StateCondition } from '../scenario/types';
+import { findFirstMatch, getConditionNodes } from './conditions';
+import { isCumulativeMetric, getMetricAt, getMetricOverRange } from './figures';
+import type { MetricSource } from './figures';
+import type { ConditionSource } from './instants';
+import { findStateRanges } from './lasting';
 import type { Playhead, RunView } from './types';
 
 /** The run data needed to evaluate goals. */
-export type Judged = Looked & Counted;
+export type GoalSource = ConditionSource & MetricSource;
 
 /** The result of evaluating a goal over a time range. */
-export interface Judgement {
+export interface GoalResult {
   readonly met: boolean;
   /**
    * The playhead position just after the goal was met. Null if it was not met, or can be decided
@@ -30,18 +30,18 @@ export interface Judgement {
  * Tracks a goal incrementally as the run grows. A fork invalidates the watcher, so create a new
  * one.
  */
-export interface GoalWatch {
+export interface GoalWatcher {
   /**
    * Returns the position, up to `to`, at which the goal was met. Null if it is not met by then, or
    * can be decided only at the end.
    */
-  metBy(run: Judged, to: Playhead): Playhead | null;
+  metBy(run: GoalSource, to: Playhead): Playhead | null;
   /** True if the goal holds for the range that ends at `to`. */
-  holds(run: Judged, to: Playhead): boolean;
+  holds(run: GoalSource, to: Playhead): boolean;
 }
 
 /** True if the goal is a state that must last for a duration, rather than a single event. */
-export function isLasting(goal: Condition | Lasting): goal is Lasting {
+export function isLastingGoal(goal: EventCondition | StateCondition): goal is StateCondition {
   return 'forMs' in goal;
 }
 
@@ -49,12 +49,12 @@ export function isLasting(goal: Condition | Lasting): goal is Lasting {
  * True if the goal is met at a specific time and can be waited for; false if it can be decided only
  * at the end of a range.
  */
-export function isAwaited(run: Pick<RunView, 'algorithm'>, goal: Goal): boolean {
-  const isOf = (one: Goal): boolean => isAwaited(run, one);
-  if ('all' in goal) return goal.all.every(isOf);
-  if ('any' in goal) return goal.any.every(isOf);
-  if ('then' in goal) return goal.then.every(isOf);
-  if ('figure' in goal) return goal.atMost === undefined && countsUp(run, goal.figure);
+export function isAwaitableGoal(run: Pick<RunView, 'algorithm'>, goal: Goal): boolean {
+  const isAwaitable = (one: Goal): boolean => isAwaitableGoal(run, one);
+  if ('all' in goal) return goal.all.every(isAwaitable);
+  if ('any' in goal) return goal.any.every(isAwaitable);
+  if ('then' in goal) return goal.then.every(isAwaitable);
+  if ('figure' in goal) return goal.atMost === undefined && isCumulativeMetric(run, goal.figure);
   return !('not' in goal);
 }
 
@@ -65,29 +65,29 @@ const isBefore = (a: Playhead, b: Playhead): boolean =>
  * Creates a watcher that calls `search` as the run grows, and keeps the first position that it
  * finds.
  */
-function awaited(look: (run: Judged, to: Playhead) => Playhead | null): GoalWatch {
+function createLatchingWatcher(search: (run: GoalSource, to: Playhead) => Playhead | null): GoalWatcher {
   let found: Playhead | null = null;
-  const metBy: GoalWatch['metBy'] = (run, to) => {
-    found ??= look(run, to);
+  const metBy: GoalWatcher['metBy'] = (run, to) => {
+    found ??= search(run, to);
     return found === null || isBefore(to, found) ? null : found;
   };
   return { metBy, holds: (run, to) => metBy(run, to) !== null };
 }
 
-function watchCondition(condition: Condition, from: Playhead): GoalWatch {
+function watchCondition(condition: EventCondition, from: Playhead): GoalWatcher {
   let seen = from.event;
-  return awaited((run, to) => {
+  return createLatchingWatcher((run, to) => {
     if (to.event <= seen) return null;
-    const met = firstMet(run, [condition], seen, to.event, from.event);
+    const met = findFirstMatch(run, [condition], seen, to.event, from.event);
     seen = to.event;
     return met && { event: met.event + 1, us: run.trace.timeUs(met.event) };
   });
 }
 
-function watchLasting(goal: Lasting, from: Playhead): GoalWatch {
-  const forUs = usOf(goal.forMs);
-  return awaited((run, to) => {
-    for (const span of spansOf(run, goal.when, nodesOf(goal), to.us)) {
+function watchLasting(goal: StateCondition, from: Playhead): GoalWatcher {
+  const forUs = msToUs(goal.forMs);
+  return createLatchingWatcher((run, to) => {
+    for (const span of findStateRanges(run, goal.when, getConditionNodes(goal), to.us)) {
       const us = Math.max(span.fromUs, from.us) + forUs;
       if (us <= Math.min(span.toUs, to.us)) {
         return { event: Math.min(run.trace.countAt(us), to.event), us };
@@ -101,7 +101,7 @@ function watchLasting(goal: Lasting, from: Playhead): GoalWatch {
  * Binary search for the lowest integer in (low, high] that satisfies `isMet`, which must be
  * monotonic and true for `high`.
  */
-function leastOf(low: number, high: number, isMet: (value: number) => boolean): number {
+function findLowestMatch(low: number, high: number, isMet: (value: number) => boolean): number {
   let [no, yes] = [low, high];
   while (yes - no > 1) {
     const middle = no + Math.floor((yes - no) / 2);
@@ -115,80 +115,80 @@ function leastOf(low: number, high: number, isMet: (value: number) => boolean): 
  * Returns the first position after `from` at which a cumulative metric reaches `wanted`. The
  * position may lie between two events.
  */
-function whereGrown(
-  run: Judged,
-  figure: string,
+function findMetricThreshold(
+  run: GoalSource,
+  metric: string,
   wanted: number,
   from: Playhead,
   to: Playhead,
 ): Playhead | null {
-  const isMet = (place: Playhead): boolean => (figureAt(run, figure, place) ?? -1) >= wanted;
+  const isMet = (position: Playhead): boolean => (getMetricAt(run, metric, position) ?? -1) >= wanted;
   if (!isMet(to)) return null;
   const timeOf = (event: number): Micros =>
     event <= from.event ? from.us : Math.min(run.trace.timeUs(event - 1), to.us);
   const after = (event: number): Playhead => ({ event, us: timeOf(event) });
   const event =
     to.event > from.event && isMet(after(to.event))
-      ? leastOf(from.event, to.event, (one) => isMet(after(one)))
+      ? findLowestMatch(from.event, to.event, (one) => isMet(after(one)))
       : to.event + 1;
   const endUs = event > to.event ? to.us : timeOf(event);
   const between = (us: Micros): Playhead => ({ event: event - 1, us });
   if (!isMet(between(endUs))) return after(event);
-  return between(leastOf(timeOf(event - 1), endUs, (us) => isMet(between(us))));
+  return between(findLowestMatch(timeOf(event - 1), endUs, (us) => isMet(between(us))));
 }
 
-function watchFigure(goal: FigureGoal, from: Playhead): GoalWatch {
-  const { figure, atLeast = 0, atMost = Infinity } = goal;
+function watchMetric(goal: MetricGoal, from: Playhead): GoalWatcher {
+  const { figure: metric, atLeast = 0, atMost = Infinity } = goal;
   let before: number | null = null;
-  const growing = awaited((run, to) => {
+  const growing = createLatchingWatcher((run, to) => {
     if (atLeast === 0) return from;
-    before ??= figureAt(run, figure, from) ?? 0;
-    return whereGrown(run, figure, before + atLeast, from, to);
+    before ??= getMetricAt(run, metric, from) ?? 0;
+    return findMetricThreshold(run, metric, before + atLeast, from, to);
   });
   return {
-    metBy: (run, to) => (isAwaited(run, goal) ? growing.metBy(run, to) : null),
+    metBy: (run, to) => (isAwaitableGoal(run, goal) ? growing.metBy(run, to) : null),
     holds: (run, to) => {
-      const value = figureOver(run, figure, from, to);
+      const value = getMetricOverRange(run, metric, from, to);
       return value !== null && value >= atLeast && value <= atMost;
     },
   };
 }
 
 /** Watches goals in order, searching for each from the position where the previous one was met. */
-function watchThen(goals: readonly Goal[], from: Playhead): GoalWatch {
-  const watches: GoalWatch[] = [];
+function watchSequence(goals: readonly Goal[], from: Playhead): GoalWatcher {
+  const watches: GoalWatcher[] = [];
   /**
    * Returns the position at which the first `count` goals had been met, or null if they have not.
    */
-  const past = (count: number, run: Judged, to: Playhead): Playhead | null => {
-    let place: Playhead | null = from;
+  const findPrefixEnd = (count: number, run: GoalSource, to: Playhead): Playhead | null => {
+    let position: Playhead | null = from;
     for (let at = 0; at < count; at++) {
-      const watch: GoalWatch = (watches[at] ??= watchGoal(goals[at] as Goal, place));
-      place = watch.metBy(run, to);
-      if (place === null) return null;
+      const watch: GoalWatcher = (watches[at] ??= watchGoal(goals[at] as Goal, position));
+      position = watch.metBy(run, to);
+      if (position === null) return null;
     }
-    return place;
+    return position;
   };
   return {
-    metBy: (run, to) => past(goals.length, run, to),
+    metBy: (run, to) => findPrefixEnd(goals.length, run, to),
     holds: (run, to) => {
       const last = goals.length - 1;
-      const place = past(last, run, to);
-      if (place === null) return false;
-      return (watches[last] ??= watchGoal(goals[last] as Goal, place)).holds(run, to);
+      const position = findPrefixEnd(last, run, to);
+      if (position === null) return false;
+      return (watches[last] ??= watchGoal(goals[last] as Goal, position)).holds(run, to);
     },
   };
 }
 
-function watchAll(goals: readonly Goal[], from: Playhead): GoalWatch {
+function watchAll(goals: readonly Goal[], from: Playhead): GoalWatcher {
   const watches = goals.map((goal) => watchGoal(goal, from));
   return {
     metBy: (run, to) => {
       let latest: Playhead | null = from;
       for (const watch of watches) {
-        const place = watch.metBy(run, to);
-        if (place === null) return null;
-        if (isBefore(latest, place)) latest = place;
+        const position = watch.metBy(run, to);
+        if (position === null) return null;
+        if (isBefore(latest, position)) latest = position;
       }
       return latest;
     },
@@ -196,14 +196,14 @@ function watchAll(goals: readonly Goal[], from: Playhead): GoalWatch {
   };
 }
 
-function watchAny(goals: readonly Goal[], from: Playhead): GoalWatch {
+function watchAny(goals: readonly Goal[], from: Playhead): GoalWatcher {
   const watches = goals.map((goal) => watchGoal(goal, from));
   return {
     metBy: (run, to) => {
       let first: Playhead | null = null;
       for (const watch of watches) {
-        const place = watch.metBy(run, first ?? to);
-        if (place !== null && (first === null || isBefore(place, first))) first = place;
+        const position = watch.metBy(run, first ?? to);
+        if (position !== null && (first === null || isBefore(position, first))) first = position;
       }
       return first;
     },
@@ -212,20 +212,20 @@ function watchAny(goals: readonly Goal[], from: Playhead): GoalWatch {
 }
 
 /** Creates a watcher for a goal, starting at `from`. */
-export function watchGoal(goal: Goal, from: Playhead): GoalWatch {
+export function watchGoal(goal: Goal, from: Playhead): GoalWatcher {
   if ('all' in goal) return watchAll(goal.all, from);
   if ('any' in goal) return watchAny(goal.any, from);
-  if ('then' in goal) return watchThen(goal.then, from);
+  if ('then' in goal) return watchSequence(goal.then, from);
   if ('not' in goal) {
     const watch = watchGoal(goal.not, from);
     return { metBy: () => null, holds: (run, to) => !watch.holds(run, to) };
   }
-  if ('figure' in goal) return watchFigure(goal, from);
-  return isLasting(goal) ? watchLasting(goal, from) : watchCondition(goal, from);
+  if ('figure' in goal) return watchMetric(goal, from);
+  return isLastingGoal(goal) ? watchLasting(goal, from) : watchCondition(goal, from);
 }
 
 /** Returns a watcher's result for the range that ends at `to`. */
-export function judgedBy(watch: GoalWatch, run: Judged, to: Playhead): Judgement {
+export function evaluateWatcher(watch: GoalWatcher, run: GoalSource, to: Playhead): GoalResult {
   const at = watch.metBy(run, to);
   return { met: at !== null || watch.holds(run, to), at };
 }
@@ -233,6 +233,6 @@ export function judgedBy(watch: GoalWatch, run: Judged, to: Playhead): Judgement
 /**
  * Evaluates a goal over the range from `from` to `to`. The run must already be computed that far.
  */
-export function judgeGoal(run: Judged, goal: Goal, from: Playhead, to: Playhead): Judgement {
-  return judgedBy(watchGoal(goal, from), run, to);
+export function evaluateGoal(run: GoalSource, goal: Goal, from: Playhead, to: Playhead): GoalResult {
+  return evaluateWatcher(watchGoal(goal, from), run, to);
 }

@@ -4,38 +4,38 @@
  */
 import { afterEach, describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { GUARD, GUARD_TEXT } from '../engine/guards';
+import { RUN_LIMITS, RUN_LIMIT_TEXT } from '../engine/guards';
 import { runBatch } from '../lab/batch';
-import { deadEnd } from '../narration/deadEnd';
-import { texts } from '../narration/texts';
+import { findDeadEnd } from '../narration/deadEnd';
+import { narrationTexts } from '../narration/texts';
 import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
-import { exitCodeOf, summarise } from './summary';
+import { getSummaryExitCode, buildRunSummary } from './summary';
 import { runDocument } from './testing/documents';
 import type { Session } from './types';
 
-const LIMIT = { ...GUARD };
+const DEFAULT_LIMITS = { ...RUN_LIMITS };
 const HOUR_US = 3_600_000_000;
 const SCENARIO: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', untilMs: 3_600_000 };
 
 /** Creates a session limited to 5,000 events, which is about half a minute of virtual time. */
-async function limited(): Promise<Session> {
+async function createLimitedSession(): Promise<Session> {
   await loadProperties('raft');
-  Object.assign(GUARD, { runEvents: 5000 });
+  Object.assign(RUN_LIMITS, { runEvents: 5000 });
   return createSession(SCENARIO, raft);
 }
 
 afterEach(() => {
-  Object.assign(GUARD, LIMIT);
+  Object.assign(RUN_LIMITS, DEFAULT_LIMITS);
 });
 
 it("uses the limits stated in the UI and CLI texts", () => {
-  expect(LIMIT).toEqual({ instantEvents: 10_000, runEvents: 5_000_000, messagesInFlight: 50_000 });
-  expect(texts.endGuardMessages).toContain(GUARD_TEXT.guardMessages);
-  expect(GUARD_TEXT.guardMessages).toBe('50,000 messages in flight');
-  expect(texts.endGuardEvents).toContain('5,000,000 events');
-  expect(texts.endGuardInstant).toContain('10,000 events at a single instant');
+  expect(DEFAULT_LIMITS).toEqual({ instantEvents: 10_000, runEvents: 5_000_000, messagesInFlight: 50_000 });
+  expect(narrationTexts.endGuardMessages).toContain(RUN_LIMIT_TEXT.guardMessages);
+  expect(RUN_LIMIT_TEXT.guardMessages).toBe('50,000 messages in flight');
+  expect(narrationTexts.endGuardEvents).toContain('5,000,000 events');
+  expect(narrationTexts.endGuardInstant).toContain('10,000 events at a single instant');
 });
 
 it.each([
@@ -52,7 +52,7 @@ it.each([
   async (_, commands) => {
     await loadProperties('raft');
     // Ten seconds of heartbeats produce 200 messages.
-    Object.assign(GUARD, { instantEvents: 50 });
+    Object.assign(RUN_LIMITS, { instantEvents: 50 });
     const session = createSession(
       {
         ...SCENARIO,
@@ -70,7 +70,7 @@ it.each([
 
 describe("the event limit", () => {
   it("ends the run right after the last allowed event and reports the reason", async () => {
-    const session = await limited();
+    const session = await createLimitedSession();
     session.seekUs(HOUR_US);
     const lastUs = session.trace.timeUs(4999);
     expect(session.trace.length).toBe(5000);
@@ -78,24 +78,24 @@ describe("the event limit", () => {
     expect(session.playhead).toEqual({ event: 5000, us: lastUs });
     expect(session.frontier).toEqual(session.playhead);
     expect(session.stepForward()).toBe(false);
-    expect(deadEnd(session)?.phrase.key).toMatch(/endGuardEvents$/);
-    expect(exitCodeOf(summarise(session))).toBe(15);
+    expect(findDeadEnd(session)?.phrase.key).toMatch(/endGuardEvents$/);
+    expect(getSummaryExitCode(buildRunSummary(session))).toBe(15);
   });
 
   it("gives the same result whether the run is computed in slices or at once", async () => {
-    const [whole, sliced] = [await limited(), await limited()];
-    whole.seekUs(HOUR_US);
+    const [unsliced, sliced] = [await createLimitedSession(), await createLimitedSession()];
+    unsliced.seekUs(HOUR_US);
     let slices = 1;
     while (!sliced.computeTo(HOUR_US, 300)) slices += 1;
     expect(slices).toBe(17);
     // `computeTo` does not move the playhead.
     expect([sliced.playhead.event, sliced.frontier.event]).toEqual([0, 5000]);
     sliced.seekUs(HOUR_US);
-    expect([sliced.playhead, sliced.hashAt()]).toEqual([whole.playhead, whole.hashAt()]);
+    expect([sliced.playhead, sliced.hashAt()]).toEqual([unsliced.playhead, unsliced.hashAt()]);
   });
 
   it("still allows rewinding, forking and running to the limit again", async () => {
-    const session = await limited();
+    const session = await createLimitedSession();
     session.seekUs(HOUR_US);
     session.seekEvent(2500);
     session.act({ do: 'crash', node: 'leader' });
@@ -125,18 +125,18 @@ describe("the limit on messages in flight", () => {
       },
     ],
   ])('counts messages %s', async (_, document) => {
-    Object.assign(GUARD, { messagesInFlight: 200 });
+    Object.assign(RUN_LIMITS, { messagesInFlight: 200 });
     const session = await runDocument(document);
     expect(session.ended?.reason).toBe('guardMessages');
     expect(session.flights().length).toBeGreaterThanOrEqual(200);
-    expect(deadEnd(session)?.phrase.key).toMatch(/endGuardMessages$/);
-    expect(exitCodeOf(summarise(session))).toBe(15);
+    expect(findDeadEnd(session)?.phrase.key).toMatch(/endGuardMessages$/);
+    expect(getSummaryExitCode(buildRunSummary(session))).toBe(15);
     session.stepBack();
     expect(session.flights().length).toBeLessThan(200);
   });
 
   it('does not count messages that were delivered or dropped', async () => {
-    Object.assign(GUARD, { messagesInFlight: 60 });
+    Object.assign(RUN_LIMITS, { messagesInFlight: 60 });
     const commands = [
       { atMs: 1000, do: 'pause', node: 'n2' },
       { atMs: 1500, do: 'crash', node: 'n2' },
@@ -146,7 +146,7 @@ describe("the limit on messages in flight", () => {
   });
 
   it('is reported for each seed of a batch', async () => {
-    Object.assign(GUARD, { messagesInFlight: 200 });
+    Object.assign(RUN_LIMITS, { messagesInFlight: 200 });
     const { scenario, algorithm } = await runDocument(STORM);
     const { stopped } = runBatch({ scenario, firstSeed: 1, runs: 2, election: 'last' }, algorithm);
     expect(stopped).toEqual(['1', '2'].map((seed) => ({ seed, reason: 'guardMessages' })));

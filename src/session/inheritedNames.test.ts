@@ -1,17 +1,17 @@
 /** Names that users choose may coincide with members of `Object.prototype`. No lookup may find those. */
 import { describe, expect, it } from 'vitest';
-import { GOLDEN } from '../tests/golden/scenarios';
-import { part } from '../lib/testing/amount';
-import { beatsOf } from '../narration/beats';
-import { stateSentence } from '../narration/state';
-import { stepSentence } from '../narration/stepSentence';
-import { say } from '../narration/words';
-import { canSeat, canServe } from '../scenario/fitting';
-import { findEntry } from '../scenario/library';
-import { loadDocument } from '../scenario/load';
+import { GOLDEN_SCENARIOS } from '../tests/golden/scenarios';
+import { sampleTestCases } from '../lib/testing/amount';
+import { getKeyEvents } from '../narration/beats';
+import { describeClusterState } from '../narration/state';
+import { describeEvent } from '../narration/stepSentence';
+import { formatPhrase } from '../narration/words';
+import { supportsInitialState, supportsClientRequests } from '../scenario/fitting';
+import { findLibraryEntry } from '../scenario/library';
+import { loadScenarioDocument } from '../scenario/load';
 import { buildScene } from '../scene/buildScene';
-import { viewOf } from '../scene/testing/runs';
-import { exitCodeOf, summarise } from './summary';
+import { createTestViewOptions } from '../scene/testing/runs';
+import { getSummaryExitCode, buildRunSummary } from './summary';
 import { loadVariants, openDocument, runDocument } from './testing/documents';
 import type { Session } from './types';
 
@@ -24,23 +24,23 @@ const KEYS = [...NAMES, 'constructor', '__proto__'];
  */
 function inspect(session: Session): void {
   for (let count = 0; count < 80 && session.stepForward(); count++) {
-    stepSentence(session, count);
+    describeEvent(session, count);
     if (count % 40 !== 0) continue;
-    stateSentence(session, session.playhead.us);
-    buildScene(session, viewOf());
+    describeClusterState(session, session.playhead.us);
+    buildScene(session, createTestViewOptions());
     const [first = ''] = session.world.candidates;
-    session.algorithm.face.variables(session.world.node(first).state);
+    session.algorithm.presentation.variables(session.world.node(first).state);
   }
-  beatsOf(session);
+  getKeyEvents(session);
 }
 
 /** Makes `names` inherited members of every object while `work` runs, and returns the places that read them. */
 function findInheritedReads(names: readonly string[], work: () => void): readonly string[] {
-  const places = new Set<string>();
+  const callSites = new Set<string>();
   for (const name of names) {
     Object.defineProperty(Object.prototype, name, {
       configurable: true,
-      get: () => void places.add(new Error().stack?.split('\n')[2]?.trim() ?? name),
+      get: () => void callSites.add(new Error().stack?.split('\n')[2]?.trim() ?? name),
       set(this: object, value: unknown) {
         Object.defineProperty(this, name, {
           value,
@@ -56,7 +56,7 @@ function findInheritedReads(names: readonly string[], work: () => void): readonl
   } finally {
     for (const name of names) Reflect.deleteProperty(Object.prototype, name);
   }
-  return [...places];
+  return [...callSites];
 }
 
 describe('a node name', () => {
@@ -64,14 +64,14 @@ describe('a node name', () => {
     const document = {
       ...base,
       nodes: NAMES.map((id) => ({ id })),
-      initial: canSeat(algorithm) ? { leader: 'toLocaleString' } : {},
+      initial: supportsInitialState(algorithm) ? { leader: 'toLocaleString' } : {},
       commands: [{ atMs: 300, do: 'crash', node: 'toLocaleString' }],
       untilMs: 1500,
     };
     const session = await openDocument(document);
     inspect(session);
     session.seekUs(1_500_000);
-    expect(exitCodeOf(summarise(session))).toBe(0);
+    expect(getSummaryExitCode(buildRunSummary(session))).toBe(0);
   });
 
   it(
@@ -79,7 +79,7 @@ describe('a node name', () => {
     { timeout: 120_000 },
     async () => {
       const sessions = await Promise.all(
-        part(GOLDEN).map(({ scenario }) => openDocument(scenario)),
+        sampleTestCases(GOLDEN_SCENARIOS).map(({ scenario }) => openDocument(scenario)),
       );
       const names = new Set(sessions.flatMap(({ world }) => world.candidates));
       const reads = findInheritedReads([...names], () => {
@@ -95,7 +95,7 @@ describe('a node name', () => {
 });
 
 describe('a key in a request', () => {
-  it.each(variants.filter(({ algorithm }) => canServe(algorithm)))(
+  it.each(variants.filter(({ algorithm }) => supportsClientRequests(algorithm)))(
     'may be any text: $name',
     async ({ base }) => {
       const params = base.algorithm === 'raft' ? { snapshotAfter: 2 } : base.params;
@@ -108,16 +108,16 @@ describe('a key in a request', () => {
         })),
       );
       const setup = { params, nodes: 3, initial: { leader: 'n1' }, untilMs: 1500 };
-      const summary = summarise(await runDocument({ ...base, ...setup, commands }));
+      const summary = buildRunSummary(await runDocument({ ...base, ...setup, commands }));
       expect(summary.commands.filter(({ effect }) => effect !== 'done')).toEqual([]);
-      expect(exitCodeOf(summary)).toBe(0);
+      expect(getSummaryExitCode(summary)).toBe(0);
     },
   );
 
   it('is shown as written, even if it starts with @', async () => {
     const commands = [{ atMs: 0, do: 'request', node: 'n1', op: { get: '@role.leader' } }];
     const session = await runDocument({ algorithm: 'raft', nodes: 1, commands, untilMs: 1 });
-    expect(say(stepSentence(session, 0), (_, values) => String(values['item']))).toBe(
+    expect(formatPhrase(describeEvent(session, 0), (_, values) => String(values['item']))).toBe(
       '@role.leader',
     );
   });
@@ -135,8 +135,8 @@ it.each(KEYS)("rejects %s as an algorithm, variant, parameter, action or library
     { ...RAFT, commands: [{ atMs: 1, do: 'timeout', node: 'n1', timer: name }] },
     { ...RAFT, commands: [{ atMs: 1, do: 'set', params: { [name]: 1 } }] },
   ]) {
-    expect(await loadDocument(document, 'link')).toMatchObject({ ok: false });
+    expect(await loadScenarioDocument(document, 'link')).toMatchObject({ ok: false });
   }
-  expect(await findEntry(`raft/${name}`)).toBeNull();
-  expect(await findEntry(`${name}/typical`)).toBeNull();
+  expect(await findLibraryEntry(`raft/${name}`)).toBeNull();
+  expect(await findLibraryEntry(`${name}/typical`)).toBeNull();
 });

@@ -4,12 +4,12 @@
  * the table.
  */
 import type { EventKind, Fact, NodeId } from '../engine/protocol';
-import type { InstantName } from '../scenario/types';
-import { canGrant, isGrant } from './grants';
+import type { EventConditionName } from '../scenario/types';
+import { hasGrantMessages, isGrantMessage } from './grants';
 import type { RunView } from './types';
 
 /** The run data needed to search for event conditions. */
-export type Looked = Pick<
+export type ConditionSource = Pick<
   RunView,
   | 'trace'
   | 'facts'
@@ -23,7 +23,7 @@ export type Looked = Pick<
 >;
 
 /** The nodes, message type and rule that a condition is restricted to. */
-interface Wanted {
+interface EventFilter {
   /** Null matches any node. */
   readonly nodes: readonly NodeId[] | null;
   /** Wire name of a message type; empty if not specified. */
@@ -33,9 +33,9 @@ interface Wanted {
 }
 
 /** Returns the first matching event in [from, to), or -1 if there is none. */
-type Find = (run: Looked, wanted: Wanted, from: number, to: number) => number;
+type EventFinder = (run: ConditionSource, filter: EventFilter, from: number, to: number) => number;
 
-interface InstantKind {
+interface EventConditionKind {
   /** Label for the condition on any node. */
   readonly any: string;
   /**
@@ -49,7 +49,7 @@ interface InstantKind {
    * well.
    */
   readonly at?: string;
-  readonly find: Find;
+  readonly find: EventFinder;
   /**
    * Returns false if the condition can never occur under the run's algorithm. If omitted, it can
    * always occur.
@@ -58,15 +58,15 @@ interface InstantKind {
   /** The condition requires a message type. */
   readonly typed?: true;
   /** The condition is listed by default, without the user having to create it. */
-  readonly ready?: true;
+  readonly isPredefined?: true;
   /** Searching is expensive, so callers should check several events at once. */
-  readonly dear?: true;
+  readonly isExpensive?: true;
 }
 
-const isMeant = ({ nodes }: Wanted, node: NodeId): boolean => nodes?.includes(node) ?? true;
+const matchesNode = ({ nodes }: EventFilter, node: NodeId): boolean => nodes?.includes(node) ?? true;
 
 /** Binary search for the index of the first fact at or after `event`. Facts are sorted by event. */
-function firstFact(facts: readonly Fact[], event: number): number {
+function findFirstFactIndex(facts: readonly Fact[], event: number): number {
   let low = 0;
   let high = facts.length;
   while (low < high) {
@@ -77,13 +77,13 @@ function firstFact(facts: readonly Fact[], event: number): number {
   return low;
 }
 
-function factIn(
-  { facts }: Looked,
+function findFactEvent(
+  { facts }: ConditionSource,
   from: number,
   to: number,
   isMet: (fact: Fact) => boolean,
 ): number {
-  for (let at = firstFact(facts, from); at < facts.length; at++) {
+  for (let at = findFirstFactIndex(facts, from); at < facts.length; at++) {
     const fact = facts[at] as Fact;
     if (fact.event >= to) break;
     if (isMet(fact)) return fact.event;
@@ -94,28 +94,28 @@ function factIn(
 type NodeFact = Extract<Fact, { readonly node: NodeId }>;
 
 /** Creates a finder for facts about a single node. */
-function ofNode(isMet: (fact: NodeFact, run: Looked) => boolean): Find {
-  return (run, wanted, from, to) =>
-    factIn(
+function createNodeFactFinder(isMet: (fact: NodeFact, run: ConditionSource) => boolean): EventFinder {
+  return (run, filter, from, to) =>
+    findFactEvent(
       run,
       from,
       to,
-      (fact) => 'node' in fact && isMeant(wanted, fact.node) && isMet(fact, run),
+      (fact) => 'node' in fact && matchesNode(filter, fact.node) && isMet(fact, run),
     );
 }
 
 /** Glyphs of the roles in which a node is running for leader. */
-const STANDING: ReadonlySet<string> = new Set(['hand', 'electing']);
+const CANDIDATE_GLYPHS: ReadonlySet<string> = new Set(['hand', 'electing']);
 
 /** True if another running node believed it was the leader before this node did, and still does. */
-function hasRival({ selfBeliefs }: Looked, { node, us }: NodeFact): boolean {
+function hasConflictingLeader({ selfBeliefs }: ConditionSource, { node, us }: NodeFact): boolean {
   const own = selfBeliefs.findLastIndex((one) => one.node === node && one.fromUs <= us);
   return selfBeliefs.some(
     (one, at) => at < own && one.node !== node && (one.toUs === null || one.toUs > us),
   );
 }
 
-const electionIn: Find = ({ elections }, _wanted, from, to) => {
+const findElectionStart: EventFinder = ({ elections }, _filter, from, to) => {
   let found = -1;
   for (let at = elections.length - 1; at >= 0; at--) {
     const { startEvent } = elections[at] as (typeof elections)[number];
@@ -125,83 +125,83 @@ const electionIn: Find = ({ elections }, _wanted, from, to) => {
   return found;
 };
 
-const breachIn: Find = (run, _wanted, from, to) => {
+const findViolation: EventFinder = (run, _filter, from, to) => {
   let found = -1;
-  for (const { breach } of run.findings()) {
-    if (breach === null || breach.event < from || breach.event >= to) continue;
-    if (found < 0 || breach.event < found) found = breach.event;
+  for (const { breach: violation } of run.findings()) {
+    if (violation === null || violation.event < from || violation.event >= to) continue;
+    if (found < 0 || violation.event < found) found = violation.event;
   }
   return found;
 };
 
 /** Events that a node handles itself. Dropped and queued messages do not count. */
-const STEPS: ReadonlySet<EventKind> = new Set<EventKind>([
+const NODE_STEP_KINDS: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['start', 'deliver', 'timer', 'written', 'restart', 'request', 'act'] as const),
 ]);
 
-const actIn: Find = (run, wanted, from, to) => {
+const findNodeActivity: EventFinder = (run, filter, from, to) => {
   const { trace, world } = run;
-  const { nodes } = wanted;
-  const told = factIn(
+  const { nodes } = filter;
+  const commandEvent = findFactEvent(
     run,
     from,
     to,
     (fact) =>
       fact.fact === 'command' && (nodes === null || fact.targets.some((id) => nodes.includes(id))),
   );
-  const end = told < 0 ? to : told;
+  const end = commandEvent < 0 ? to : commandEvent;
   for (let event = from; event < end; event++) {
-    if (!STEPS.has(trace.kind(event))) continue;
-    if (isMeant(wanted, world.ids[trace.actorOf(event)] ?? '')) return event;
+    if (!NODE_STEP_KINDS.has(trace.kind(event))) continue;
+    if (matchesNode(filter, world.ids[trace.actorOf(event)] ?? '')) return event;
   }
-  return told;
+  return commandEvent;
 };
 
-const grantIn: Find = (run, wanted, from, to) => {
+const findGrant: EventFinder = (run, filter, from, to) => {
   for (let event = from; event < to; event++) {
     const [first, end] = run.trace.event(event).sends;
     for (let sent = first; sent < end; sent++) {
-      if (isMeant(wanted, run.trace.sent(sent).from) && isGrant(run, sent)) return event;
+      if (matchesNode(filter, run.trace.sent(sent).from) && isGrantMessage(run, sent)) return event;
     }
   }
   return -1;
 };
 
-const deliveryIn: Find = ({ trace }, wanted, from, to) => {
+const findDelivery: EventFinder = ({ trace }, filter, from, to) => {
   for (let event = from; event < to; event++) {
     const sent = trace.kind(event) === 'deliver' ? trace.messageOf(event) : -1;
     if (sent < 0) continue;
-    const known = trace.sent(sent);
-    if (known.type === wanted.type && isMeant(wanted, known.to)) return event;
+    const record = trace.sent(sent);
+    if (record.type === filter.type && matchesNode(filter, record.to)) return event;
   }
   return -1;
 };
 
-const lossIn: Find = ({ trace }, wanted, from, to) => {
+const findMessageLoss: EventFinder = ({ trace }, filter, from, to) => {
   for (let event = from; event < to; event++) {
     const sent = trace.kind(event) === 'drop' ? trace.messageOf(event) : -1;
     if (sent < 0) continue;
-    const known = trace.sent(sent);
-    const isType = wanted.type === '' || known.type === wanted.type;
-    if (isType && isMeant(wanted, known.to)) return event;
+    const record = trace.sent(sent);
+    const isType = filter.type === '' || record.type === filter.type;
+    if (isType && matchesNode(filter, record.to)) return event;
   }
   return -1;
 };
 
 /** Expensive, because each step has to be recomputed by replay. */
-const ruleIn: Find = (run, wanted, from, to) => {
+const findRuleApplication: EventFinder = (run, filter, from, to) => {
   const { trace, world } = run;
   for (let event = from; event < to; event++) {
-    if (!STEPS.has(trace.kind(event))) continue;
-    if (!isMeant(wanted, world.ids[trace.actorOf(event)] ?? '')) continue;
+    if (!NODE_STEP_KINDS.has(trace.kind(event))) continue;
+    if (!matchesNode(filter, world.ids[trace.actorOf(event)] ?? '')) continue;
     const { effects } = run.step(event);
-    if (effects.some((effect) => effect.do === 'rule' && effect.id === wanted.rule)) return event;
+    if (effects.some((effect) => effect.do === 'rule' && effect.id === filter.rule)) return event;
   }
   return -1;
 };
 
 /** Labels shared by the split-brain event condition and the split-brain lasting state. */
-export const RIVALS = {
+export const SPLIT_BRAIN_LABELS = {
   any: 'two nodes both claim to be the leader',
   does: 'claims to be the leader while another node does too',
   all: ['two nodes', 'claim to be the leader'],
@@ -212,73 +212,73 @@ const KINDS = {
   grants: {
     any: 'a node grants a vote or a promise',
     does: 'grants a vote or a promise',
-    find: grantIn,
-    happens: canGrant,
+    find: findGrant,
+    happens: hasGrantMessages,
   },
   stands: {
     any: 'a node becomes a candidate',
     does: 'becomes a candidate',
-    find: ofNode(
-      (fact, { algorithm: { face } }) =>
-        fact.fact === 'role' && STANDING.has(face.roles[fact.role]?.glyph ?? 'plain'),
+    find: createNodeFactFinder(
+      (fact, { algorithm: { presentation } }) =>
+        fact.fact === 'role' && CANDIDATE_GLYPHS.has(presentation.roles[fact.role]?.glyph ?? 'plain'),
     ),
   },
   seated: {
     any: 'a node becomes the leader',
     does: 'becomes the leader',
-    find: ofNode(({ fact }) => fact === 'seated'),
-    ready: true,
+    find: createNodeFactFinder(({ fact }) => fact === 'seated'),
+    isPredefined: true,
   },
   unseated: {
     any: 'a leader loses leadership',
     does: 'loses leadership',
-    find: ofNode(({ fact }) => fact === 'unseated'),
-    ready: true,
+    find: createNodeFactFinder(({ fact }) => fact === 'unseated'),
+    isPredefined: true,
   },
   /** Based on the run's election records. */
-  election: { any: 'an election starts', find: electionIn, ready: true },
+  election: { any: 'an election starts', find: findElectionStart, isPredefined: true },
   /** A node starts to believe that it is the leader while another node still does. */
   rivals: {
-    ...RIVALS,
-    find: ofNode(
-      (fact, run) => fact.fact === 'belief' && fact.leader === fact.node && hasRival(run, fact),
+    ...SPLIT_BRAIN_LABELS,
+    find: createNodeFactFinder(
+      (fact, run) => fact.fact === 'belief' && fact.leader === fact.node && hasConflictingLeader(run, fact),
     ),
-    ready: true,
+    isPredefined: true,
   },
   /** Includes expected violations. */
-  broken: { any: 'a property is violated', find: breachIn, ready: true, dear: true },
+  broken: { any: 'a property is violated', find: findViolation, isPredefined: true, isExpensive: true },
   crashes: {
     any: 'a node crashes',
     does: 'crashes',
-    find: ofNode(({ fact }) => fact === 'crashed'),
-    ready: true,
+    find: createNodeFactFinder(({ fact }) => fact === 'crashed'),
+    isPredefined: true,
   },
   /** A node handles any event, or is the target of a command. */
   acts: {
     any: 'any event occurs on a node',
     at: 'any event occurs on {{node}}',
     does: 'is involved in any event',
-    find: actIn,
+    find: findNodeActivity,
   },
   delivered: {
     any: '{{type}} is delivered',
     at: '{{type}} is delivered to {{node}}',
     does: 'receives {{type}}',
-    find: deliveryIn,
+    find: findDelivery,
     typed: true,
   },
   lost: {
     any: 'a message is lost',
     at: 'a message to {{node}} is lost',
     does: 'fails to receive a message',
-    find: lossIn,
+    find: findMessageLoss,
   },
   /** The rule is identified by its ID in the algorithm's pseudocode. */
-  applies: { any: 'a rule is applied', find: ruleIn, dear: true },
-} as const satisfies Readonly<Record<InstantName, InstantKind>>;
+  applies: { any: 'a rule is applied', find: findRuleApplication, isExpensive: true },
+} as const satisfies Readonly<Record<EventConditionName, EventConditionKind>>;
 
-export type { InstantName };
+export type { EventConditionName };
 
-export const INSTANTS: Readonly<Record<InstantName, InstantKind>> = KINDS;
+export const EVENT_CONDITIONS: Readonly<Record<EventConditionName, EventConditionKind>> = KINDS;
 
-export const INSTANT_NAMES = Object.keys(KINDS) as readonly InstantName[];
+export const EVENT_CONDITION_NAMES = Object.keys(KINDS) as readonly EventConditionName[];

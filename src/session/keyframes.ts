@@ -3,24 +3,24 @@
  * are kept, fewer if many messages are in flight. When the store is full, every other keyframe is
  * dropped and the spacing doubles.
  */
-import type { Snapshot } from '../engine/kernel';
-import type { MonitorMark } from '../properties/monitor';
+import type { KernelSnapshot } from '../engine/kernel';
+import type { PropertyMonitorMark } from '../properties/monitor';
 
-export const KEYFRAMES_MAX = 512;
-export const SPACING_FIRST = 256;
+export const MAX_KEYFRAMES = 512;
+export const INITIAL_KEYFRAME_SPACING = 256;
 /** Each keyframe retains the messages in flight at its event. All keyframes together retain about this many at most. */
-const RETAINED_MESSAGES_MAX = 200_000;
+const MAX_RETAINED_MESSAGES = 200_000;
 
 /** A snapshot after `events` events, with the mark that the checkers need to rewind to it. */
 export interface Keyframe {
   readonly events: number;
-  readonly snapshot: Snapshot;
-  readonly mark: MonitorMark;
+  readonly snapshot: KernelSnapshot;
+  readonly mark: PropertyMonitorMark;
 }
 
-export class Keyframes {
+export class KeyframeStore {
   /** Events between two keyframes. */
-  spacing = SPACING_FIRST;
+  spacing = INITIAL_KEYFRAME_SPACING;
   private frames: Keyframe[] = [];
   /** Messages in flight, summed over all keyframes. */
   private retained = 0;
@@ -38,7 +38,7 @@ export class Keyframes {
   add(frame: Keyframe): void {
     this.frames.push(frame);
     this.retained += frame.snapshot.world.inFlight;
-    if (this.frames.length < KEYFRAMES_MAX && this.retained < RETAINED_MESSAGES_MAX) return;
+    if (this.frames.length < MAX_KEYFRAMES && this.retained < MAX_RETAINED_MESSAGES) return;
     this.keep((_, index) => index % 2 === 0);
     this.spacing *= 2;
   }

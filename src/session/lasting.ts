@@ -3,16 +3,16 @@
  * majority. Each yields a list of time ranges, computed from the same records as the summary.
  */
 import type { Fact, LinkName, Micros, NodeId } from '../engine/protocol';
-import type { Lasting } from '../scenario/types';
-import { RIVALS } from './instants';
-import { leaderlessSpans } from './leaderless';
-import type { Span } from './leaderless';
+import type { StateCondition } from '../scenario/types';
+import { SPLIT_BRAIN_LABELS } from './instants';
+import { findLeaderlessSpans } from './leaderless';
+import type { TimeSpan } from './leaderless';
 import type { RunView } from './types';
 
 /** The run data needed to find lasting states. */
-export type Held = Pick<RunView, 'algorithm' | 'facts' | 'reigns' | 'selfBeliefs' | 'world'>;
+export type LastingStateSource = Pick<RunView, 'algorithm' | 'facts' | 'reigns' | 'selfBeliefs' | 'world'>;
 
-interface OneOf {
+interface NodeTimeRange {
   readonly node: NodeId;
   readonly fromUs: Micros;
   readonly toUs: Micros;
@@ -22,11 +22,11 @@ interface OneOf {
  * Returns the time ranges covered by at least `minNodes` distinct nodes, including one of `named`
  * unless that is null. Adjacent ranges of the same node count as continuous.
  */
-function heldBy(
-  all: readonly OneOf[],
-  least: number,
+function findConcurrentRanges(
+  all: readonly NodeTimeRange[],
+  minNodes: number,
   named: readonly NodeId[] | null,
-): readonly Span[] {
+): readonly TimeSpan[] {
   const edges = all
     .filter(({ fromUs, toUs }) => fromUs < toUs)
     .flatMap(({ node, fromUs, toUs }) => [
@@ -35,7 +35,7 @@ function heldBy(
     ]);
   edges.sort((a, b) => a.us - b.us);
   const holders = new Map<NodeId, number>();
-  const spans: Span[] = [];
+  const spans: TimeSpan[] = [];
   let sinceUs: Micros | null = null;
   for (let at = 0; at < edges.length;) {
     const { us } = edges[at] as (typeof edges)[number];
@@ -45,7 +45,7 @@ function heldBy(
       else holders.set(edge.node, times);
     }
     const isMet =
-      holders.size >= least && (named === null || named.some((node) => holders.has(node)));
+      holders.size >= minNodes && (named === null || named.some((node) => holders.has(node)));
     if (isMet) sinceUs ??= us;
     else if (sinceUs !== null) {
       spans.push({ fromUs: sinceUs, toUs: us });
@@ -59,23 +59,23 @@ function heldBy(
  * Returns the largest number of these nodes that have two-way links to a single one of them,
  * including that node.
  */
-function connected(nodes: readonly NodeId[], cuts: ReadonlySet<LinkName>): number {
-  let most = 0;
-  for (const middle of nodes) {
-    const near = nodes.filter(
+function countBestConnected(nodes: readonly NodeId[], cuts: ReadonlySet<LinkName>): number {
+  let maxCount = 0;
+  for (const center of nodes) {
+    const reachable = nodes.filter(
       (node) =>
-        node === middle || !(cuts.has(`${middle}>${node}`) || cuts.has(`${node}>${middle}`)),
+        node === center || !(cuts.has(`${center}>${node}`) || cuts.has(`${node}>${center}`)),
     );
-    most = Math.max(most, near.length);
+    maxCount = Math.max(maxCount, reachable.length);
   }
-  return most;
+  return maxCount;
 }
 
 /**
  * Returns the nodes that form a quorum: the candidates, or the store's replicas if the algorithm
  * uses a store.
  */
-function votersOf({ algorithm, world }: Held): readonly NodeId[] {
+function getVoters({ algorithm, world }: LastingStateSource): readonly NodeId[] {
   if (algorithm.storeLeader === undefined) return world.candidates;
   // A workload's own nodes host only the `app` layer.
   const isReplica = (kind: string): boolean =>
@@ -88,27 +88,27 @@ function votersOf({ algorithm, world }: Held): readonly NodeId[] {
  * Returns the time ranges in which no voter can reach a majority of voters that are up and not
  * paused.
  */
-function withoutMajority(run: Held, endUs: Micros): readonly Span[] {
+function findMajorityLossRanges(run: LastingStateSource, endUs: Micros): readonly TimeSpan[] {
   const { facts } = run;
-  const voters = votersOf(run);
-  const need = (voters.length >> 1) + 1;
+  const voters = getVoters(run);
+  const quorum = (voters.length >> 1) + 1;
   const down = new Set<NodeId>();
-  const asleep = new Set<NodeId>();
+  const paused = new Set<NodeId>();
   let cuts: ReadonlySet<LinkName> = new Set();
-  const spans: Span[] = [];
+  const spans: TimeSpan[] = [];
   let sinceUs: Micros | null = null;
-  const take = (fact: Fact): void => {
+  const applyFact = (fact: Fact): void => {
     if (fact.fact === 'crashed') down.add(fact.node);
     else if (fact.fact === 'up') down.delete(fact.node);
-    else if (fact.fact === 'paused') asleep.add(fact.node);
-    else if (fact.fact === 'resumed') asleep.delete(fact.node);
+    else if (fact.fact === 'paused') paused.add(fact.node);
+    else if (fact.fact === 'resumed') paused.delete(fact.node);
     else if (fact.fact === 'links') ({ cuts } = fact);
   };
   for (let at = 0; at < facts.length;) {
     const { us } = facts[at] as Fact;
-    for (let fact = facts[at]; fact?.us === us; fact = facts[++at]) take(fact);
-    const awake = voters.filter((node) => !down.has(node) && !asleep.has(node));
-    if (connected(awake, cuts) < need) sinceUs ??= us;
+    for (let fact = facts[at]; fact?.us === us; fact = facts[++at]) applyFact(fact);
+    const running = voters.filter((node) => !down.has(node) && !paused.has(node));
+    if (countBestConnected(running, cuts) < quorum) sinceUs ??= us;
     else if (sinceUs !== null) {
       if (us > sinceUs) spans.push({ fromUs: sinceUs, toUs: us });
       sinceUs = null;
@@ -129,20 +129,20 @@ interface LastingState {
    * Returns the state's time ranges before `endUs`. Unless `named` is null, one of those nodes must
    * be involved.
    */
-  readonly spans: (run: Held, named: readonly NodeId[] | null, endUs: Micros) => readonly Span[];
+  readonly spans: (run: LastingStateSource, named: readonly NodeId[] | null, endUs: Micros) => readonly TimeSpan[];
 }
 
 /** The lasting states that goals can use, in the order in which the UI offers them. */
-export const LASTING: Readonly<Record<Lasting['when'], LastingState>> = {
+export const LASTING_STATES: Readonly<Record<StateCondition['when'], LastingState>> = {
   rivals: {
-    ...RIVALS,
+    ...SPLIT_BRAIN_LABELS,
     spans: ({ selfBeliefs }, named, endUs) => {
       const believers = selfBeliefs.map(({ node, fromUs, toUs }) => ({
         node,
         fromUs,
         toUs: toUs ?? endUs,
       }));
-      return heldBy(believers, 2, named);
+      return findConcurrentRanges(believers, 2, named);
     },
   },
   led: {
@@ -152,27 +152,27 @@ export const LASTING: Readonly<Record<Lasting['when'], LastingState>> = {
       const leaders = reigns
         .filter(({ leader }) => named === null || named.includes(leader))
         .map(({ leader, fromUs, toUs }) => ({ node: leader, fromUs, toUs: toUs ?? endUs }));
-      return heldBy(leaders, 1, null);
+      return findConcurrentRanges(leaders, 1, null);
     },
   },
   leaderless: {
     any: 'there is no leader',
-    spans: ({ reigns }, _named, endUs) => leaderlessSpans(reigns, endUs),
+    spans: ({ reigns }, _named, endUs) => findLeaderlessSpans(reigns, endUs),
   },
   majorityLost: {
     any: 'no majority of nodes is running and connected',
-    spans: (run, _named, endUs) => withoutMajority(run, endUs),
+    spans: (run, _named, endUs) => findMajorityLossRanges(run, endUs),
   },
 };
 
-export const LASTING_NAMES = Object.keys(LASTING) as readonly Lasting['when'][];
+export const LASTING_STATE_NAMES = Object.keys(LASTING_STATES) as readonly StateCondition['when'][];
 
 /** Returns the sorted, disjoint time ranges before `endUs` in which the state holds. */
-export function spansOf(
-  run: Held,
-  when: Lasting['when'],
+export function findStateRanges(
+  run: LastingStateSource,
+  when: StateCondition['when'],
   named: readonly NodeId[] | null,
   endUs: Micros,
-): readonly Span[] {
-  return LASTING[when].spans(run, named, endUs);
+): readonly TimeSpan[] {
+  return LASTING_STATES[when].spans(run, named, endUs);
 }

@@ -4,18 +4,18 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { loadAlgorithm, registry } from '../algorithms/registry';
+import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
-import { loadDocument } from '../scenario/load';
-import type { Loaded } from '../scenario/load';
+import { loadScenarioDocument } from '../scenario/load';
+import type { LoadedScenario } from '../scenario/load';
 import type { Scenario } from '../scenario/types';
-import { leaderlessSpans, sharedUs } from './leaderless';
+import { findLeaderlessSpans, sumSpansInRange } from './leaderless';
 import { runToEnd } from './runToEnd';
-import { summarise } from './summary';
+import { buildRunSummary } from './summary';
 import type { Summary } from './summary';
 
-const summaryOf = (scenario: Scenario, algorithm: Algorithm): Summary =>
-  summarise(runToEnd(scenario, algorithm, () => []));
+const runAndSummarize = (scenario: Scenario, algorithm: Algorithm): Summary =>
+  buildRunSummary(runToEnd(scenario, algorithm, () => []));
 
 describe("leaderless time ranges", () => {
   const reigns = [
@@ -26,29 +26,29 @@ describe("leaderless time ranges", () => {
   ];
 
   it("cover all time outside leadership periods, up to the end", () => {
-    expect(leaderlessSpans(reigns, 100)).toEqual([
+    expect(findLeaderlessSpans(reigns, 100)).toEqual([
       { fromUs: 0, toUs: 10 },
       { fromUs: 50, toUs: 70 },
       { fromUs: 80, toUs: 100 },
     ]);
-    expect(leaderlessSpans([{ fromUs: 0, toUs: null }], 100)).toEqual([]);
-    expect(leaderlessSpans([], 100)).toEqual([{ fromUs: 0, toUs: 100 }]);
+    expect(findLeaderlessSpans([{ fromUs: 0, toUs: null }], 100)).toEqual([]);
+    expect(findLeaderlessSpans([], 100)).toEqual([{ fromUs: 0, toUs: 100 }]);
   });
 
   it("sum to the same total as a microsecond-by-microsecond count", () => {
-    const spans = leaderlessSpans(reigns, 100);
+    const spans = findLeaderlessSpans(reigns, 100);
     const isIn = (us: number): boolean => spans.some((one) => one.fromUs <= us && us < one.toUs);
     for (let from = 0; from <= 100; from += 5) {
       for (let to = from; to <= 100; to += 5) {
         const counted = Array.from({ length: to - from }, (_, n) => from + n).filter(isIn).length;
-        expect(sharedUs(spans, from, to)).toBe(counted);
+        expect(sumSpansInRange(spans, from, to)).toBe(counted);
       }
     }
   });
 });
 
 describe("a follower isolated for eight seconds", () => {
-  const cutOff = (preVote: boolean): Scenario => ({
+  const createIsolationScenario = (preVote: boolean): Scenario => ({
     v: 2,
     algorithm: 'raft',
     nodes: 3,
@@ -62,14 +62,14 @@ describe("a follower isolated for eight seconds", () => {
   });
 
   it("causes a long election but no downtime with PreVote", () => {
-    const { reigns, elections, leaderlessMs } = summaryOf(cutOff(true), raft);
+    const { reigns, elections, leaderlessMs } = runAndSummarize(createIsolationScenario(true), raft);
     expect(reigns).toMatchObject([{ leader: 'n1', fromMs: 0, toMs: null }]);
     expect(elections).toMatchObject([{ downtimeMs: 0, doubtMs: 8009.195, winner: 'n1' }]);
     expect(leaderlessMs).toBe(0);
   });
 
   it("rejoins with a higher term and deposes the leader without PreVote", () => {
-    const { reigns, elections, leaderlessMs } = summaryOf(cutOff(false), raft);
+    const { reigns, elections, leaderlessMs } = runAndSummarize(createIsolationScenario(false), raft);
     const [lost, next] = reigns;
     const withoutMs = (next?.fromMs ?? 0) - (lost?.toMs ?? 0);
     expect(withoutMs).toBeGreaterThan(50);
@@ -83,9 +83,9 @@ describe("a run with an initial leader", () => {
   /**
    * Service-based algorithms reject an initial leader, because their store determines the leader.
    */
-  async function seatedRuns(): Promise<readonly Loaded[]> {
-    const opened: Loaded[] = [];
-    for (const { id } of registry) {
+  async function loadRunsWithInitialLeader(): Promise<readonly LoadedScenario[]> {
+    const opened: LoadedScenario[] = [];
+    for (const { id } of algorithmRegistry) {
       const { variantNames } = (await loadAlgorithm(id)) as Algorithm;
       for (const variant of variantNames.length === 0 ? [null] : variantNames) {
         const document = {
@@ -97,7 +97,7 @@ describe("a run with an initial leader", () => {
           ...(variant !== null && { params: { variant } }),
           commands: [{ atMs: 800, do: 'crash', node: 'n3' }],
         };
-        const loaded = await loadDocument(document, 'file');
+        const loaded = await loadScenarioDocument(document, 'file');
         if (loaded.ok) opened.push(loaded.value);
       }
     }
@@ -105,10 +105,10 @@ describe("a run with an initial leader", () => {
   }
 
   it("has no downtime until that leader crashes, for every algorithm", async () => {
-    const opened = await seatedRuns();
+    const opened = await loadRunsWithInitialLeader();
     expect(new Set(opened.map(({ algorithm }) => algorithm.id)).size).toBeGreaterThan(3);
     for (const { scenario, algorithm } of opened) {
-      const { reigns, leaderlessMs } = summaryOf(scenario, algorithm);
+      const { reigns, leaderlessMs } = runAndSummarize(scenario, algorithm);
       const name = `${algorithm.id} ${JSON.stringify(scenario.params)}`;
       expect(reigns[0], name).toMatchObject({ leader: 'n3', fromMs: 0, toMs: 800 });
       expect(leaderlessMs, name).toBeLessThanOrEqual(200);

@@ -3,10 +3,10 @@
  * whole run is derived.
  */
 import type { Micros } from '../engine/protocol';
-import type { Reign } from './types';
+import type { LeadershipPeriod } from './types';
 
 /** A time range that includes `fromUs` and excludes `toUs`. */
-export interface Span {
+export interface TimeSpan {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
@@ -15,18 +15,18 @@ export interface Span {
  * Returns the sorted time ranges before `endUs` with no established leader. Leadership periods must
  * be sorted by start time.
  */
-export function leaderlessSpans(
-  reigns: readonly Pick<Reign, 'fromUs' | 'toUs'>[],
+export function findLeaderlessSpans(
+  reigns: readonly Pick<LeadershipPeriod, 'fromUs' | 'toUs'>[],
   endUs: Micros,
-): readonly Span[] {
-  const spans: Span[] = [];
+): readonly TimeSpan[] {
+  const spans: TimeSpan[] = [];
   /** All time before this either had a leader or is already in `spans`. */
-  let knownUs = 0;
+  let coveredUs = 0;
   for (const { fromUs, toUs } of reigns) {
-    if (fromUs > knownUs) spans.push({ fromUs: knownUs, toUs: fromUs });
-    knownUs = Math.max(knownUs, toUs ?? endUs);
+    if (fromUs > coveredUs) spans.push({ fromUs: coveredUs, toUs: fromUs });
+    coveredUs = Math.max(coveredUs, toUs ?? endUs);
   }
-  if (knownUs < endUs) spans.push({ fromUs: knownUs, toUs: endUs });
+  if (coveredUs < endUs) spans.push({ fromUs: coveredUs, toUs: endUs });
   return spans;
 }
 
@@ -34,12 +34,12 @@ export function leaderlessSpans(
  * Returns the total duration of `spans` between `fromUs` and `toUs`. The spans must be sorted and
  * disjoint.
  */
-export function sharedUs(spans: readonly Span[], fromUs: Micros, toUs: Micros): Micros {
+export function sumSpansInRange(spans: readonly TimeSpan[], fromUs: Micros, toUs: Micros): Micros {
   let low = 0;
   let high = spans.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if ((spans[middle] as Span).toUs <= fromUs) low = middle + 1;
+    if ((spans[middle] as TimeSpan).toUs <= fromUs) low = middle + 1;
     else high = middle;
   }
   let total = 0;

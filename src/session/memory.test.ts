@@ -6,11 +6,11 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
-import type { MonitorMark } from '../properties/monitor';
-import { loadProperties, propertiesOf } from '../properties/registry';
-import { assemble } from '../scenario/assemble';
-import { KEYFRAMES_MAX } from './keyframes';
-import { Recorder } from './recorder';
+import type { PropertyMonitorMark } from '../properties/monitor';
+import { loadProperties, getLoadedProperties } from '../properties/registry';
+import { buildRunSpec } from '../scenario/assemble';
+import { MAX_KEYFRAMES } from './keyframes';
+import { RunRecorder } from './recorder';
 
 const MINUTE_US = 60_000_000;
 
@@ -18,15 +18,15 @@ beforeAll(async () => {
   await Promise.all([loadProperties('raft'), loadProperties('bully')]);
 });
 
-function recorderOf(algorithm: Algorithm): Recorder {
+function createRecorder(algorithm: Algorithm): RunRecorder {
   const scenario = { v: 2, algorithm: algorithm.id, nodes: 5, seed: '1' } as const;
-  return new Recorder(assemble(scenario, algorithm), propertiesOf(algorithm.id));
+  return new RunRecorder(buildRunSpec(scenario, algorithm), getLoadedProperties(algorithm.id));
 }
 
 /** Collects the numbers in the checkers' marks, which are positions in their undo logs. */
-function places(mark: unknown): number[] {
+function collectUndoPositions(mark: unknown): number[] {
   if (typeof mark === 'number') return [mark];
-  return Array.isArray(mark) ? (mark as readonly unknown[]).flatMap(places) : [];
+  return Array.isArray(mark) ? (mark as readonly unknown[]).flatMap(collectUndoPositions) : [];
 }
 
 describe.each([
@@ -34,19 +34,19 @@ describe.each([
   ['bully', bully],
 ])("five fault-free minutes of %s", (_, algorithm) => {
   it("add no facts and few undo entries per keyframe", () => {
-    const recorder = recorderOf(algorithm);
+    const recorder = createRecorder(algorithm);
     recorder.reach(MINUTE_US, Infinity);
     const facts = recorder.facts.length;
     recorder.reach(5 * MINUTE_US, Infinity);
     // Heartbeats and pings produce no facts.
     expect(recorder.facts.length).toBe(facts);
     const { keyframes, events } = recorder;
-    expect(keyframes.size).toBeLessThanOrEqual(KEYFRAMES_MAX);
-    const { checkers } = keyframes.before(events).mark as MonitorMark;
-    const most = Math.max(...places(checkers));
+    expect(keyframes.size).toBeLessThanOrEqual(MAX_KEYFRAMES);
+    const { checkers } = keyframes.before(events).mark as PropertyMonitorMark;
+    const maxPosition = Math.max(...collectUndoPositions(checkers));
     const marks = Math.ceil(events / keyframes.spacing) + 1;
     expect(events).toBeGreaterThan(3000);
-    expect(most).toBeGreaterThan(0);
-    expect(most).toBeLessThanOrEqual(30 * marks);
+    expect(maxPosition).toBeGreaterThan(0);
+    expect(maxPosition).toBeLessThanOrEqual(30 * marks);
   });
 });

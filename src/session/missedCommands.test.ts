@@ -1,11 +1,11 @@
 /** Tests that a command with no effect is reported as skipped, with the reason. */
 import { describe, expect, it } from 'vitest';
-import { MISSED } from '../engine/missed';
-import type { Missed } from '../engine/missed';
-import { beatsOf } from '../narration/beats';
-import { actionNames, canServe } from '../scenario/fitting';
-import { loadDocument } from '../scenario/load';
-import { summarise } from './summary';
+import { SKIP_REASONS } from '../engine/missed';
+import type { SkipReason } from '../engine/missed';
+import { getKeyEvents } from '../narration/beats';
+import { getActionNames, supportsClientRequests } from '../scenario/fitting';
+import { loadScenarioDocument } from '../scenario/load';
+import { buildRunSummary } from './summary';
 import { loadVariants, runDocument } from './testing/documents';
 
 const variants = await loadVariants();
@@ -16,7 +16,7 @@ const act = (node: string, action: string, args: unknown) => ({ do: 'act', node,
 const at100 = (commands: readonly object[]) => commands.map((one) => ({ atMs: 100, ...one }));
 
 describe('a refused request or action', () => {
-  it.each<[Missed, ...object[]]>([
+  it.each<[SkipReason, ...object[]]>([
     ['notLeader', { ...PUT, node: 'n2' }],
     ['notLeader', act('n2', 'remove', 'n3')],
     ['notLeader', act('n2', 'transfer', 'n3')],
@@ -31,38 +31,38 @@ describe('a refused request or action', () => {
     ['transferPending', act('n1', 'transfer', 'n2'), { ...PUT, node: 'n1' }],
   ])("is skipped in Raft: %s", async (why, ...commands) => {
     const session = await runDocument({ ...RAFT, commands: at100(commands) });
-    const reported = summarise(session).commands;
-    expect(reported.at(-1)).toMatchObject({ effect: 'missed', did: '', why: MISSED[why].brief });
+    const reported = buildRunSummary(session).commands;
+    expect(reported.at(-1)).toMatchObject({ effect: 'missed', did: '', why: SKIP_REASONS[why].brief });
     expect(reported.slice(0, -1).every(({ effect }) => effect === 'done')).toBe(true);
-    const beat = beatsOf(session).all.find(({ kind }) => kind === 'missed');
-    expect(beat?.phrase.values).toMatchObject({ why: MISSED[why].brief });
+    const keyEvent = getKeyEvents(session).all.find(({ kind }) => kind === 'missed');
+    expect(keyEvent?.phrase.values).toMatchObject({ why: SKIP_REASONS[why].brief });
   });
 
-  it.each(variants.filter(({ algorithm }) => canServe(algorithm)))(
+  it.each(variants.filter(({ algorithm }) => supportsClientRequests(algorithm)))(
     'lists only the nodes that accepted: $name',
     async ({ base }) => {
       const commands = at100([
         { ...PUT, node: 'n2' },
         { ...PUT, node: ['n1', 'n2'] },
       ]);
-      expect(summarise(await runDocument({ ...RAFT, ...base, commands })).commands).toMatchObject([
-        { effect: 'missed', why: MISSED.notLeader.brief },
+      expect(buildRunSummary(await runDocument({ ...RAFT, ...base, commands })).commands).toMatchObject([
+        { effect: 'missed', why: SKIP_REASONS.notLeader.brief },
         { effect: 'done', target: ['n1'] },
       ]);
     },
   );
 
-  it.each(variants.filter(({ algorithm }) => actionNames(algorithm).length > 0))(
+  it.each(variants.filter(({ algorithm }) => getActionNames(algorithm).length > 0))(
     "is skipped for every action right after the start: $name",
     async ({ base, algorithm }) => {
-      const commands = actionNames(algorithm).map((action) => ({
+      const commands = getActionNames(algorithm).map((action) => ({
         atMs: 0,
         do: 'act',
         node: 'rest',
         action,
       }));
       const session = await runDocument({ ...base, nodes: 3, commands, untilMs: 1 });
-      expect(summarise(session).commands.map(({ effect }) => effect)).toEqual(
+      expect(buildRunSummary(session).commands.map(({ effect }) => effect)).toEqual(
         commands.map(() => 'missed'),
       );
     },
@@ -74,8 +74,8 @@ describe('a refused request or action', () => {
       { atMs: 20, ...PUT, node: 'n1' },
       { atMs: 30, do: 'crash', node: 'n1' },
     ];
-    const summary = summarise(await runDocument({ ...RAFT, commands }));
-    expect(summary.commands[1]).toMatchObject({ effect: 'missed', why: MISSED.crashedFirst.brief });
+    const summary = buildRunSummary(await runDocument({ ...RAFT, commands }));
+    expect(summary.commands[1]).toMatchObject({ effect: 'missed', why: SKIP_REASONS.crashedFirst.brief });
   });
 
   it("is reported as skipped as soon as the user issues it", async () => {
@@ -102,24 +102,24 @@ describe("a command with an unsupported target key", () => {
     { do: 'heal', from: 'n1', to: 'n2' },
   ])("is skipped, even after saving and reloading: %j", async (command) => {
     const document = { v: 2, ...RAFT, commands: at100([command]) };
-    const { scenario, commands, traceHash } = summarise(await runDocument(document));
-    expect(commands).toMatchObject([{ effect: 'missed', why: MISSED.unsupportedTarget.brief }]);
-    const loaded = await loadDocument(document, 'file');
+    const { scenario, commands, traceHash } = buildRunSummary(await runDocument(document));
+    expect(commands).toMatchObject([{ effect: 'missed', why: SKIP_REASONS.unsupportedTarget.brief }]);
+    const loaded = await loadScenarioDocument(document, 'file');
     expect(loaded.ok && loaded.notes?.[0]?.problem).toContain('so it is skipped');
-    expect(await loadDocument(scenario, 'link')).toMatchObject({ ok: true });
-    expect(summarise(await runDocument(scenario)).traceHash).toBe(traceHash);
+    expect(await loadScenarioDocument(scenario, 'link')).toMatchObject({ ok: true });
+    expect(buildRunSummary(await runDocument(scenario)).traceHash).toBe(traceHash);
   });
 
   it("still runs if the unknown key is only a comment", async () => {
     const commands = at100([{ do: 'set', params, comment: 'n3', reason: 'faster failover' }]);
-    expect(summarise(await runDocument({ ...RAFT, commands })).commands[0]?.effect).toBe('done');
+    expect(buildRunSummary(await runDocument({ ...RAFT, commands })).commands[0]?.effect).toBe('done');
   });
 });
 
 it.each([{ disk: { node: 'n2', writeMs: 9 } }, { network: { from: 'n1', to: 'n2', loss: 1 } }])(
   'warns that a setting with an unsupported target applies to all nodes: %j',
   async (setting) => {
-    const loaded = await loadDocument({ v: 2, ...RAFT, ...setting }, 'file');
+    const loaded = await loadScenarioDocument({ v: 2, ...RAFT, ...setting }, 'file');
     expect(loaded.ok && loaded.notes?.[0]?.problem).toContain('applies to all nodes');
   },
 );

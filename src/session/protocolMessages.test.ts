@@ -2,22 +2,22 @@
  * Tests that `protocolMessages` matches the textbook counts and is available for every algorithm.
  */
 import { describe, expect, it } from 'vitest';
-import { loadAlgorithm, registry } from '../algorithms/registry';
+import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
 import type { Algorithm } from '../engine/protocol';
 import type { Command, Scenario } from '../scenario/types';
 import { runToEnd } from './runToEnd';
-import { summarise } from './summary';
-import type { Counts, Summary } from './summary';
+import { buildRunSummary } from './summary';
+import type { MessageCounts, Summary } from './summary';
 
 type Setup = Omit<Scenario, 'v'>;
 
 async function listElections(setup: Setup): Promise<Summary['elections']> {
   const algorithm = (await loadAlgorithm(setup.algorithm)) as Algorithm;
   const scenario: Scenario = { v: 2, network: { delayMs: 10 }, untilMs: 3000, ...setup };
-  return summarise(runToEnd(scenario, algorithm, () => [])).elections;
+  return buildRunSummary(runToEnd(scenario, algorithm, () => [])).elections;
 }
 
-async function count(setup: Setup): Promise<readonly Counts[]> {
+async function count(setup: Setup): Promise<readonly MessageCounts[]> {
   return (await listElections(setup)).map(({ protocolMessages }) => protocolMessages);
 }
 
@@ -97,7 +97,7 @@ it("Raft: attributes each TimeoutNow to the election that it starts", async () =
   expect(await count(setup)).toEqual([transfer, transfer]);
 });
 
-describe.each(registry.map(({ id }) => id))('%s', (id) => {
+describe.each(algorithmRegistry.map(({ id }) => id))('%s', (id) => {
   it("counts election messages, and adds none while the leader is stable", async () => {
     const { variantNames } = (await loadAlgorithm(id)) as Algorithm;
     const allParams = variantNames.map((variant) => ({ variant }));

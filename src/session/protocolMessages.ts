@@ -2,7 +2,7 @@
  * Counts the messages of each election as textbooks do: only election and announcement messages, up
  * to the last one. The algorithm's `electionMessages` defines which types count.
  */
-import type { Algorithm, Fact, NodeId, Sent, Step } from '../engine/protocol';
+import type { Algorithm, Fact, NodeId, SendRecord, Step } from '../engine/protocol';
 import type { Trace } from '../engine/trace';
 import type { Election, RunView, TraceView } from './types';
 
@@ -61,7 +61,7 @@ class MessageCounter {
     this.tallies = run.elections.map(() => new Map());
   }
 
-  add(sent: Sent, isCopy: boolean): void {
+  add(sent: SendRecord, isCopy: boolean): void {
     const tally = this.findTally(sent);
     this.tallyOfSend.set(sent.index, tally);
     if (!isCopy) tally.set(sent.type, (tally.get(sent.type) ?? 0) + 1);
@@ -85,7 +85,7 @@ class MessageCounter {
     if (opening !== undefined && !this.tallies.includes(opening)) moveCounts(opening, tally);
   }
 
-  private findTally({ from, sentBy }: Sent): Tally {
+  private findTally({ from, sentBy }: SendRecord): Tally {
     this.advanceTo(sentBy);
     const latest = this.tallies[this.current];
     const endEvent = latest === undefined ? -1 : this.run.elections[this.current]?.endEvent;

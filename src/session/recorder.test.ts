@@ -1,24 +1,24 @@
 /** Tests the recorder's error handling, its independence from observers, and its keyframe limit. */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
-import type { Algorithm, Part } from '../engine/protocol';
-import { specOf } from '../engine/testing/driver';
-import { spec } from '../engine/testing/runs';
-import { toy } from '../engine/testing/toy';
+import type { Algorithm, ProtocolLayer } from '../engine/protocol';
+import { createTestSpec } from '../engine/testing/driver';
+import { createFaultyToySpec } from '../engine/testing/runs';
+import { toyAlgorithm } from '../engine/testing/toy';
 import type { ToyState } from '../engine/testing/toy';
 import { Trace } from '../engine/trace';
-import { Monitor } from '../properties/monitor';
+import { PropertyMonitor } from '../properties/monitor';
 import type { Property } from '../properties/types';
 import type { Scenario } from '../scenario/types';
 import { createSession } from './createSession';
-import { KEYFRAMES_MAX, Keyframes, SPACING_FIRST } from './keyframes';
-import { Recorder, runFactsOf } from './recorder';
-import { fromZero, portrait, shown } from './testing/oracle';
+import { MAX_KEYFRAMES, KeyframeStore, INITIAL_KEYFRAME_SPACING } from './keyframes';
+import { RunRecorder, buildRunFacts } from './recorder';
+import { runFromStart, serializeWorld, serializeKernelWorld } from './testing/oracle';
 
 /** Creates a toy algorithm whose nodes throw after receiving `limit` messages. */
-function faulty(limit: number): Algorithm {
-  const part = toy.kinds['node']?.parts['toy'] as Part<ToyState>;
-  const broken: Part<ToyState> = {
+function createFaultyToy(limit: number): Algorithm {
+  const part = toyAlgorithm.kinds['node']?.parts['toy'] as ProtocolLayer<ToyState>;
+  const broken: ProtocolLayer<ToyState> = {
     ...part,
     on: {
       ...part.on,
@@ -28,14 +28,14 @@ function faulty(limit: number): Algorithm {
       },
     },
   };
-  return { ...toy, kinds: { node: { parts: { toy: broken as Part }, order: ['toy'] } } };
+  return { ...toyAlgorithm, kinds: { node: { parts: { toy: broken as ProtocolLayer }, order: ['toy'] } } };
 }
 
 const PLAIN: Scenario = { v: 2, algorithm: 'toy', nodes: 5, seed: '7', untilMs: 4000 };
 
 describe("an error in a handler", () => {
   it("ends the run just before that event and is reported instead of thrown", () => {
-    const session = createSession(PLAIN, faulty(30), undefined, () => []);
+    const session = createSession(PLAIN, createFaultyToy(30), undefined, () => []);
     session.seekUs(4_000_000);
     const { ended, frontier, playhead } = session;
     expect(ended?.reason).toBe('error');
@@ -45,15 +45,15 @@ describe("an error in a handler", () => {
     expect(session.stepForward()).toBe(false);
     expect(session.advanceTo(4_000_000, 1000)).toBe(true);
     expect(session.playhead.us).toBe(ended?.us);
-    const before = fromZero(session, frontier.event);
-    expect(portrait(session.world)).toEqual(shown(before));
+    const before = runFromStart(session, frontier.event);
+    expect(serializeWorld(session.world)).toEqual(serializeKernelWorld(before));
     expect(session.facts).toEqual(before.facts);
     expect(session.stepBack()).toBe(true);
-    expect(session.hashAt()).toBe(fromZero(session, frontier.event - 1).kernel.hash());
+    expect(session.hashAt()).toBe(runFromStart(session, frontier.event - 1).kernel.hash());
   });
 
   it("disappears if an earlier command prevents it", () => {
-    const session = createSession(PLAIN, faulty(30), undefined, () => []);
+    const session = createSession(PLAIN, createFaultyToy(30), undefined, () => []);
     session.seekUs(4_000_000);
     const failedUs = session.ended?.us ?? 0;
     session.seekUs(failedUs - 100_000);
@@ -81,7 +81,7 @@ describe("an error in a handler", () => {
         rewind: () => undefined,
       }),
     };
-    const session = createSession(PLAIN, toy, undefined, () => [property]);
+    const session = createSession(PLAIN, toyAlgorithm, undefined, () => [property]);
     session.seekEvent(100);
     expect(session.playhead.event).toBe(40);
     expect(session.ended).toMatchObject({ reason: 'error', detail: 'the checker is wrong' });
@@ -95,23 +95,23 @@ describe("observers", () => {
       while (kernel.step());
       hashes.add(kernel.hash());
     };
-    run(new Kernel(spec()));
-    const traced = new Kernel(spec());
+    run(new Kernel(createFaultyToySpec()));
+    const traced = new Kernel(createFaultyToySpec());
     traced.observe({ trace: new Trace(['n1', 'n2', 'n3', 'n4', 'n5']), facts: [], onStep: null });
     run(traced);
-    const watched = new Kernel(spec());
+    const watched = new Kernel(createFaultyToySpec());
     watched.observe({ trace: null, facts: null, onStep: () => undefined });
     run(watched);
-    const recorder = new Recorder(spec(), []);
+    const recorder = new RunRecorder(createFaultyToySpec(), []);
     while (recorder.step()) if (recorder.events % 7 === 0) recorder.findings();
     hashes.add(recorder.kernel.hash());
     expect([...hashes]).toHaveLength(1);
   });
 
   it("can be attached and detached during a run", () => {
-    const plain = new Kernel(spec());
+    const plain = new Kernel(createFaultyToySpec());
     while (plain.step());
-    const kernel = new Kernel(spec());
+    const kernel = new Kernel(createFaultyToySpec());
     while (kernel.step()) {
       const watching = Math.floor(kernel.events / 50) % 2 === 0;
       kernel.observe(watching ? { trace: null, facts: null, onStep: () => undefined } : null);
@@ -122,16 +122,16 @@ describe("observers", () => {
 
 describe('keyframes', () => {
   it("stay within the limit by doubling the spacing, and keep the first keyframe", () => {
-    const frames = new Keyframes();
-    const snapshot = new Kernel(specOf(toy, { nodes: 1 })).snapshot();
-    const run = runFactsOf(specOf(toy, { nodes: 1 }));
-    const mark = new Monitor(run, [], [], new Trace([])).mark();
+    const frames = new KeyframeStore();
+    const snapshot = new Kernel(createTestSpec(toyAlgorithm, { nodes: 1 })).snapshot();
+    const run = buildRunFacts(createTestSpec(toyAlgorithm, { nodes: 1 }));
+    const mark = new PropertyMonitor(run, [], [], new Trace([])).mark();
     for (let events = 0; events <= 1_000_000; events += 16) {
       if (frames.wants(events)) frames.add({ events, snapshot, mark });
-      if (frames.size >= KEYFRAMES_MAX) throw new Error('too many keyframes');
+      if (frames.size >= MAX_KEYFRAMES) throw new Error('too many keyframes');
     }
-    expect(frames.spacing).toBe(SPACING_FIRST * 8);
-    expect(frames.size).toBeGreaterThan(KEYFRAMES_MAX / 2 - 2);
+    expect(frames.spacing).toBe(INITIAL_KEYFRAME_SPACING * 8);
+    expect(frames.size).toBeGreaterThan(MAX_KEYFRAMES / 2 - 2);
     for (const events of [0, 1, 255, 300_000, 999_999]) {
       const frame = frames.before(events);
       expect(frame.events).toBeLessThanOrEqual(events);
@@ -143,21 +143,21 @@ describe('keyframes', () => {
 
   it("still give exact seeks after the spacing doubles in a real run", () => {
     const busy = { ...PLAIN, nodes: 25, params: { beatMs: 1 }, untilMs: 6400 };
-    const session = createSession(busy, toy, undefined, () => []);
+    const session = createSession(busy, toyAlgorithm, undefined, () => []);
     session.seekUs(6_400_000);
     const { event } = session.frontier;
-    expect(event).toBeGreaterThan(KEYFRAMES_MAX * SPACING_FIRST);
+    expect(event).toBeGreaterThan(MAX_KEYFRAMES * INITIAL_KEYFRAME_SPACING);
     const end = session.hashAt();
-    const places = [0, 1, event >> 1, (event >> 1) - 1, (event >> 1) - 2, event - 1];
-    const kernel = new Kernel(fromZero(session, 0).kernel.spec);
+    const positions = [0, 1, event >> 1, (event >> 1) - 1, (event >> 1) - 2, event - 1];
+    const kernel = new Kernel(runFromStart(session, 0).kernel.spec);
     const hashes = new Map<number, string>();
     for (let events = 0; events <= event; events++) {
-      if (places.includes(events)) hashes.set(events, kernel.hash());
+      if (positions.includes(events)) hashes.set(events, kernel.hash());
       kernel.step();
     }
-    for (const place of places) {
-      session.seekEvent(place);
-      expect(session.hashAt()).toBe(hashes.get(place));
+    for (const position of positions) {
+      session.seekEvent(position);
+      expect(session.hashAt()).toBe(hashes.get(position));
     }
     session.seekEvent(event);
     expect(session.hashAt()).toBe(end);

@@ -5,33 +5,33 @@
 import { Kernel } from '../engine/kernel';
 import type { Fact, Micros, Step } from '../engine/protocol';
 import type { CommandSpec, RunSpec } from '../engine/spec';
-import { delayBounds } from '../engine/delay';
+import { getDelayBounds } from '../engine/delay';
 import { Trace } from '../engine/trace';
-import { Monitor } from '../properties/monitor';
-import type { Finding, Property, RunFacts } from '../properties/types';
-import { Keyframes } from './keyframes';
+import { PropertyMonitor } from '../properties/monitor';
+import type { PropertyResult, Property, RunInfo } from '../properties/types';
+import { KeyframeStore } from './keyframes';
 import { markElectionMessages } from './protocolMessages';
-import type { ReachedDeviation, RunEnd } from './types';
+import type { TriggeredDeviation, RunEnd } from './types';
 
 /** Returns the minimum, typical and maximum one-way delay over a run's links. */
-export function delaysOf({ link, links }: RunSpec): { min: Micros; mean: Micros; max: Micros } {
-  const bounds = [link, ...links.values()].map((rules) => delayBounds(rules.delay));
+export function getRunDelayBounds({ link, links }: RunSpec): { min: Micros; mean: Micros; max: Micros } {
+  const bounds = [link, ...links.values()].map((rules) => getDelayBounds(rules.delay));
   return {
     min: Math.min(...bounds.map((bound) => bound.min)),
-    mean: delayBounds(link.delay).mean,
+    mean: getDelayBounds(link.delay).mean,
     max: Math.max(...bounds.map((bound) => bound.max)),
   };
 }
 
 /** Returns the static information about a run that checkers may use. */
-export function runFactsOf(spec: RunSpec): RunFacts {
+export function buildRunFacts(spec: RunSpec): RunInfo {
   const { link, links } = spec;
   const ranks = new Map(spec.actors.map((actor) => [actor.id, actor.priority]));
   return {
     algorithm: spec.algorithm.id,
     candidates: spec.actors.filter((actor) => actor.candidate).map((actor) => actor.id),
     params: spec.params,
-    delayUs: delaysOf(spec),
+    delayUs: getRunDelayBounds(spec),
     writeUsMax: spec.disk.hiUs,
     rank: (id) => ranks.get(id) ?? 0,
     keepsOrder: (from, to) => (links.size === 0 ? link : (links.get(`${from}>${to}`) ?? link)).fifo,
@@ -39,9 +39,9 @@ export function runFactsOf(spec: RunSpec): RunFacts {
 }
 
 /** Creates the monitor that runs all checkers. `trace` must be the trace that the run writes to. */
-export function monitorOf(spec: RunSpec, properties: readonly Property[], trace: Trace): Monitor {
+export function createRunMonitor(spec: RunSpec, properties: readonly Property[], trace: Trace): PropertyMonitor {
   const clockPpm = [...spec.clocks.values()].map((clock) => clock.ppm);
-  return new Monitor(runFactsOf(spec), clockPpm, properties, trace);
+  return new PropertyMonitor(buildRunFacts(spec), clockPpm, properties, trace);
 }
 
 /** An error that ended the run. The event in which it occurred is discarded. */
@@ -50,16 +50,16 @@ interface Failure {
   readonly detail: string;
 }
 
-export class Recorder {
+export class RunRecorder {
   readonly kernel: Kernel;
   readonly trace: Trace;
   readonly facts: Fact[] = [];
-  deviations: readonly ReachedDeviation[] = [];
-  readonly keyframes = new Keyframes();
+  deviations: readonly TriggeredDeviation[] = [];
+  readonly keyframes = new KeyframeStore();
   /** The virtual time up to which the run has been computed. It can lie between two events. */
   reachedUs: Micros = 0;
   private failed: Failure | null = null;
-  private readonly monitor: Monitor;
+  private readonly monitor: PropertyMonitor;
 
   constructor(
     readonly spec: RunSpec,
@@ -67,7 +67,7 @@ export class Recorder {
   ) {
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map((actor) => actor.id));
-    this.monitor = monitorOf(spec, properties, this.trace);
+    this.monitor = createRunMonitor(spec, properties, this.trace);
     this.kernel.observe({
       trace: this.trace,
       facts: this.facts,
@@ -92,7 +92,7 @@ export class Recorder {
   }
 
   /** Returns the result of every property at the frontier. */
-  findings(): readonly Finding[] {
+  findings(): readonly PropertyResult[] {
     const { kernel, reachedUs } = this;
     return this.monitor.findings(kernel.view, reachedUs, kernel.oldestFlightUs());
   }
@@ -143,8 +143,8 @@ export class Recorder {
    */
   clamp(us: Micros): Micros {
     const ended = this.ended;
-    const waits = ended?.reason === 'quiet' || ended?.reason === 'held';
-    return ended === null || waits ? us : Math.min(us, ended.us);
+    const isIdle = ended?.reason === 'quiet' || ended?.reason === 'held';
+    return ended === null || isIdle ? us : Math.min(us, ended.us);
   }
 
   /** Discards everything after `events` events, and continues with a new command list. */
@@ -176,7 +176,7 @@ export class Recorder {
   }
 
   private recordDeviations(step: Step): void {
-    const { deviations, texts } = this.spec.algorithm.face;
+    const { deviations, texts } = this.spec.algorithm.presentation;
     if (deviations === undefined) return;
     for (const { key, appliesTo, isRoutine = false } of deviations) {
       if (this.deviations.some((one) => one.key === key) || !appliesTo(step, this.facts)) continue;

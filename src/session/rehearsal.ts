@@ -2,16 +2,16 @@
  * Predicts what a node would do if a timer fired. The handler runs on copies of the states with a
  * context that only records applied rules, so the run is unaffected.
  */
-import type { Context, NodeView, Part, PartState, TimerView } from '../engine/protocol';
+import type { Context, NodeView, ProtocolLayer, LayerState, TimerView } from '../engine/protocol';
 import type { RunView } from './types';
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 /**
  * Returns the IDs of the rules that the timer would apply at its due time, in order, given the
  * current state.
  */
-export function rulesAtRing(
+export function predictTimerRules(
   run: Pick<RunView, 'algorithm' | 'world' | 'params' | 'playhead'>,
   node: NodeView,
   timer: TimerView,
@@ -35,23 +35,23 @@ export function rulesAtRing(
     wallTime: wallUs + leftUs,
     random: { between: (lo: number) => lo },
   };
-  const hosted = order.map((name, place) => {
-    const part = parts[name] as Part;
-    const apply = (id: string): void => void applied.push(place === 0 ? id : `${name}:${id}`);
+  const layers = order.map((name, layerIndex) => {
+    const part = parts[name] as ProtocolLayer;
+    const apply = (id: string): void => void applied.push(layerIndex === 0 ? id : `${name}:${id}`);
     const ctx: Context = {
       ...env,
       now: (part.wallClock?.(params) === true ? wallUs : localUs) + leftUs,
-      send: nothing,
-      broadcast: nothing,
-      setTimer: nothing,
-      cancelTimer: nothing,
-      becomes: nothing,
-      believes: nothing,
-      attempt: nothing,
-      persist: nothing,
-      note: nothing,
-      spawn: nothing,
-      refuse: nothing,
+      send: noop,
+      broadcast: noop,
+      setTimer: noop,
+      cancelTimer: noop,
+      becomes: noop,
+      believes: noop,
+      attempt: noop,
+      persist: noop,
+      note: noop,
+      spawn: noop,
+      refuse: noop,
       rule: apply,
       when: (id, holds) => {
         if (holds) apply(id);
@@ -59,17 +59,17 @@ export function rulesAtRing(
       },
       given: (_id, holds) => holds,
       down: (call) => {
-        const below = hosted[place + 1];
+        const below = layers[layerIndex + 1];
         return below?.part.calls?.[call.call]?.(below.state, call, below.ctx) ?? null;
       },
       up: (event) => {
-        const above = hosted[place - 1];
+        const above = layers[layerIndex - 1];
         above?.part.ups?.[event.call]?.(above.state, event, above.ctx);
       },
     };
-    return { part, ctx, state: part.copyState(world.part(node.id, name)) as PartState };
+    return { part, ctx, state: part.copyState(world.part(node.id, name)) as LayerState };
   });
-  const host = hosted[order.indexOf(timer.part)];
+  const host = layers[order.indexOf(timer.part)];
   host?.part.timeouts[timer.name]?.(host.state, host.ctx, timer.key);
   return applied;
 }

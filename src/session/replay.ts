@@ -3,44 +3,44 @@
  * one for the playhead and another for step details.
  */
 import { Kernel } from '../engine/kernel';
-import type { Snapshot } from '../engine/kernel';
+import type { KernelSnapshot } from '../engine/kernel';
 import type { Step } from '../engine/protocol';
 import type { CommandSpec } from '../engine/spec';
-import type { Recorder } from './recorder';
+import type { RunRecorder } from './recorder';
 
 /**
  * A no-op observer. It makes handlers work on copies, so a state that has been displayed is never
  * mutated.
  */
-const COPYING = { trace: null, facts: null, onStep: () => undefined } as const;
+const COPYING_OBSERVER = { trace: null, facts: null, onStep: () => undefined } as const;
 /**
  * While rewinding, checkpoints are saved at least this many events apart, so that the next step
  * back is fast.
  */
-const FINE_SPACING_LEAST = 64;
-const FINE_PER_INTERVAL = 32;
+const MIN_CHECKPOINT_SPACING = 64;
+const CHECKPOINTS_PER_KEYFRAME = 32;
 
-interface Fine {
+interface Checkpoint {
   readonly events: number;
-  readonly snapshot: Snapshot;
+  readonly snapshot: KernelSnapshot;
 }
 
-export class Replay {
+export class ReplayKernel {
   readonly kernel: Kernel;
   /** Snapshots between one keyframe and the next, in ascending order. */
-  private fine: Fine[] = [];
+  private checkpoints: Checkpoint[] = [];
   /** Event number of the keyframe that `checkpoints` follow. */
-  private fineFrom = -1;
+  private checkpointBase = -1;
 
-  constructor(private readonly recorder: Recorder) {
+  constructor(private readonly recorder: RunRecorder) {
     this.kernel = new Kernel(recorder.spec);
-    this.kernel.observe(COPYING);
+    this.kernel.observe(COPYING_OBSERVER);
   }
 
   /** Switches to a new command list, discards all checkpoints and returns to the start. */
   setCommands(commands: readonly CommandSpec[]): void {
-    this.fine = [];
-    this.fineFrom = -1;
+    this.checkpoints = [];
+    this.checkpointBase = -1;
     this.kernel.setCommands(commands);
     this.kernel.restore(this.recorder.keyframes.before(0).snapshot);
   }
@@ -49,41 +49,41 @@ export class Replay {
   moveTo(events: number, onStep: ((step: Step) => void) | null = null): void {
     const { kernel } = this;
     const frame = this.nearest(events);
-    const isBack = kernel.events > events;
+    const isRewinding = kernel.events > events;
     // Do not skip ahead to a snapshot if the caller wants to see every step.
     const mayJump = onStep === null && kernel.events < frame.events;
-    if (isBack || mayJump) kernel.restore(frame.snapshot);
+    if (isRewinding || mayJump) kernel.restore(frame.snapshot);
     if (kernel.events === events) return;
-    if (onStep !== null) kernel.observe({ ...COPYING, onStep, reasons: true });
+    if (onStep !== null) kernel.observe({ ...COPYING_OBSERVER, onStep, reasons: true });
     while (kernel.events < events) {
       if (!kernel.step()) {
         throw new Error(`Replay ended after ${kernel.events} of ${events} events`);
       }
-      if (isBack) this.keepFine();
+      if (isRewinding) this.saveCheckpoint();
     }
-    if (onStep !== null) kernel.observe(COPYING);
+    if (onStep !== null) kernel.observe(COPYING_OBSERVER);
   }
 
   /** Returns the last keyframe or checkpoint at or before `events`. */
-  private nearest(events: number): Fine {
+  private nearest(events: number): Checkpoint {
     const frame = this.recorder.keyframes.before(events);
-    if (frame.events !== this.fineFrom) return frame;
-    return this.fine.findLast((one) => one.events <= events) ?? frame;
+    if (frame.events !== this.checkpointBase) return frame;
+    return this.checkpoints.findLast((one) => one.events <= events) ?? frame;
   }
 
-  private keepFine(): void {
+  private saveCheckpoint(): void {
     const { events } = this.kernel;
     const frame = this.recorder.keyframes.before(events);
-    if (frame.events !== this.fineFrom) {
-      this.fine = [];
-      this.fineFrom = frame.events;
+    if (frame.events !== this.checkpointBase) {
+      this.checkpoints = [];
+      this.checkpointBase = frame.events;
     }
-    const last = this.fine.at(-1)?.events ?? frame.events;
+    const last = this.checkpoints.at(-1)?.events ?? frame.events;
     const spacing = Math.max(
-      FINE_SPACING_LEAST,
-      Math.floor(this.recorder.keyframes.spacing / FINE_PER_INTERVAL),
+      MIN_CHECKPOINT_SPACING,
+      Math.floor(this.recorder.keyframes.spacing / CHECKPOINTS_PER_KEYFRAME),
     );
     if (events - last < spacing) return;
-    this.fine.push({ events, snapshot: this.kernel.snapshot() });
+    this.checkpoints.push({ events, snapshot: this.kernel.snapshot() });
   }
 }

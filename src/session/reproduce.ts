@@ -4,22 +4,22 @@
  */
 import { Kernel } from '../engine/kernel';
 import type { Algorithm } from '../engine/protocol';
-import { assemble } from '../scenario/assemble';
+import { buildRunSpec } from '../scenario/assemble';
 import type { LinkContent, Scenario } from '../scenario/types';
 
 /** `ended` means that the local run has fewer events than the link expects. */
-export type Reproduction = 'reproduced' | 'diverged' | 'ended';
+export type ReproductionResult = 'reproduced' | 'diverged' | 'ended';
 
 /**
  * Runs a share link's scenario up to the event at which the link was copied. An error in a handler
  * ends the run.
  */
-export function reproduce(
+export function checkReproduction(
   scenario: Scenario,
   algorithm: Algorithm,
   at: NonNullable<LinkContent['at']>,
-): Reproduction {
-  const kernel = new Kernel(assemble(scenario, algorithm));
+): ReproductionResult {
+  const kernel = new Kernel(buildRunSpec(scenario, algorithm));
   try {
     while (kernel.events < at.event && kernel.step());
   } catch {

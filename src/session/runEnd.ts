@@ -1,11 +1,11 @@
 /** Describes why a run ended, and determines the time up to which its metrics are computed. */
 import type { Micros } from '../engine/protocol';
-import { untilUsOf } from '../scenario/shift';
+import { getRunEndUs } from '../scenario/shift';
 import type { RunEnd, RunView } from './types';
 
-export { GUARD_TEXT, isGuardReason } from '../engine/guards';
+export { RUN_LIMIT_TEXT, isRunLimitReason } from '../engine/guards';
 
-const WHY: Readonly<Record<RunEnd['reason'], string>> = {
+const END_REASON_TEXT: Readonly<Record<RunEnd['reason'], string>> = {
   until: 'the scenario reached its end time',
   quiet: 'no events were left to process',
   held: 'all remaining events were on hold',
@@ -15,8 +15,8 @@ const WHY: Readonly<Record<RunEnd['reason'], string>> = {
   error: 'the simulator encountered an internal error',
 };
 
-export function whyEnded(reason: RunEnd['reason']): string {
-  return WHY[reason];
+export function describeEndReason(reason: RunEnd['reason']): string {
+  return END_REASON_TEXT[reason];
 }
 
 /**
@@ -24,20 +24,20 @@ export function whyEnded(reason: RunEnd['reason']): string {
  * scenario's end time, its final state (such as split brain) counts until then. `reachedUs` is used
  * if the scenario has no end time.
  */
-export function countedUs(
+export function getMetricsEndUs(
   ended: Pick<RunEnd, 'reason' | 'us'>,
   untilUs: Micros | null,
   reachedUs: Micros,
 ): Micros {
-  const staysAsItIs = ended.reason === 'quiet' || ended.reason === 'held';
-  return staysAsItIs ? (untilUs ?? reachedUs) : ended.us;
+  const isIdle = ended.reason === 'quiet' || ended.reason === 'held';
+  return isIdle ? (untilUs ?? reachedUs) : ended.us;
 }
 
 /**
  * Returns the time up to which a run's metrics count, which is the frontier if the run has not
  * ended.
  */
-export function countedUsOf({ ended, frontier, scenario }: RunView): Micros {
+export function getRunMetricsEndUs({ ended, frontier, scenario }: RunView): Micros {
   if (ended === null) return frontier.us;
-  return countedUs(ended, untilUsOf(scenario), frontier.us);
+  return getMetricsEndUs(ended, getRunEndUs(scenario), frontier.us);
 }

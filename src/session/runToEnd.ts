@@ -3,22 +3,22 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario } from '../scenario/types';
-import { untilUsOf } from '../scenario/shift';
+import { getRunEndUs } from '../scenario/shift';
 import { createSession } from './createSession';
-import type { PropertiesOf } from './createSession';
+import type { PropertyLookup } from './createSession';
 import type { Session } from './types';
 
 /** The end time of a headless run whose scenario has no `untilMs`. */
-export const UNTIL_MS_HEADLESS = 10_000;
+export const DEFAULT_HEADLESS_UNTIL_MS = 10_000;
 
 /** Computes the whole run and leaves the playhead at its end. */
 export function runToEnd(
   scenario: Scenario,
   algorithm: Algorithm,
-  properties?: PropertiesOf,
+  properties?: PropertyLookup,
 ): Session {
-  const ending = { ...scenario, untilMs: scenario.untilMs ?? UNTIL_MS_HEADLESS };
+  const ending = { ...scenario, untilMs: scenario.untilMs ?? DEFAULT_HEADLESS_UNTIL_MS };
   const session = createSession(ending, algorithm, undefined, properties);
-  session.seekUs(untilUsOf(ending) ?? Infinity);
+  session.seekUs(getRunEndUs(ending) ?? Infinity);
   return session;
 }

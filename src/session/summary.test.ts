@@ -6,19 +6,19 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
-import { toy } from '../engine/testing/toy';
+import { toyAlgorithm } from '../engine/testing/toy';
 import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';
 import { runToEnd } from './runToEnd';
-import { exitCodeOf, overlapUs, splitAuthorityUs, splitBrainUs, summarise } from './summary';
+import { getSummaryExitCode, computeOverlapUs, computeSplitAuthorityUs, computeSplitBrainUs, buildRunSummary } from './summary';
 import type { Summary } from './summary';
-import type { Reign } from './types';
+import type { LeadershipPeriod } from './types';
 
 const BASE = { v: 2, nodes: 5, seed: '7' } as const;
 
-async function summaryOf(scenario: Scenario, algorithm: Algorithm): Promise<Summary> {
+async function runAndSummarize(scenario: Scenario, algorithm: Algorithm): Promise<Summary> {
   await loadProperties(algorithm.id);
-  return summarise(runToEnd(scenario, algorithm));
+  return buildRunSummary(runToEnd(scenario, algorithm));
 }
 
 describe("a leader crash in a five-node Raft cluster", () => {
@@ -29,22 +29,22 @@ describe("a leader crash in a five-node Raft cluster", () => {
   };
 
   it("gives two leadership periods, no violations and a deterministic summary", async () => {
-    const summary = await summaryOf(scenario, raft);
+    const summary = await runAndSummarize(scenario, raft);
     expect(summary.reigns).toHaveLength(2);
     expect(summary.reigns[0]?.toMs).toBe(1000);
     expect(summary.reigns[1]?.toMs).toBe(null);
     expect(summary.properties.length).toBeGreaterThan(10);
     expect(summary.properties.every(({ verdict }) => verdict === 'holds')).toBe(true);
-    expect(exitCodeOf(summary)).toBe(0);
+    expect(getSummaryExitCode(summary)).toBe(0);
     expect(summary.endMs).toBe(10_000);
-    expect(await summaryOf(scenario, raft)).toEqual(summary);
-    expect((await summaryOf({ ...scenario, seed: '8' }, raft)).traceHash).not.toBe(
+    expect(await runAndSummarize(scenario, raft)).toEqual(summary);
+    expect((await runAndSummarize({ ...scenario, seed: '8' }, raft)).traceHash).not.toBe(
       summary.traceHash,
     );
   });
 
   it("reports consistent elections that start at 0 ms and at the crash", async () => {
-    const { elections, reigns, commands } = await summaryOf(scenario, raft);
+    const { elections, reigns, commands } = await runAndSummarize(scenario, raft);
     expect(elections.map(({ startMs }) => startMs)).toEqual([0, 1000]);
     for (const [i, election] of elections.entries()) {
       const { startMs, electedMs, endMs, downtimeMs, winner, messages } = election;
@@ -70,7 +70,7 @@ describe("a leader crash in a five-node Raft cluster", () => {
 
 describe("Bully under a network partition", () => {
   it("reports one leader per side as an expected violation, not a bug", async () => {
-    const summary = await summaryOf(
+    const summary = await runAndSummarize(
       {
         ...BASE,
         algorithm: 'bully',
@@ -86,14 +86,14 @@ describe("Bully under a network partition", () => {
     expect(summary.splitBrainMs).toBeGreaterThanOrEqual(summary.splitAuthorityMs);
     const verdicts = new Set(summary.properties.map(({ verdict }) => verdict));
     expect(verdicts).toEqual(new Set(['holds', 'lesson']));
-    expect(exitCodeOf(summary)).toBe(0);
+    expect(getSummaryExitCode(summary)).toBe(0);
     const last = summary.elections.at(-1);
     expect(last).toMatchObject({ startMs: 1000, winner: 'n4', endMs: second?.fromMs });
   });
 });
 
 describe("a run that runs out of events", () => {
-  const torn: Scenario = {
+  const partitioned: Scenario = {
     v: 2,
     algorithm: 'bully',
     nodes: 2,
@@ -105,7 +105,7 @@ describe("a run that runs out of events", () => {
   };
 
   it("counts split-brain time up to the scenario's end time", async () => {
-    const summary = await summaryOf(torn, bully);
+    const summary = await runAndSummarize(partitioned, bully);
     const { reigns } = summary;
     expect(reigns.map(({ leader, toMs }) => [leader, toMs])).toEqual([
       ['n2', null],
@@ -121,7 +121,7 @@ describe("a run that runs out of events", () => {
 
   it("counts leaderless time up to the scenario's end time", async () => {
     const commands = [{ atMs: 2000, do: 'crash', node: ['n1', 'n2'] }] as const;
-    const summary = await summaryOf({ ...torn, commands }, bully);
+    const summary = await runAndSummarize({ ...partitioned, commands }, bully);
     expect(summary.ended).toBe('quiet');
     const firstMs = summary.reigns[0]?.fromMs ?? 0;
     expect(summary.leaderlessMs).toBeCloseTo(firstMs + 18_000, 6);
@@ -130,7 +130,7 @@ describe("a run that runs out of events", () => {
 
 describe('a paused Raft leader', () => {
   it("causes split brain, but only one leader can commit", async () => {
-    const summary = await summaryOf(
+    const summary = await runAndSummarize(
       {
         ...BASE,
         algorithm: 'raft',
@@ -141,7 +141,7 @@ describe('a paused Raft leader', () => {
     expect(summary.splitBrainMs).toBeGreaterThan(500);
     expect(summary.splitAuthorityMs).toBe(0);
     expect(summary.elections.every(({ endMs }) => endMs !== null)).toBe(true);
-    expect(exitCodeOf(summary)).toBe(0);
+    expect(getSummaryExitCode(summary)).toBe(0);
   });
 });
 
@@ -155,10 +155,10 @@ describe('messages', () => {
         network: { loss: 0.1, duplicate: 0.1 },
         commands: [{ atMs: 700, do: 'crash', node: 'n2' }],
       },
-      toy,
+      toyAlgorithm,
       () => [],
     );
-    const { messages } = summarise(session);
+    const { messages } = buildRunSummary(session);
     const copies = session.trace.sends - messages.sent;
     expect(copies).toBeGreaterThan(20);
     expect(messages.sent + copies).toBe(
@@ -181,10 +181,10 @@ describe('commands', () => {
           { atMs: 3000, do: 'heal' },
         ],
       },
-      toy,
+      toyAlgorithm,
       () => [],
     );
-    expect(summarise(session).commands).toEqual([
+    expect(buildRunSummary(session).commands).toEqual([
       {
         index: 0,
         atMs: 500,
@@ -199,21 +199,21 @@ describe('commands', () => {
 });
 
 describe('the exit code', () => {
-  const fine = { ended: 'until', properties: [] } as unknown as Summary;
-  const saying = (...verdicts: readonly string[]): Summary =>
-    ({ ...fine, properties: verdicts.map((verdict) => ({ verdict })) }) as unknown as Summary;
+  const successful = { ended: 'until', properties: [] } as unknown as Summary;
+  const withVerdicts = (...verdicts: readonly string[]): Summary =>
+    ({ ...successful, properties: verdicts.map((verdict) => ({ verdict })) }) as unknown as Summary;
 
   it("is 0 for expected violations, 11 for bugs and 12 for stalls, with bugs taking priority", () => {
-    expect(exitCodeOf(fine)).toBe(0);
-    expect(exitCodeOf(saying('holds', 'lesson'))).toBe(0);
-    expect(exitCodeOf(saying('lesson', 'stalled'))).toBe(12);
-    expect(exitCodeOf(saying('stalled', 'bug'))).toBe(11);
+    expect(getSummaryExitCode(successful)).toBe(0);
+    expect(getSummaryExitCode(withVerdicts('holds', 'lesson'))).toBe(0);
+    expect(getSummaryExitCode(withVerdicts('lesson', 'stalled'))).toBe(12);
+    expect(getSummaryExitCode(withVerdicts('stalled', 'bug'))).toBe(11);
   });
 
   it("is 10 for an internal error and 15 for a run limit", () => {
-    expect(exitCodeOf({ ...saying('bug'), ended: 'error' })).toBe(10);
-    expect(exitCodeOf({ ...fine, ended: 'guardInstant' })).toBe(15);
-    expect(exitCodeOf({ ...fine, ended: 'guardEvents' })).toBe(15);
+    expect(getSummaryExitCode({ ...withVerdicts('bug'), ended: 'error' })).toBe(10);
+    expect(getSummaryExitCode({ ...successful, ended: 'guardInstant' })).toBe(15);
+    expect(getSummaryExitCode({ ...successful, ended: 'guardEvents' })).toBe(15);
   });
 });
 
@@ -226,8 +226,8 @@ describe("overlap time", () => {
       { fromUs: 20, toUs: 30 },
       { fromUs: 25, toUs: null },
     ];
-    expect(overlapUs(spans, 40)).toBe(10);
-    expect(overlapUs([], 40)).toBe(0);
+    expect(computeOverlapUs(spans, 40)).toBe(10);
+    expect(computeOverlapUs([], 40)).toBe(0);
   });
 
   it("ignores a node overlapping itself, and counts no split authority under the majority rule", () => {
@@ -237,13 +237,13 @@ describe("overlap time", () => {
       fromUs,
       toUs,
     });
-    expect(splitBrainUs([belief('n1', 1, 0, 10), belief('n1', 2, 10, null)], 30)).toBe(0);
-    expect(splitBrainUs([belief('n1', 1, 0, 10), belief('n2', 2, 4, null)], 30)).toBe(6);
+    expect(computeSplitBrainUs([belief('n1', 1, 0, 10), belief('n1', 2, 10, null)], 30)).toBe(0);
+    expect(computeSplitBrainUs([belief('n1', 1, 0, 10), belief('n2', 2, 4, null)], 30)).toBe(6);
     const reigns = [
       { leader: 'n1', fromUs: 0, toUs: 10 },
       { leader: 'n2', fromUs: 4, toUs: null },
-    ] as unknown as readonly Reign[];
-    expect(splitAuthorityUs(reigns, 'component', 30)).toBe(6);
-    expect(splitAuthorityUs(reigns, 'majority', 30)).toBe(0);
+    ] as unknown as readonly LeadershipPeriod[];
+    expect(computeSplitAuthorityUs(reigns, 'component', 30)).toBe(6);
+    expect(computeSplitAuthorityUs(reigns, 'majority', 30)).toBe(0);
   });
 });

@@ -2,23 +2,23 @@
  * Builds the run summary that the `run` subcommand prints. Times are in milliseconds, and all
  * values come from the same records that the UI shows.
  */
-import type { Mandate, NodeId, Micros } from '../engine/protocol';
+import type { LeadershipRule, NodeId, Micros } from '../engine/protocol';
 import type { Verdict } from '../properties/types';
 import type { Scenario, Versions } from '../scenario/types';
-import { versionsNow } from '../scenario/versions';
-import type { CommandRecord, Reign, RunEnd, SelfBelief, Session, TraceView } from './types';
+import { getCurrentVersions } from '../scenario/versions';
+import type { CommandRecord, LeadershipPeriod, RunEnd, LeadershipClaim, Session, TraceView } from './types';
 import { DEFAULT_SEED } from '../scenario/defaults';
-import { isGuardReason } from '../engine/guards';
-import { MISSED } from '../engine/missed';
-import { didOf } from './did';
-import { electionFigures } from './electionFigures';
-import type { ElectionFigures } from './electionFigures';
-import { leaderlessSpans, sharedUs } from './leaderless';
+import { isRunLimitReason } from '../engine/guards';
+import { SKIP_REASONS } from '../engine/missed';
+import { describeCommandOutcome } from './did';
+import { computeElectionMetrics } from './electionFigures';
+import type { ElectionMetrics } from './electionFigures';
+import { findLeaderlessSpans, sumSpansInRange } from './leaderless';
 import { countProtocolMessages } from './protocolMessages';
-import { countedUsOf, whyEnded } from './runEnd';
+import { getRunMetricsEndUs, describeEndReason } from './runEnd';
 
 /** Number of sends, by wire name. */
-export type Counts = { readonly [type: string]: number };
+export type MessageCounts = { readonly [type: string]: number };
 
 export interface Summary {
   readonly scenario: Scenario;
@@ -48,17 +48,17 @@ export interface Summary {
     readonly fromMs: number;
     readonly toMs: number | null;
   }[];
-  readonly elections: readonly (ElectionFigures & {
+  readonly elections: readonly (ElectionMetrics & {
     /** All messages sent from the start of the election until a leader is established. */
-    readonly messages: Counts;
+    readonly messages: MessageCounts;
     /** Only the election and announcement messages, up to the last one. */
-    readonly protocolMessages: Counts;
+    readonly protocolMessages: MessageCounts;
   })[];
   readonly messages: {
     readonly sent: number;
     readonly delivered: number;
     readonly dropped: number;
-    readonly byType: Counts;
+    readonly byType: MessageCounts;
   };
   /** Total time with no established leader, including unfinished elections. */
   readonly leaderlessMs: number;
@@ -94,7 +94,7 @@ const ms = (us: Micros): number => us / 1000;
 const msOrNull = (us: Micros | null): number | null => (us === null ? null : us / 1000);
 
 /** Returns the total time covered by at least two spans. */
-export function overlapUs(
+export function computeOverlapUs(
   spans: readonly { readonly fromUs: Micros; readonly toUs: Micros | null }[],
   endUs: Micros,
 ): Micros {
@@ -118,7 +118,7 @@ export function overlapUs(
  * Merges each node's touching or overlapping spans, so that a leader's new attempt does not count
  * as a second leader.
  */
-function byNode(
+function mergeSpansByNode(
   spans: readonly {
     readonly node: NodeId;
     readonly fromUs: Micros;
@@ -137,7 +137,7 @@ function byNode(
 }
 
 /** True if any two spans overlap. The spans must be sorted by start time. */
-function anyOverlap(spans: readonly SelfBelief[]): boolean {
+function hasOverlap(spans: readonly LeadershipClaim[]): boolean {
   let lastUs = 0;
   for (const { fromUs, toUs } of spans) {
     if (fromUs < lastUs) return true;
@@ -146,9 +146,9 @@ function anyOverlap(spans: readonly SelfBelief[]): boolean {
   return false;
 }
 
-export function splitBrainUs(selfBeliefs: readonly SelfBelief[], endUs: Micros): Micros {
-  if (!anyOverlap(selfBeliefs)) return 0;
-  return overlapUs(byNode(selfBeliefs, endUs), endUs);
+export function computeSplitBrainUs(selfBeliefs: readonly LeadershipClaim[], endUs: Micros): Micros {
+  if (!hasOverlap(selfBeliefs)) return 0;
+  return computeOverlapUs(mergeSpansByNode(selfBeliefs, endUs), endUs);
 }
 
 /**
@@ -156,61 +156,61 @@ export function splitBrainUs(selfBeliefs: readonly SelfBelief[], endUs: Micros):
  * `majority` and `granted` rules only one can, even while a stale leader is still established.
  * Under the `component` rule, every established leader can.
  */
-export function splitAuthorityUs(
-  reigns: readonly Reign[],
-  mandate: Mandate,
+export function computeSplitAuthorityUs(
+  reigns: readonly LeadershipPeriod[],
+  leadershipRule: LeadershipRule,
   endUs: Micros,
 ): Micros {
-  if (mandate !== 'component') return 0;
+  if (leadershipRule !== 'component') return 0;
   const spans = reigns.map(({ leader, fromUs, toUs }) => ({ node: leader, fromUs, toUs }));
-  return overlapUs(byNode(spans, endUs), endUs);
+  return computeOverlapUs(mergeSpansByNode(spans, endUs), endUs);
 }
 
 /** Duplicates are made by the network and do not count as sends. */
-const isCopy = (name: string): boolean => name.endsWith('b');
+const isDuplicate = (name: string): boolean => name.endsWith('b');
 
-function toCounts(counts: Iterable<readonly [string, number]>): Counts {
+function toCounts(counts: Iterable<readonly [string, number]>): MessageCounts {
   return Object.fromEntries([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** Counts the sends by type for the events in [from, to]. If `to` is null, counts to the end. */
-export function sendsBetween(trace: TraceView, from: number, to: number | null): Counts {
+export function countSendsBetween(trace: TraceView, from: number, to: number | null): MessageCounts {
   const counts = new Map<string, number>();
   if (trace.length === 0) return {};
   const first = trace.event(Math.min(from, trace.length - 1)).sends[0];
   const last = to === null ? trace.sends : trace.event(Math.min(to, trace.length - 1)).sends[1];
   for (let index = first; index < last; index++) {
     const { name, type } = trace.sent(index);
-    if (isCopy(name)) continue;
+    if (isDuplicate(name)) continue;
     counts.set(type, (counts.get(type) ?? 0) + 1);
   }
   return toCounts(counts);
 }
 
-function messagesOf(trace: TraceView): Summary['messages'] {
+function countMessages(trace: TraceView): Summary['messages'] {
   let sent = 0;
   let delivered = 0;
   let dropped = 0;
   for (let index = 0; index < trace.sends; index++) {
     const { name, fate } = trace.sent(index);
-    if (!isCopy(name)) sent += 1;
+    if (!isDuplicate(name)) sent += 1;
     if (fate === 'delivered') delivered += 1;
     else if (fate !== 'flying' && fate !== 'waiting') dropped += 1;
   }
-  return { sent, delivered, dropped, byType: sendsBetween(trace, 0, null) };
+  return { sent, delivered, dropped, byType: countSendsBetween(trace, 0, null) };
 }
 
 /** Returns a short reason why a command had no effect, or an empty string if it took effect. */
-export function whyNot(outcome: CommandRecord['outcome']): string {
+export function describeSkipReason(outcome: CommandRecord['outcome']): string {
   if (outcome === null) return 'the run ended first';
-  return outcome.why === '' ? '' : MISSED[outcome.why].brief;
+  return outcome.why === '' ? '' : SKIP_REASONS[outcome.why].brief;
 }
 
 /** Summarizes the computed part of a run. */
-export function summarise(session: Session): Summary {
+export function buildRunSummary(session: Session): Summary {
   const { trace, reigns, elections, selfBeliefs } = session;
-  const endUs = countedUsOf(session);
-  const leaderless = leaderlessSpans(reigns, endUs);
+  const endUs = getRunMetricsEndUs(session);
+  const leaderless = findLeaderlessSpans(reigns, endUs);
   session.seekEvent(session.frontier.event);
   const protocolMessages = countProtocolMessages(session);
   const { world } = session;
@@ -218,12 +218,12 @@ export function summarise(session: Session): Summary {
   const ended = session.ended?.reason ?? 'until';
   return {
     scenario: session.toScenario(),
-    made: versionsNow(session.algorithm),
+    made: getCurrentVersions(session.algorithm),
     algorithm: session.algorithm.id,
     seed: session.scenario.seed ?? DEFAULT_SEED,
     endMs: ms(endUs),
     ended,
-    endedWhy: whyEnded(ended),
+    endedWhy: describeEndReason(ended),
     lastEventMs: trace.length === 0 ? 0 : ms(trace.timeUs(trace.length - 1)),
     events: trace.length,
     traceHash: session.hashAt(),
@@ -235,14 +235,14 @@ export function summarise(session: Session): Summary {
       toMs: msOrNull(toUs),
     })),
     elections: elections.map((election, index) => ({
-      ...electionFigures(election, leaderless),
-      messages: sendsBetween(trace, election.startEvent, election.endEvent),
+      ...computeElectionMetrics(election, leaderless),
+      messages: countSendsBetween(trace, election.startEvent, election.endEvent),
       protocolMessages: toCounts(protocolMessages[index] ?? []),
     })),
-    messages: messagesOf(trace),
-    leaderlessMs: ms(sharedUs(leaderless, 0, endUs)),
-    splitBrainMs: ms(splitBrainUs(selfBeliefs, endUs)),
-    splitAuthorityMs: ms(splitAuthorityUs(reigns, session.algorithm.mandate, endUs)),
+    messages: countMessages(trace),
+    leaderlessMs: ms(sumSpansInRange(leaderless, 0, endUs)),
+    splitBrainMs: ms(computeSplitBrainUs(selfBeliefs, endUs)),
+    splitAuthorityMs: ms(computeSplitAuthorityUs(reigns, session.algorithm.leadershipRule, endUs)),
     commands: session.commands.map((record) => {
       const { index, us, outcome } = record;
       return {
@@ -250,22 +250,22 @@ export function summarise(session: Session): Summary {
         atMs: ms(outcome?.us ?? us),
         target: outcome?.targets ?? [],
         effect: outcome?.effect ?? 'pending',
-        did: didOf(session, record),
-        why: whyNot(outcome),
+        did: describeCommandOutcome(session, record),
+        why: describeSkipReason(outcome),
       };
     }),
-    properties: session.findings().map(({ id, kind, verdict, assumed, breach, why }) => ({
+    properties: session.findings().map(({ id, kind, verdict, assumed, breach: violation, why }) => ({
       id,
       kind,
       verdict,
       assumed,
-      ...(breach === null ? {} : { atMs: ms(breach.us) }),
+      ...(violation === null ? {} : { atMs: ms(violation.us) }),
       why,
     })),
     ...(session.deviations.length > 0 && {
       deviations: session.deviations.map(({ us, text }) => ({ atMs: ms(us), text })),
     }),
-    ...(workload && { workload: workload.figures(world, session.facts, endUs) }),
+    ...(workload && { workload: workload.metrics(world, session.facts, endUs) }),
   };
 }
 
@@ -273,10 +273,10 @@ export function summarise(session: Session): Summary {
  * Returns the CLI exit code: 0 for success (including expected violations), 10 for an internal
  * error, 11 for a bug, 12 for a stall, or 15 for a run limit.
  */
-export function exitCodeOf(summary: Summary): 0 | 10 | 11 | 12 | 15 {
+export function getSummaryExitCode(summary: Summary): 0 | 10 | 11 | 12 | 15 {
   if (summary.ended === 'error') return 10;
   if (summary.properties.some(({ verdict }) => verdict === 'bug')) return 11;
   if (summary.properties.some(({ verdict }) => verdict === 'stalled')) return 12;
-  if (isGuardReason(summary.ended)) return 15;
+  if (isRunLimitReason(summary.ended)) return 15;
   return 0;
 }

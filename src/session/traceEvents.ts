@@ -5,28 +5,28 @@
 import type { AnyMessage, Effect, EventKind, Micros, NodeId } from '../engine/protocol';
 import type { RunView } from './types';
 
-function ms(us: Micros): number {
+function toMs(us: Micros): number {
   return us / 1000;
 }
 
 /** Returns a message's name, endpoints, type and fields. */
-function messageJson(run: RunView, sent: number, message: AnyMessage | null): object {
+function toMessageJson(run: RunView, sent: number, message: AnyMessage | null): object {
   const { name, from, to, type } = run.trace.sent(sent);
   const { type: _, ...fields } = message ?? { type };
   return { name, from, to, type, fields };
 }
 
-function effectJson(run: RunView, effect: Effect): object {
+function toEffectJson(run: RunView, effect: Effect): object {
   switch (effect.do) {
     case 'send':
       // A node's message to itself uses no link and has no name.
       return effect.sent < 0
         ? { do: 'send', to: effect.to, message: effect.message }
-        : { do: 'send', message: messageJson(run, effect.sent, effect.message) };
+        : { do: 'send', message: toMessageJson(run, effect.sent, effect.message) };
     case 'setTimer':
-      return { do: 'setTimer', name: effect.name, key: effect.key, ms: ms(effect.us) };
+      return { do: 'setTimer', name: effect.name, key: effect.key, ms: toMs(effect.us) };
     case 'persist':
-      return { do: 'persist', writeMs: ms(effect.writeUs) };
+      return { do: 'persist', writeMs: toMs(effect.writeUs) };
     default:
       return effect;
   }
@@ -44,21 +44,21 @@ export interface TraceEvent {
   readonly effects: readonly object[];
 }
 
-function eventJson(run: RunView, event: number): TraceEvent {
+function toTraceEvent(run: RunView, event: number): TraceEvent {
   const { record, step } = { record: run.trace.event(event), step: run.step(event) };
   return {
     event,
-    atMs: ms(record.us),
+    atMs: toMs(record.us),
     kind: record.kind,
     ...(record.actor !== null && { node: record.actor }),
-    ...(record.message !== null && { message: messageJson(run, record.message, step.message) }),
+    ...(record.message !== null && { message: toMessageJson(run, record.message, step.message) }),
     ...(record.timer !== null && { timer: record.timer }),
     ...(record.command !== null && { command: record.command }),
-    effects: step.effects.map((effect) => effectJson(run, effect)),
+    effects: step.effects.map((effect) => toEffectJson(run, effect)),
   };
 }
 
 /** Yields the events in [from, to) in order; by default, all events. */
-export function* eventsOf(run: RunView, from = 0, to = run.trace.length): Generator<TraceEvent> {
-  for (let event = from; event < to; event++) yield eventJson(run, event);
+export function* iterateTraceEvents(run: RunView, from = 0, to = run.trace.length): Generator<TraceEvent> {
+  for (let event = from; event < to; event++) yield toTraceEvent(run, event);
 }

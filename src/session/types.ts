@@ -11,20 +11,20 @@ import type {
   EventKind,
   EventRecord,
   Fact,
-  Fate,
-  Flight,
+  MessageFate,
+  InFlightMessage,
   NodeId,
-  Pending,
-  Sent,
+  PendingEvent,
+  SendRecord,
   Step,
-  UnseatReason,
+  LeadershipEndReason,
   Micros,
   WorldView,
 } from '../engine/protocol';
-import type { GuardReason } from '../engine/guards';
-import type { Missed } from '../engine/missed';
-import type { Finding } from '../properties/types';
-import type { Command, Deed, LinkContent, Scenario } from '../scenario/types';
+import type { RunLimitReason } from '../engine/guards';
+import type { SkipReason } from '../engine/missed';
+import type { PropertyResult } from '../properties/types';
+import type { Command, CommandAction, LinkContent, Scenario } from '../scenario/types';
 
 /** A position in a run: the number of events handled, and a time at or after the last of them. */
 export interface Playhead {
@@ -39,7 +39,7 @@ export interface TraceView {
   timeUs(event: number): Micros;
   kind(event: number): EventKind;
   event(event: number): EventRecord;
-  sent(index: number): Sent;
+  sent(index: number): SendRecord;
   /** True for the second copy of a duplicated message. */
   isCopy(sent: number): boolean;
   /** True for a send that the algorithm's `electionMessages` covers. */
@@ -53,7 +53,7 @@ export interface TraceView {
 }
 
 /** A period during which one node was the established leader. */
-export interface Reign {
+export interface LeadershipPeriod {
   readonly leader: NodeId;
   readonly attempt: Attempt;
   readonly fromEvent: number;
@@ -61,7 +61,7 @@ export interface Reign {
   /** Null while the period is ongoing. */
   readonly toEvent: number | null;
   readonly toUs: Micros | null;
-  readonly why: UnseatReason | null;
+  readonly why: LeadershipEndReason | null;
 }
 
 export interface Election {
@@ -80,7 +80,7 @@ export interface Election {
 }
 
 /** A period during which a running node believed that it was the leader. */
-export interface SelfBelief {
+export interface LeadershipClaim {
   readonly node: NodeId;
   readonly attempt: Attempt;
   readonly fromUs: Micros;
@@ -98,7 +98,7 @@ export interface CommandRecord {
     readonly us: Micros;
     readonly targets: readonly NodeId[];
     readonly effect: 'done' | 'missed';
-    readonly why: Missed | '';
+    readonly why: SkipReason | '';
     /** For a command on a single message, the index of that message's send. */
     readonly message?: number;
   } | null;
@@ -119,16 +119,16 @@ export interface RunView {
   readonly frontier: Playhead;
   readonly trace: TraceView;
   readonly facts: readonly Fact[];
-  readonly reigns: readonly Reign[];
+  readonly reigns: readonly LeadershipPeriod[];
   readonly elections: readonly Election[];
-  readonly selfBeliefs: readonly SelfBelief[];
+  readonly selfBeliefs: readonly LeadershipClaim[];
   readonly commands: readonly CommandRecord[];
   /** Returns the property results at the frontier, recomputed on each call. */
-  findings(): readonly Finding[];
+  findings(): readonly PropertyResult[];
   /** Returns the messages in flight at the playhead, in sending order. */
-  flights(): readonly Flight[];
+  flights(): readonly InFlightMessage[];
   /** Returns the upcoming events at the playhead that can be held and released, soonest first. */
-  pending(): readonly Pending[];
+  pending(): readonly PendingEvent[];
   /** Recomputes the details of one event by replay. Throws RangeError outside [0, trace.length). */
   step(event: number): Step;
   /** Recomputes a message with its fields by replay. */
@@ -147,14 +147,14 @@ export interface RunView {
 /** The reason and time at which a run ended. */
 export interface RunEnd {
   /** `quiet` means that no events are left. `held` means that all remaining events are on hold. */
-  readonly reason: 'until' | GuardReason | 'quiet' | 'held' | 'error';
+  readonly reason: 'until' | RunLimitReason | 'quiet' | 'held' | 'error';
   readonly us: Micros;
   /** For `error`: the message of the invariant that failed. */
   readonly detail: string;
 }
 
 /** The first event of a run at which a documented deviation took effect. */
-export interface ReachedDeviation {
+export interface TriggeredDeviation {
   readonly key: string;
   readonly text: string;
   readonly isRoutine: boolean;
@@ -163,7 +163,7 @@ export interface ReachedDeviation {
 }
 
 /** The result of `Session.act`. */
-export interface Acted {
+export interface ActionResult {
   /** Index in the command log. */
   readonly index: number;
   /** Later manual commands that the fork dropped. */
@@ -171,15 +171,15 @@ export interface Acted {
 }
 
 /** Describes one change to the run, for the undo and redo labels. */
-export interface Change {
+export interface UndoableChange {
   readonly kind: 'act' | 'edit';
-  readonly deed: Deed | null;
+  readonly deed: CommandAction | null;
 }
 
 /** A run that the user can play, seek and modify. All times are virtual. */
 export interface Session extends RunView {
   /** Deviations triggered up to the frontier, in event order. */
-  readonly deviations: readonly ReachedDeviation[];
+  readonly deviations: readonly TriggeredDeviation[];
   /** Replaces the run with a new scenario. Undo restores the previous run. */
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void;
   /**
@@ -196,7 +196,7 @@ export interface Session extends RunView {
    * Discards everything computed after `position`, an earlier frontier at or after the playhead.
    * The same events are recomputed on demand.
    */
-  forgetFrom(place: Playhead): void;
+  forgetFrom(position: Playhead): void;
   /** Handles exactly one event; false if there is none. */
   stepForward(): boolean;
   /** Steps back exactly one event; false at the start. */
@@ -208,7 +208,7 @@ export interface Session extends RunView {
    * Executes a command at the playhead. Later manual commands are dropped, and scripted commands
    * are kept.
    */
-  act(deed: Deed): Acted;
+  act(action: CommandAction): ActionResult;
   /**
    * The later manual commands that the last `act` dropped. Cleared by any other change to the run.
    */
@@ -218,9 +218,9 @@ export interface Session extends RunView {
    * Recomputes the run from the first difference up to the playhead's time, or less if that is too
    * far. Counts as one undo step. Returns false if nothing changed.
    */
-  amend(byPerson: readonly Command[]): boolean;
-  undo(): Change | null;
-  redo(): Change | null;
+  amend(manualCommands: readonly Command[]): boolean;
+  undo(): UndoableChange | null;
+  redo(): UndoableChange | null;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
   /** Hash after `event` events (default: the playhead's), 32 hexadecimal digits. */
@@ -230,4 +230,4 @@ export interface Session extends RunView {
   toLink(): LinkContent;
 }
 
-export type { Fate, Flight };
+export type { MessageFate, InFlightMessage };

@@ -7,14 +7,14 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
-import { toy } from '../engine/testing/toy';
-import { loadProperties, propertiesOf } from '../properties/registry';
-import type { Deed, Scenario } from '../scenario/types';
+import { toyAlgorithm } from '../engine/testing/toy';
+import { loadProperties, getLoadedProperties } from '../properties/registry';
+import type { CommandAction, Scenario } from '../scenario/types';
 import { createSession } from './createSession';
-import { fromZero, pages, portrait, shown } from './testing/oracle';
+import { runFromStart, serializeTrace, serializeWorld, serializeKernelWorld } from './testing/oracle';
 import type { Session } from './types';
 
-const TROUBLE: Omit<Scenario, 'algorithm'> = {
+const FAULTY_SCENARIO: Omit<Scenario, 'algorithm'> = {
   v: 2,
   nodes: 5,
   seed: '7',
@@ -29,7 +29,7 @@ const TROUBLE: Omit<Scenario, 'algorithm'> = {
   ],
 };
 
-const deed = fc.constantFrom<Deed>(
+const actionArbitrary = fc.constantFrom<CommandAction>(
   { do: 'crash', node: 'any' },
   { do: 'restart', node: 'crashed' },
   { do: 'partition', groups: [['n1', 'n2'], ['rest']] },
@@ -47,7 +47,7 @@ interface Move {
   readonly go: (session: Session) => void;
 }
 
-const times = (count: number, act: () => unknown): void => {
+const repeat = (count: number, act: () => unknown): void => {
   for (let i = 0; i < count; i++) act();
 };
 const move: fc.Arbitrary<Move> = fc.oneof(
@@ -55,16 +55,16 @@ const move: fc.Arbitrary<Move> = fc.oneof(
   fc.nat(900).map((n) => ({ name: `seekEvent ${n}`, go: (s: Session) => s.seekEvent(n) })),
   fc.nat(20).map((n) => ({
     name: `forward ${n}`,
-    go: (s: Session) => times(n, () => s.stepForward()),
+    go: (s: Session) => repeat(n, () => s.stepForward()),
   })),
-  fc.nat(20).map((n) => ({ name: `back ${n}`, go: (s: Session) => times(n, () => s.stepBack()) })),
-  fc.tuple(fc.nat(400_000), fc.nat(300)).map(([us, most]) => ({
-    name: `advance ${us} ${most}`,
-    go: (s: Session) => void s.advanceTo(s.playhead.us + us, most),
+  fc.nat(20).map((n) => ({ name: `back ${n}`, go: (s: Session) => repeat(n, () => s.stepBack()) })),
+  fc.tuple(fc.nat(400_000), fc.nat(300)).map(([us, maxEvents]) => ({
+    name: `advance ${us} ${maxEvents}`,
+    go: (s: Session) => void s.advanceTo(s.playhead.us + us, maxEvents),
   })),
-  deed.map((what) => ({
-    name: `act ${JSON.stringify(what)}`,
-    go: (s: Session) => void s.act(what),
+  actionArbitrary.map((action) => ({
+    name: `act ${JSON.stringify(action)}`,
+    go: (s: Session) => void s.act(action),
   })),
   fc.constant({ name: 'undo', go: (s: Session) => void s.undo() }),
   fc.constant({ name: 'redo', go: (s: Session) => void s.redo() }),
@@ -72,9 +72,9 @@ const move: fc.Arbitrary<Move> = fc.oneof(
 
 function compare(session: Session): void {
   const { playhead, frontier } = session;
-  const here = fromZero(session, playhead.event);
+  const here = runFromStart(session, playhead.event);
   expect(session.hashAt()).toBe(here.kernel.hash());
-  expect(portrait(session.world)).toEqual(shown(here));
+  expect(serializeWorld(session.world)).toEqual(serializeKernelWorld(here));
   expect(session.flights()).toEqual(here.kernel.flights());
   expect(playhead.us).toBeGreaterThanOrEqual(here.kernel.us);
   expect(frontier.event).toBeGreaterThanOrEqual(playhead.event);
@@ -90,9 +90,9 @@ function compare(session: Session): void {
 function compareRecords(session: Session): void {
   session.seekUs(session.frontier.us);
   const { event } = session.frontier;
-  const whole = fromZero(session, event);
-  expect(session.facts).toEqual(whole.facts);
-  expect(pages(session.trace)).toEqual(pages(whole.trace));
+  const reference = runFromStart(session, event);
+  expect(session.facts).toEqual(reference.facts);
+  expect(serializeTrace(session.trace)).toEqual(serializeTrace(reference.trace));
   const fresh = createSession(
     session.toScenario(),
     session.algorithm,
@@ -108,27 +108,27 @@ function compareRecords(session: Session): void {
   expect(session.findings()).toEqual(fresh.findings());
 }
 
-const propertiesOrNone = (id: string): ReturnType<typeof propertiesOf> =>
-  id === 'toy' ? [] : propertiesOf(id);
+const propertiesOrNone = (id: string): ReturnType<typeof getLoadedProperties> =>
+  id === 'toy' ? [] : getLoadedProperties(id);
 
-interface Walked {
+interface AlgorithmCase {
   readonly id: string;
   readonly algorithm: Algorithm;
   readonly numRuns: number;
 }
 
-const ALGORITHMS: readonly Walked[] = [
-  { id: 'toy', algorithm: toy, numRuns: 40 },
+const ALGORITHMS: readonly AlgorithmCase[] = [
+  { id: 'toy', algorithm: toyAlgorithm, numRuns: 40 },
   { id: 'raft', algorithm: raft, numRuns: 25 },
   { id: 'bully', algorithm: bully, numRuns: 25 },
 ];
 
 describe.each(ALGORITHMS)("random user actions on $id", ({ algorithm, numRuns }) => {
   it("leave the session identical to a fresh run", async () => {
-    if (algorithm !== toy) await loadProperties(algorithm.id);
+    if (algorithm !== toyAlgorithm) await loadProperties(algorithm.id);
     fc.assert(
       fc.property(fc.array(move, { minLength: 3, maxLength: 12 }), (moves) => {
-        const scenario: Scenario = { ...TROUBLE, algorithm: algorithm.id };
+        const scenario: Scenario = { ...FAULTY_SCENARIO, algorithm: algorithm.id };
         const session = createSession(scenario, algorithm, undefined, propertiesOrNone);
         for (const { go } of moves) {
           go(session);

@@ -9,7 +9,7 @@ import { describe, expect, it } from 'vitest';
 const css = readFileSync(join(import.meta.dirname, 'theme.css'), 'utf8');
 
 /** Returns the theme's tokens whose values are hex colors. */
-function tokensOf(theme: string): Map<string, string> {
+function readColorTokens(theme: string): Map<string, string> {
   const start = css.indexOf(`:root[data-theme='${theme}']`);
   const block = css.slice(css.indexOf('{', start) + 1, css.indexOf('}', start));
   return new Map(
@@ -18,32 +18,32 @@ function tokensOf(theme: string): Map<string, string> {
 }
 
 /** Relative luminance as WCAG 2.2 defines it, 0..1. */
-function luminance(hex: string): number {
-  const part = (at: number): number => {
+function getLuminance(hex: string): number {
+  const channel = (at: number): number => {
     const value = parseInt(hex.slice(at, at + 2), 16) / 255;
     return value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
   };
-  return 0.2126 * part(1) + 0.7152 * part(3) + 0.0722 * part(5);
+  return 0.2126 * channel(1) + 0.7152 * channel(3) + 0.0722 * channel(5);
 }
 
-function ratio(one: string, other: string): number {
-  const [light, dark] = [luminance(one), luminance(other)].sort((a, b) => b - a) as [
+function getContrastRatio(one: string, other: string): number {
+  const [light, dark] = [getLuminance(one), getLuminance(other)].sort((a, b) => b - a) as [
     number,
     number,
   ];
   return (light + 0.05) / (dark + 0.05);
 }
 
-const GROUNDS = ['ground', 'surface'];
+const BACKGROUNDS = ['ground', 'surface'];
 const TINTS = [1, 2, 3, 4, 5, 6].map((n) => `tint-${n}`);
 
 /** Foreground, background and minimum contrast ratio. */
 const PAIRS: readonly (readonly [string, string, number])[] = [
-  ...GROUNDS.flatMap((ground) => [
+  ...BACKGROUNDS.flatMap((background) => [
     ...['ink', 'muted', 'blue-text', 'green-text', 'alarm-text'].map(
-      (text) => [text, ground, 4.5] as const,
+      (text) => [text, background, 4.5] as const,
     ),
-    ...['edge', 'focus', 'blue', 'green', 'alarm'].map((mark) => [mark, ground, 3] as const),
+    ...['edge', 'focus', 'blue', 'green', 'alarm'].map((mark) => [mark, background, 3] as const),
   ]),
   ['ink', 'raised', 4.5],
   ['muted', 'raised', 4.5],
@@ -66,28 +66,28 @@ const PAIRS: readonly (readonly [string, string, number])[] = [
 ];
 
 describe.each(['paper', 'night'])('the %s theme', (theme) => {
-  const tokens = tokensOf(theme);
-  const colour = (name: string): string => {
+  const tokens = readColorTokens(theme);
+  const getColor = (name: string): string => {
     const hex = tokens.get(name);
     if (hex === undefined) throw new Error(`no token --${name}`);
     return hex;
   };
 
-  it.each(PAIRS)('--%s on --%s is at least %s:1', (front, back, least) => {
-    expect(ratio(colour(front), colour(back))).toBeGreaterThanOrEqual(least);
+  it.each(PAIRS)('--%s on --%s is at least %s:1', (front, back, minRatio) => {
+    expect(getContrastRatio(getColor(front), getColor(back))).toBeGreaterThanOrEqual(minRatio);
   });
 
   it('has the same tokens as the other theme', () => {
-    const other = tokensOf(theme === 'paper' ? 'night' : 'paper');
+    const other = readColorTokens(theme === 'paper' ? 'night' : 'paper');
     expect([...tokens.keys()].sort()).toEqual([...other.keys()].sort());
   });
 });
 
 it("keeps a 1.5:1 contrast between amber and blue in the dark theme", () => {
-  const night = tokensOf('night');
-  expect(ratio(night.get('lead')!, night.get('blue')!)).toBeGreaterThanOrEqual(1.5);
+  const night = readColorTokens('night');
+  expect(getContrastRatio(night.get('lead')!, night.get('blue')!)).toBeGreaterThanOrEqual(1.5);
 });
 
 it("computes a failing ratio for a color that is too pale", () => {
-  expect(ratio('#c0c0c0', '#faf7f2')).toBeLessThan(3);
+  expect(getContrastRatio('#c0c0c0', '#faf7f2')).toBeLessThan(3);
 });

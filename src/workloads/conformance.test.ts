@@ -3,16 +3,16 @@
  * everything displayed has text, and no names collide.
  */
 import { describe, expect, it } from 'vitest';
-import { registry } from '../algorithms/registry';
-import { variantsOf } from '../engine/variants';
+import { algorithmRegistry } from '../algorithms/registry';
+import { listVariants } from '../engine/variants';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Phrase } from '../engine/protocol';
 import type { RunSpec } from '../engine/spec';
 import { freezeDeep } from '../engine/testing/freeze';
 import { Trace } from '../engine/trace';
-import { assemble } from '../scenario/assemble';
-import { wireNames } from '../scenario/fitting';
-import { loadDocument } from '../scenario/load';
+import { buildRunSpec } from '../scenario/assemble';
+import { getMessageWireNames } from '../scenario/fitting';
+import { loadScenarioDocument } from '../scenario/load';
 import { withWorkload } from './withWorkload';
 import { loadWorkload, workloadKinds } from './registry';
 
@@ -24,8 +24,8 @@ const COMMANDS = [
   { atMs: 4500, do: 'heal' },
 ];
 
-async function specOf(algorithm: string, kind: string, rest: object = {}): Promise<RunSpec> {
-  const loaded = await loadDocument(
+async function createRunSpec(algorithm: string, kind: string, rest: object = {}): Promise<RunSpec> {
+  const loaded = await loadScenarioDocument(
     {
       v: 2,
       algorithm,
@@ -41,14 +41,14 @@ async function specOf(algorithm: string, kind: string, rest: object = {}): Promi
     'link',
   );
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
-  return assemble(loaded.value.scenario, loaded.value.algorithm);
+  return buildRunSpec(loaded.value.scenario, loaded.value.algorithm);
 }
 
 function play(spec: RunSpec, see: (kernel: Kernel, phrases: readonly Phrase[]) => void): Kernel {
   const kernel = new Kernel(spec);
   const facts: Fact[] = [];
   const trace = new Trace(spec.actors.map(({ id }) => id));
-  const { face } = spec.algorithm;
+  const { presentation } = spec.algorithm;
   kernel.observe({
     trace,
     facts,
@@ -56,12 +56,12 @@ function play(spec: RunSpec, see: (kernel: Kernel, phrases: readonly Phrase[]) =
     onStep: (step) => {
       freezeDeep(step.after);
       step.within?.after?.forEach((state) => freezeDeep(state));
-      const said = step.effects.flatMap((effect) =>
-        effect.do === 'rule' ? [face.sentences[effect.id]?.(step) ?? null] : [],
+      const captions = step.effects.flatMap((effect) =>
+        effect.do === 'rule' ? [presentation.sentences[effect.id]?.(step) ?? null] : [],
       );
       see(
         kernel,
-        said.filter((phrase) => phrase !== null),
+        captions.filter((phrase) => phrase !== null),
       );
     },
   });
@@ -69,23 +69,23 @@ function play(spec: RunSpec, see: (kernel: Kernel, phrases: readonly Phrase[]) =
   return kernel;
 }
 
-const namesIn = (text: string): readonly string[] =>
+const listPlaceholders = (text: string): readonly string[] =>
   [...text.matchAll(/\{\{(\w+)\}\}/g)].map(([, name]) => name ?? '');
 
 describe.each(workloadKinds)('%s', (kind) => {
-  it.each(registry.map(({ id }) => id))("gives the same run on %s with or without an observer", async (id) => {
-    const spec = await specOf(id, kind);
+  it.each(algorithmRegistry.map(({ id }) => id))("gives the same run on %s with or without an observer", async (id) => {
+    const spec = await createRunSpec(id, kind);
     const bare = new Kernel(spec);
     while (bare.step());
-    const { texts, ornaments } = spec.algorithm.face;
+    const { texts, decorations } = spec.algorithm.presentation;
     const watched = play(spec, ({ view }, phrases) => {
       for (const { key, values = {} } of phrases) {
         if (!key.startsWith(`${kind}.`)) continue;
         expect(texts.en[key], key).toBeTruthy();
-        for (const name of namesIn(texts.en[key] ?? '')) expect(values, key).toHaveProperty(name);
+        for (const name of listPlaceholders(texts.en[key] ?? '')) expect(values, key).toHaveProperty(name);
       }
       for (const node of view.ids.filter((one) => view.node(one).up)) {
-        for (const mark of ornaments(view.node(node).state, view, node)) {
+        for (const mark of decorations(view.node(node).state, view, node)) {
           if ('label' in mark && mark.label?.startsWith(`${kind}.`) === true) {
             expect(texts.en[mark.label], mark.label).toBeTruthy();
           }
@@ -96,9 +96,9 @@ describe.each(workloadKinds)('%s', (kind) => {
     expect(watched.ended?.reason).toBe('until');
   });
 
-  it.each(registry.map(({ id }) => id))("has no name collisions with %s", async (id) => {
+  it.each(algorithmRegistry.map(({ id }) => id))("has no name collisions with %s", async (id) => {
     const workload = await loadWorkload(kind);
-    const entry = registry.find((line) => line.id === id);
+    const entry = algorithmRegistry.find((candidate) => candidate.id === id);
     const algorithm = (await entry?.load())?.algorithm as Algorithm;
     const own = Object.keys({
       ...workload.app.messages,
@@ -107,14 +107,14 @@ describe.each(workloadKinds)('%s', (kind) => {
         ...Object.values(workload.kinds).map(({ parts }) => parts['app']?.messages),
       ),
     });
-    for (const variant of variantsOf(algorithm)) {
-      expect(wireNames(variant).filter((name) => own.includes(name))).toEqual([]);
-      expect(own.filter((name) => Object.hasOwn(variant.face.messages, name))).toEqual([]);
-      const { face } = workload;
+    for (const variant of listVariants(algorithm)) {
+      expect(getMessageWireNames(variant).filter((name) => own.includes(name))).toEqual([]);
+      expect(own.filter((name) => Object.hasOwn(variant.presentation.messages, name))).toEqual([]);
+      const { presentation } = workload;
       for (const [mine, others] of [
-        [face.roles, variant.face.roles],
-        [face.waits, variant.face.waits],
-        [face.texts.en, variant.face.texts.en],
+        [presentation.roles, variant.presentation.roles],
+        [presentation.waits, variant.presentation.waits],
+        [presentation.texts.en, variant.presentation.texts.en],
       ]) {
         const taken = Object.keys(mine ?? {}).filter((key) => Object.hasOwn(others ?? {}, key));
         expect(taken).toEqual([]);
@@ -132,25 +132,25 @@ describe.each(workloadKinds)('%s', (kind) => {
   });
 
   it("has text for its node kinds, roles, timers and parameters", async () => {
-    const { face, kinds, params, app } = await loadWorkload(kind);
-    const { en } = face.texts;
+    const { presentation, kinds, params, app } = await loadWorkload(kind);
+    const { en } = presentation.texts;
     const timers = [app, ...Object.values(kinds).map(({ parts }) => parts['app'])].flatMap(
       (part) => part?.timers ?? [],
     );
-    for (const timer of timers) expect(en[face.waits[timer]?.word ?? ''], timer).toBeTruthy();
+    for (const timer of timers) expect(en[presentation.waits[timer]?.word ?? ''], timer).toBeTruthy();
     for (const { help, name } of params) expect(en[help], name).toBeTruthy();
-    for (const { word } of Object.values(face.roles)) expect(en[word], word).toBeTruthy();
+    for (const { word } of Object.values(presentation.roles)) expect(en[word], word).toBeTruthy();
     for (const [name, { parts }] of Object.entries(kinds)) {
-      const look = face.kinds[name];
-      expect(en[look?.word ?? ''], name).toBeTruthy();
+      const style = presentation.kinds[name];
+      expect(en[style?.word ?? ''], name).toBeTruthy();
       expect(parts['app']?.plain).toBe(true);
     }
     expect(app.plain).toBe(true);
   });
 
   it("rejects an unknown workload name or parameter", async () => {
-    await expect(specOf('raft', `${kind}s`)).rejects.toThrow('Unknown workload');
-    await expect(specOf('raft', kind, { workload: { kind, nothing: 1 } })).rejects.toThrow(
+    await expect(createRunSpec('raft', `${kind}s`)).rejects.toThrow('Unknown workload');
+    await expect(createRunSpec('raft', kind, { workload: { kind, nothing: 1 } })).rejects.toThrow(
       'has no parameter',
     );
   });

@@ -4,18 +4,18 @@
  */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
-import type { Algorithm, Fact, Leads, Part } from '../engine/protocol';
-import { specOf } from '../engine/testing/driver';
+import type { Algorithm, Fact, LeaderBeliefChange, ProtocolLayer } from '../engine/protocol';
+import { createTestSpec } from '../engine/testing/driver';
 import { loadAlgorithm } from '../algorithms/registry';
 
-interface Heard {
+interface ProbeState {
   stable: object;
-  heard: readonly Leads[];
+  heard: readonly LeaderBeliefChange[];
   started: number;
   pings: readonly string[];
 }
 
-const app: Part<Heard, { readonly Knock: object; readonly Answer: object }, 'knock'> = {
+const app: ProtocolLayer<ProbeState, { readonly Knock: object; readonly Answer: object }, 'knock'> = {
   plain: true,
   messages: { Knock: {}, Answer: {} },
   timers: ['knock'],
@@ -48,7 +48,7 @@ const app: Part<Heard, { readonly Knock: object; readonly Answer: object }, 'kno
   },
 };
 
-async function hosted(): Promise<Algorithm> {
+async function createHostAlgorithm(): Promise<Algorithm> {
   const raft = await loadAlgorithm('raft');
   const kind = raft?.kinds[raft.candidates];
   if (raft === null || kind === undefined) throw new Error('There is no raft');
@@ -62,8 +62,8 @@ async function hosted(): Promise<Algorithm> {
   };
 }
 
-async function played(): Promise<{ kernel: Kernel; facts: readonly Fact[]; types: string[] }> {
-  const spec = specOf(await hosted(), { nodes: 3, leader: 'n1', timers: true });
+async function runProbe(): Promise<{ kernel: Kernel; facts: readonly Fact[]; types: string[] }> {
+  const spec = createTestSpec(await createHostAlgorithm(), { nodes: 3, leader: 'n1', timers: true });
   const crash = { atMs: 900, do: 'crash', node: 'n2' } as const;
   const kernel = new Kernel({
     ...spec,
@@ -82,26 +82,26 @@ async function played(): Promise<{ kernel: Kernel; facts: readonly Fact[]; types
   return { kernel, facts, types };
 }
 
-const heardBy = (kernel: Kernel, node: string): Heard =>
-  kernel.view.part(node, 'app') as unknown as Heard;
+const getProbeState = (kernel: Kernel, node: string): ProbeState =>
+  kernel.view.part(node, 'app') as unknown as ProbeState;
 
 describe("a workload layer", () => {
   it("is notified of each leader change, with the fencing token", async () => {
-    const { kernel } = await played();
-    expect(heardBy(kernel, 'n1').heard[0]).toEqual({ leader: 'n1', mine: true, token: 1 });
-    expect(heardBy(kernel, 'n3').heard[0]).toEqual({ leader: 'n1', mine: false, token: 1 });
+    const { kernel } = await runProbe();
+    expect(getProbeState(kernel, 'n1').heard[0]).toEqual({ leader: 'n1', mine: true, token: 1 });
+    expect(getProbeState(kernel, 'n3').heard[0]).toEqual({ leader: 'n1', mine: false, token: 1 });
   });
 
   it("starts with its node, and again on each restart", async () => {
-    const { kernel } = await played();
-    expect(heardBy(kernel, 'n1').started).toBe(1);
-    expect(heardBy(kernel, 'n2').started).toBe(10);
-    expect(heardBy(kernel, 'g1').started).toBe(1);
+    const { kernel } = await runProbe();
+    expect(getProbeState(kernel, 'n1').started).toBe(1);
+    expect(getProbeState(kernel, 'n2').started).toBe(10);
+    expect(getProbeState(kernel, 'g1').started).toBe(1);
   });
 
   it("exchanges unprefixed messages with layers of the same name on any node", async () => {
-    const { kernel, types } = await played();
-    expect(heardBy(kernel, 'n1').pings).toEqual(['g1']);
+    const { kernel, types } = await runProbe();
+    expect(getProbeState(kernel, 'n1').pings).toEqual(['g1']);
     expect(types.filter((type) => type === 'Knock' || type === 'Answer')).toEqual([
       'Knock',
       'Answer',
@@ -109,7 +109,7 @@ describe("a workload layer", () => {
   });
 
   it("restarts a crashed node once, after the delay, and leaves running nodes alone", async () => {
-    const { kernel, facts } = await played();
+    const { kernel, facts } = await runProbe();
     const up = facts.filter(({ fact }) => fact === 'up');
     expect(up.map((fact) => [fact.us, 'node' in fact ? fact.node : ''])).toEqual([
       [1_200_000, 'n2'],

@@ -3,11 +3,11 @@
  * disks, and every fencing and read mode.
  */
 import { describe, expect, it } from 'vitest';
-import type { Guards, Step } from '../engine/protocol';
-import { loadWithWorkload } from '../scenario/withWorkload';
-import { applies } from '../sdk/conditions';
+import type { RuleConditionTable, Step } from '../engine/protocol';
+import { loadAlgorithmWithWorkload } from '../scenario/withWorkload';
+import { doesRuleApply } from '../sdk/conditions';
 import { loadWorkload, workloadKinds } from './registry';
-import { playDocument } from './testing/trace';
+import { runDocument } from './testing/trace';
 
 const COMMANDS = [
   { atMs: 1000, do: 'crash', node: 'leader' },
@@ -18,9 +18,9 @@ const COMMANDS = [
   { atMs: 4700, do: 'pause', node: 'leader', forMs: 900 },
 ];
 
-type Some = { readonly [name: string]: string | boolean | number };
+type WorkloadParams = { readonly [name: string]: string | boolean | number };
 
-const GIVEN: { readonly [kind: string]: readonly Some[] } = {
+const PARAMS_BY_WORKLOAD: { readonly [kind: string]: readonly WorkloadParams[] } = {
   payments: [{ fence: 'bank' }, { fence: 'database', idempotency: true }, { elect: false }],
   orchestrator: [{ workers: 2 }, { elect: false }, { wrong: 1 }],
   register: [
@@ -33,15 +33,15 @@ const GIVEN: { readonly [kind: string]: readonly Some[] } = {
 };
 
 /** Throws unless each rule's conditions agree with the step. Adds the applied rules to `held`. */
-function agree(guards: Guards, step: Step, held: Set<string>): void {
+function assertGuardsMatchStep(guards: RuleConditionTable, step: Step, held: Set<string>): void {
   const applied = new Set<string>();
   for (const effect of step.effects) if (effect.do === 'rule') applied.add(effect.id);
-  for (const [id, ask] of Object.entries(guards)) {
-    const found = ask(step);
-    if (applies(found) !== applied.has(id)) {
+  for (const [id, evaluate] of Object.entries(guards)) {
+    const found = evaluate(step);
+    if (doesRuleApply(found) !== applied.has(id)) {
       const { number, kind } = step.event;
-      const said = JSON.stringify(found);
-      throw new Error(`${id} in ${kind} ${number} ${step.message?.type} at ${step.node}: ${said}`);
+      const details = JSON.stringify(found);
+      throw new Error(`${id} in ${kind} ${number} ${step.message?.type} at ${step.node}: ${details}`);
     }
     for (const { text, value } of found ?? []) {
       expect(`${text} ${value}`).not.toMatch(/undefined|NaN|object|^ /);
@@ -55,31 +55,31 @@ describe("workload rule conditions", () => {
     const { rules } = await loadWorkload(kind);
     const held = new Set<string>();
     for (const algorithm of ['raft', 'bully']) {
-      const guards = (await loadWithWorkload(algorithm, kind))?.guards ?? {};
-      for (const [place, given] of (GIVEN[kind] ?? []).entries()) {
+      const guards = (await loadAlgorithmWithWorkload(algorithm, kind))?.guards ?? {};
+      for (const [index, given] of (PARAMS_BY_WORKLOAD[kind] ?? []).entries()) {
         const document = {
           v: 2,
           algorithm,
           nodes: 3,
-          seed: `${place}`,
+          seed: `${index}`,
           commands: COMMANDS,
           untilMs: 6500,
           network: { loss: 0.02, duplicate: 0.05 },
-          disk: { writeMs: [0, place] },
+          disk: { writeMs: [0, index] },
           workload: { kind, ...given },
         };
-        await playDocument(document, (step) => agree(guards, step, held));
-        if (place > 0) continue;
+        await runDocument(document, (step) => assertGuardsMatchStep(guards, step, held));
+        if (index > 0) continue;
         const alone = { ...document, nodes: 1, disk: { writeMs: 3 }, commands: [] };
-        await playDocument(alone, (step) => agree(guards, step, held));
+        await runDocument(alone, (step) => assertGuardsMatchStep(guards, step, held));
       }
     }
     expect(rules.map(({ id }) => id).filter((id) => !held.has(id))).toEqual([]);
   });
 
   it.each(workloadKinds)("%s: exist for every rule, and every rule has a source", async (kind) => {
-    const { rules, face } = await loadWorkload(kind);
-    const guards = (await loadWithWorkload('kubernetes', kind))?.guards ?? {};
+    const { rules, presentation } = await loadWorkload(kind);
+    const guards = (await loadAlgorithmWithWorkload('kubernetes', kind))?.guards ?? {};
     for (const { id, source, lines, group } of rules) {
       expect(Object.keys(guards), id).toContain(id);
       expect(
@@ -89,6 +89,6 @@ describe("workload rule conditions", () => {
     }
     const ids = rules.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
-    expect(Object.keys(face.sentences).filter((id) => !ids.includes(id))).toEqual([]);
+    expect(Object.keys(presentation.sentences).filter((id) => !ids.includes(id))).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@
 import type { Workload } from './types';
 
 /** The exports of a workload's index file. */
-export interface LoadedWorkload {
+export interface WorkloadModule {
   readonly workload: Workload;
 }
 
@@ -10,21 +10,21 @@ export interface LoadedWorkload {
 export interface WorkloadEntry {
   readonly kind: string;
   readonly name: string;
-  readonly load: () => Promise<LoadedWorkload>;
+  readonly load: () => Promise<WorkloadModule>;
 }
 
 /** In display order. */
-export const workloads: readonly WorkloadEntry[] = [
+export const workloadRegistry: readonly WorkloadEntry[] = [
   { kind: 'payments', name: 'Payments', load: () => import('./payments/index') },
   { kind: 'orchestrator', name: 'Orchestrator', load: () => import('./orchestrator/index') },
   { kind: 'register', name: 'Register', load: () => import('./register/index') },
 ];
 
-export const workloadKinds: readonly string[] = workloads.map(({ kind }) => kind);
+export const workloadKinds: readonly string[] = workloadRegistry.map(({ kind }) => kind);
 
 /** Throws if the kind is unknown. */
 export async function loadWorkload(kind: string): Promise<Workload> {
-  const entry = workloads.find((line) => line.kind === kind);
+  const entry = workloadRegistry.find((candidate) => candidate.kind === kind);
   if (entry === undefined) throw new Error(`There is no workload ${kind}`);
   return (await entry.load()).workload;
 }

@@ -3,29 +3,29 @@
  * presentation. A workload can run on any algorithm and never checks which one it is.
  */
 import type {
-  OtherNode,
-  Face,
-  Guards,
+  NonCandidateNode,
+  Presentation,
+  RuleConditionTable,
   Json,
-  Mandate,
+  LeadershipRule,
   NodeId,
   NodeKind,
   RunningWorkload,
-  Ornament,
-  Part,
-  PartState,
+  Decoration,
+  ProtocolLayer,
+  LayerState,
   Phrase,
   Preset,
-  RuleText,
+  PseudocodeRule,
   WorldView,
 } from '../engine/protocol';
 
 /** Parameters as written in a scenario, with defaults filled in. Times are in milliseconds. */
-export type Given = { readonly [name: string]: Json };
+export type ScenarioParams = { readonly [name: string]: Json };
 
 /** The information that a workload may use about the underlying algorithm. */
-export interface Below {
-  readonly mandate: Mandate;
+export interface HostAlgorithmInfo {
+  readonly leadershipRule: LeadershipRule;
   /** The node kind of the algorithm's candidates. */
   readonly candidates: string;
 }
@@ -34,28 +34,28 @@ export interface Below {
  * The workload's additions to the algorithm's presentation. Texts are in English, and their keys
  * must not collide with the algorithm's.
  */
-export interface WorkloadFace {
-  readonly roles: Face['roles'];
+export interface WorkloadPresentation {
+  readonly roles: Presentation['roles'];
   /** The style and variables of each of the workload's node kinds, by kind name. */
-  readonly kinds: NonNullable<Face['kinds']>;
-  readonly messages: Face['messages'];
-  readonly routine: Face['routine'];
-  readonly waits: Face['waits'];
+  readonly kinds: NonNullable<Presentation['kinds']>;
+  readonly messages: Presentation['messages'];
+  readonly routine: Presentation['routine'];
+  readonly waits: Presentation['waits'];
   /** Captions by engine rule ID: `app:PY1` on candidates, `PB1` on the workload's own nodes. */
-  readonly sentences: Face['sentences'];
+  readonly sentences: Presentation['sentences'];
   /** Returns the decorations shown on a candidate in addition to the algorithm's. */
-  readonly onCandidate: (app: PartState, world: WorldView, node: NodeId) => readonly Ornament[];
+  readonly onCandidate: (app: LayerState, world: WorldView, node: NodeId) => readonly Decoration[];
   /**
    * Describes an unusual situation under the current leader. Takes precedence over the algorithm's
    * caption.
    */
-  readonly underLeader?: (app: PartState, world: WorldView, leader: NodeId) => Phrase | null;
+  readonly underLeader?: (app: LayerState, world: WorldView, leader: NodeId) => Phrase | null;
   /**
    * Returns the text key for what a paused candidate will do when it resumes, or null if nothing.
    */
-  readonly onWaking?: (app: PartState, world: WorldView) => string | null;
+  readonly onWaking?: (app: LayerState, world: WorldView) => string | null;
   /** Returns the decorations of the workload's own nodes. */
-  readonly ornaments: Face['ornaments'];
+  readonly decorations: Presentation['decorations'];
   readonly texts: { readonly en: { readonly [key: string]: string } };
 }
 
@@ -64,25 +64,25 @@ export interface Workload extends RunningWorkload {
   /** The purpose of the workload, in one sentence. */
   readonly idea: string;
   /** The protocol layer added to every candidate. It is `plain`, and is the node's last layer. */
-  readonly app: Part;
+  readonly app: ProtocolLayer;
   /** The workload's own node kinds. Their protocol layer is also named `app`. */
   readonly kinds: { readonly [kind: string]: NodeKind };
   /**
    * Creates the workload's own nodes, which are listed after all others. The parameters may not
    * have been validated yet.
    */
-  readonly otherNodes: (given: Given) => readonly OtherNode[];
+  readonly otherNodes: (given: ScenarioParams) => readonly NonCandidateNode[];
   /** Computes the values that handlers read from `params.workload`. Times are in microseconds. */
-  readonly resolveParams: (given: Given, below: Below) => object;
+  readonly resolveParams: (given: ScenarioParams, host: HostAlgorithmInfo) => object;
   /** Pseudocode by engine rule ID, like `sentences`. Listed after the algorithm's rules. */
-  readonly rules: readonly RuleText[];
+  readonly rules: readonly PseudocodeRule[];
   /** The conditions of its rules, for the Why panel. */
-  readonly guards: Guards;
-  readonly face: WorkloadFace;
+  readonly guards: RuleConditionTable;
+  readonly presentation: WorkloadPresentation;
   readonly presets: readonly Preset[];
 }
 
 /** The shape of `params` in a workload's handlers. */
-export interface Over<P> {
+export interface WithWorkloadParams<P> {
   readonly workload: P;
 }

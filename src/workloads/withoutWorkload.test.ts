@@ -2,12 +2,12 @@
  * An algorithm's checkers must not mistake a workload's steps on the same node for the algorithm's.
  */
 import { describe, expect, it } from 'vitest';
-import { outcomeOfDocument } from './testing/outcome';
+import { summarizeDocument } from './testing/outcome';
 
 /**
  * The leaseholder is writing to disk for the register when it pauses for longer than it may lead.
  */
-function stopped(seed: string): object {
+function createPausedHolderScenario(seed: string): object {
   return {
     v: 2,
     algorithm: 'kubernetes',
@@ -24,7 +24,7 @@ function stopped(seed: string): object {
 describe("an algorithm’s checkers under a workload", () => {
   it("ignore the completion of a disk write that the workload started", async () => {
     for (const seed of ['1', '2']) {
-      const { properties } = await outcomeOfDocument(stopped(seed));
+      const { properties } = await summarizeDocument(createPausedHolderScenario(seed));
       expect(properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
     }
   });

@@ -3,11 +3,11 @@
  * types, so they can be checked against the same expected state.
  */
 
-import type { LeadClaim } from './leadClaims';
-import { leadInWords } from './leadClaims';
+import type { LeadershipClaim } from './leadClaims';
+import { formatLeadershipClaim } from './leadClaims';
 
 /** The areas of the page that show the run's state. */
-export type Surface =
+export type UiArea =
   | 'stage'
   | 'names of the nodes'
   | 'strip'
@@ -23,11 +23,11 @@ export type Surface =
   | 'counts';
 
 /** How a timeline lane is drawn at a given time. */
-export type Look = 'leads' | 'claims' | 'stands' | 'down' | 'plain';
+export type LaneStyle = 'leads' | 'claims' | 'stands' | 'down' | 'plain';
 
 /** One statement that can be read from a UI area. */
-export type Claim = { readonly by: Surface } & (
-  | LeadClaim
+export type UiClaim = { readonly by: UiArea } & (
+  | LeadershipClaim
   | { readonly on: 'nodes'; readonly ids: readonly string[] }
   | { readonly on: 'up'; readonly node: string; readonly is: boolean }
   | { readonly on: 'paused'; readonly node: string; readonly is: boolean }
@@ -57,7 +57,7 @@ export type Claim = { readonly by: Surface } & (
       readonly maybe: readonly string[];
     }
   /** The lane has one of these styles. There are several if the playhead is close to an edge. */
-  | { readonly on: 'look'; readonly node: string; readonly among: readonly Look[] }
+  | { readonly on: 'look'; readonly node: string; readonly among: readonly LaneStyle[] }
   /** The number of events handled so far. */
   | { readonly on: 'events'; readonly count: number }
   | { readonly on: 'instant'; readonly ms: number; readonly within: number }
@@ -97,13 +97,13 @@ export type Claim = { readonly by: Surface } & (
   | { readonly on: 'unreadable'; readonly text: string }
 );
 
-const listed = (ids: readonly (string | number)[]): string =>
+const formatList = (ids: readonly (string | number)[]): string =>
   ids.length === 0 ? 'none' : ids.join(', ');
 
-export function inWords(claim: Claim): string {
+export function formatClaim(claim: UiClaim): string {
   switch (claim.on) {
     case 'nodes':
-      return `the nodes are ${listed(claim.ids)}`;
+      return `the nodes are ${formatList(claim.ids)}`;
     case 'up':
       return `${claim.node} is ${claim.is ? 'up' : 'down'}`;
     case 'paused':
@@ -123,9 +123,9 @@ export function inWords(claim: Claim): string {
     case 'tiers':
       return `the tiers are ${claim.is || 'none'}`;
     case 'leaders':
-      return `${listed(claim.sure)} lead${edge(claim.maybe)}`;
+      return `${formatList(claim.sure)} lead${formatUncertain(claim.maybe)}`;
     case 'pretenders':
-      return `${listed(claim.sure)} claim to lead without reigning${edge(claim.maybe)}`;
+      return `${formatList(claim.sure)} claim to lead without reigning${formatUncertain(claim.maybe)}`;
     case 'look':
       return `the lane of ${claim.node} is drawn as ${claim.among.join(' or ')}`;
     case 'instant':
@@ -133,9 +133,9 @@ export function inWords(claim: Claim): string {
     case 'events':
       return `${claim.count} events have happened`;
     case 'messages':
-      return `under way: ${listed(claim.words)}`;
+      return `under way: ${formatList(claim.words)}`;
     case 'flight':
-      return `“${claim.word}” is drawn near ${listed(claim.ways)}`;
+      return `“${claim.word}” is drawn near ${formatList(claim.ways)}`;
     case 'sending':
       return `${claim.count} “${claim.word}” fly from ${claim.from} to ${claim.to}`;
     case 'count':
@@ -153,18 +153,18 @@ export function inWords(claim: Claim): string {
     case 'inbox':
       return `${claim.count} messages wait at ${claim.node}`;
     case 'actor':
-      return `what has just happened concerns ${listed(claim.among)}`;
+      return `what has just happened concerns ${formatList(claim.among)}`;
     case 'tries':
-      return `it speaks of ${claim.word} ${listed(claim.are)}`;
+      return `it speaks of ${claim.word} ${formatList(claim.are)}`;
     case 'live':
       return `${claim.count} nodes are up`;
     case 'unreadable':
       return `“${claim.text}”, which this test cannot read`;
     default:
-      return leadInWords(claim);
+      return formatLeadershipClaim(claim);
   }
 }
 
-function edge(maybe: readonly string[]): string {
+function formatUncertain(maybe: readonly string[]): string {
   return maybe.length === 0 ? '' : ` (at an edge: ${maybe.join(', ')})`;
 }

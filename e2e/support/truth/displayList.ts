@@ -5,7 +5,7 @@
 import type { Page } from 'playwright/test';
 
 /** One drawing call, in CSS px. */
-export type Drawn =
+export type CanvasCall =
   | {
       readonly call: 'stroke';
       readonly style: string;
@@ -30,26 +30,26 @@ export type Drawn =
     };
 
 /** Call before opening the page. */
-export async function rememberDrawing(page: Page): Promise<void> {
+export async function recordCanvasCalls(page: Page): Promise<void> {
   await page.addInitScript(() => {
-    const drawn = new WeakMap<HTMLCanvasElement, Drawn[]>();
+    const drawn = new WeakMap<HTMLCanvasElement, CanvasCall[]>();
     const paths = new WeakMap<CanvasRenderingContext2D, number[][]>();
     Object.assign(window, { drawnOn: (canvas: HTMLCanvasElement) => drawn.get(canvas) ?? [] });
     const proto = CanvasRenderingContext2D.prototype;
     const style = (value: string | CanvasGradient | CanvasPattern): string =>
       typeof value === 'string' ? value : 'pattern';
-    const add = (context: CanvasRenderingContext2D, what: Drawn): void => {
+    const add = (context: CanvasRenderingContext2D, what: CanvasCall): void => {
       drawn.get(context.canvas)?.push(what);
     };
     const before = <K extends 'setTransform' | 'beginPath' | 'moveTo' | 'lineTo'>(
       name: K,
-      note: (context: CanvasRenderingContext2D, args: readonly number[]) => void,
+      record: (context: CanvasRenderingContext2D, args: readonly number[]) => void,
     ): void => {
-      const real = proto[name] as (...args: unknown[]) => unknown;
+      const original = proto[name] as (...args: unknown[]) => unknown;
       Object.assign(proto, {
         [name](this: CanvasRenderingContext2D, ...args: number[]) {
-          note(this, args);
-          return real.apply(this, args);
+          record(this, args);
+          return original.apply(this, args);
         },
       });
     };
@@ -82,11 +82,11 @@ export async function rememberDrawing(page: Page): Promise<void> {
       add(this, { call: 'strokeRect', style: style(strokeStyle), alpha, box });
       strokeRect.call(this, x, y, width, height);
     };
-    proto.fillText = function (this: CanvasRenderingContext2D, text, x, y, most): void {
+    proto.fillText = function (this: CanvasRenderingContext2D, text, x, y, maxWidth): void {
       const { fillStyle, textAlign: align } = this;
       add(this, { call: 'fillText', style: style(fillStyle), text, x, y, align });
-      if (most === undefined) fillText.call(this, text, x, y);
-      else fillText.call(this, text, x, y, most);
+      if (maxWidth === undefined) fillText.call(this, text, x, y);
+      else fillText.call(this, text, x, y, maxWidth);
     };
   });
 }

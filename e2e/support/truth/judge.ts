@@ -1,92 +1,92 @@
 /** Compares claims with the expected state and describes each mismatch. */
-import type { Claim, Look } from './claims';
-import { inWords } from './claims';
-import type { LeadClaim, Scene } from './leadClaims';
-import { isOfLead, leadDenied } from './leadClaims';
-import type { TrueFlight, TrueNode, Truth } from './truth';
+import type { UiClaim, LaneStyle } from './claims';
+import { formatClaim } from './claims';
+import type { LeadershipClaim, LeadershipContext } from './leadClaims';
+import { isLeadershipClaim, checkLeadershipClaim } from './leadClaims';
+import type { ExpectedFlight, ExpectedNode, ExpectedState } from './truth';
 
 /** A claim that contradicts the expected state. */
-export interface Lie {
-  readonly claim: Claim;
+export interface Mismatch {
+  readonly claim: UiClaim;
   /** The failure message, with the UI area, the claim and the actual value. */
   readonly said: string;
 }
 
-export function liesIn(claims: readonly Claim[], truth: Truth): readonly Lie[] {
+export function findFalseClaims(claims: readonly UiClaim[], expected: ExpectedState): readonly Mismatch[] {
   return claims.flatMap((claim) => {
-    const instead = denied(claim, truth);
-    if (instead === null) return [];
-    return [{ claim, said: `${claim.by}: ${inWords(claim)}. In truth: ${instead}` }];
+    const actual = checkClaim(claim, expected);
+    if (actual === null) return [];
+    return [{ claim, said: `${claim.by}: ${formatClaim(claim)}. In truth: ${actual}` }];
   });
 }
 
 /** Returns the actual value, or null if the claim is true. */
-function denied(claim: Claim, truth: Truth): string | null {
-  if (isOfLead(claim)) return leadDenied(claim, sceneOf(truth));
+function checkClaim(claim: UiClaim, expected: ExpectedState): string | null {
+  if (isLeadershipClaim(claim)) return checkLeadershipClaim(claim, getLeadershipContext(expected));
   if ('node' in claim) {
-    const node = truth.nodes.get(claim.node);
+    const node = expected.nodes.get(claim.node);
     if (node === undefined) return 'there is no such node';
     // A state that began at this exact time has no width on the lane yet, so the previous state is
     // also accepted.
-    const before = claim.by === 'timeline' ? truth.before.get(claim.node) : undefined;
-    const instead = ofNode(claim, node, truth);
-    return before !== undefined && ofNode(claim, before, truth) === null ? null : instead;
+    const before = claim.by === 'timeline' ? expected.before.get(claim.node) : undefined;
+    const actual = checkNodeClaim(claim, node, expected);
+    return before !== undefined && checkNodeClaim(claim, before, expected) === null ? null : actual;
   }
   switch (claim.on) {
     case 'nodes': {
-      const ids = [...truth.nodes.keys()];
+      const ids = [...expected.nodes.keys()];
       return ids.join() === claim.ids.join() ? null : `they are ${ids.join(', ')}`;
     }
     case 'tiers':
-      return unless(claim.is === truth.tiers, truth.tiers || 'none');
+      return actualUnless(claim.is === expected.tiers, expected.tiers || 'none');
     case 'leaders':
-      return oneOf(
+      return checkNodeSet(
         claim,
-        those(truth, ({ seated }) => seated),
+        filterNodes(expected, ({ seated }) => seated),
       );
     case 'pretenders':
-      return oneOf(claim, those(truth, pretends));
+      return checkNodeSet(claim, filterNodes(expected, isUnestablishedLeader));
     case 'instant': {
-      const ms = truth.us / 1000;
+      const ms = expected.us / 1000;
       return Math.abs(claim.ms - ms) <= claim.within ? null : `it is ${ms} ms`;
     }
     case 'events':
-      return unless(claim.count === truth.events, truth.events);
+      return actualUnless(claim.count === expected.events, expected.events);
     case 'sending': {
       const { from, to, word } = claim;
-      const same = truth.flights.filter(
+      const same = expected.flights.filter(
         (one) => one.from === from && one.to === to && one.told === word,
       );
       // Routine messages may only be counted, even if another message with the same label is
       // listed.
       const least = same.filter(({ routine }) => !routine).length;
-      return unless(claim.count >= least && claim.count <= same.length, same.length);
+      return actualUnless(claim.count >= least && claim.count <= same.length, same.length);
     }
     case 'messages':
-      return messages(claim.words, claim.some, truth.flights);
+      return checkMessageLabels(claim.words, claim.some, expected.flights);
     case 'flight': {
-      const same = truth.flights.filter((one) => wears(one, claim.word));
+      const same = expected.flights.filter((one) => hasLabel(one, claim.word));
       const isNear = same.some(({ from, to }) => claim.ways.includes(`${from}>${to}`));
       return isNear ? null : `it flies ${same.map(({ from, to }) => `${from}>${to}`).join(', ')}`;
     }
     case 'count':
-      return unless(claim.of === truth.flights.length, truth.flights.length);
+      return actualUnless(claim.of === expected.flights.length, expected.flights.length);
     case 'actor':
-      return unless(truth.actor === null || claim.among.includes(truth.actor), truth.actor);
+      return actualUnless(expected.actor === null || claim.among.includes(expected.actor), expected.actor);
     case 'tries':
-      return claim.are.every((one) => truth.numbers.has(one)) ? null : 'nobody has spoken of it';
+      return claim.are.every((one) => expected.numbers.has(one)) ? null : 'nobody has spoken of it';
     case 'live': {
-      const live = those(truth, ({ up }) => up).length;
-      return unless(claim.count === live, live);
+      const live = filterNodes(expected, ({ up }) => up).length;
+      return actualUnless(claim.count === live, live);
     }
     case 'unreadable':
       return 'it must be readable';
   }
 }
 
-type OfNode = Exclude<Extract<Claim, { readonly node: string }>, LeadClaim>;
+type NodeClaim = Exclude<Extract<UiClaim, { readonly node: string }>, LeadershipClaim>;
 
-function sceneOf({ standing, heard, setup, flights }: Truth): Scene {
+function getLeadershipContext({ standing, heard, setup, flights }: ExpectedState): LeadershipContext {
   return {
     standing,
     heard,
@@ -100,55 +100,55 @@ function sceneOf({ standing, heard, setup, flights }: Truth): Scene {
   };
 }
 
-function ofNode(claim: OfNode, node: TrueNode, { flights, us }: Truth): string | null {
+function checkNodeClaim(claim: NodeClaim, node: ExpectedNode, { flights, us }: ExpectedState): string | null {
   switch (claim.on) {
     case 'up':
-      return unless(claim.is === node.up, node.up ? 'it is up' : 'it is down');
+      return actualUnless(claim.is === node.up, node.up ? 'it is up' : 'it is down');
     case 'paused':
-      return unless(claim.is === node.paused, node.paused ? 'it is' : 'it is not');
+      return actualUnless(claim.is === node.paused, node.paused ? 'it is' : 'it is not');
     case 'role':
-      return unless(claim.is === node.roleWord, node.roleWord);
+      return actualUnless(claim.is === node.roleWord, node.roleWord);
     case 'glyph':
-      return unless(claim.is === node.glyph, node.glyph);
+      return actualUnless(claim.is === node.glyph, node.glyph);
     case 'badge':
-      return unless(claim.is === node.badge, node.badge);
+      return actualUnless(claim.is === node.badge, node.badge);
     case 'seated':
-      return unless(claim.is === node.seated, node.seated ? 'it does' : 'it does not');
+      return actualUnless(claim.is === node.seated, node.seated ? 'it does' : 'it does not');
     case 'believes':
-      return unless(claim.is === node.believes, node.believes ?? 'nobody');
+      return actualUnless(claim.is === node.believes, node.believes ?? 'nobody');
     case 'knows': {
       const known = [node.believes ?? 'nobody', ...node.knows];
-      return unless(known.includes(claim.is), known.join(', '));
+      return actualUnless(known.includes(claim.is), known.join(', '));
     }
     case 'look': {
-      const look = lookOf(node, claim.node);
-      return unless(claim.among.includes(look), look);
+      const look = getLaneStyle(node, claim.node);
+      return actualUnless(claim.among.includes(look), look);
     }
     case 'sent': {
       const own = flights.filter(({ from }) => from === claim.node);
       const drawn = own.filter(({ sentUs }) => sentUs < us).length;
-      return unless(own.length >= claim.least && drawn <= claim.most, own.length);
+      return actualUnless(own.length >= claim.least && drawn <= claim.most, own.length);
     }
     case 'number':
-      return unless(claim.is === node.number, node.number);
+      return actualUnless(claim.is === node.number, node.number);
     case 'votes':
-      return unless(claim.is === node.votes, node.votes);
+      return actualUnless(claim.is === node.votes, node.votes);
     case 'variable': {
       const value = node.variables.get(claim.name);
-      const is = bare(claim.is);
+      const is = normalizeValue(claim.is);
       // A variable that no longer exists is shown as empty.
       if (value === undefined) return is === '' ? null : 'it has no such variable';
-      return unless(is === bare(JSON.stringify(value)), JSON.stringify(value));
+      return actualUnless(is === normalizeValue(JSON.stringify(value)), JSON.stringify(value));
     }
     case 'timers':
-      return unless(claim.count === node.timers, node.timers);
+      return actualUnless(claim.count === node.timers, node.timers);
     case 'inbox':
-      return unless(claim.count === node.inbox, node.inbox);
+      return actualUnless(claim.count === node.inbox, node.inbox);
   }
 }
 
 /** Strips punctuation and truncates, so that formatting differences are ignored. */
-function bare(written: string): string {
+function normalizeValue(written: string): string {
   return written
     .replaceAll(/\bnull\b/g, '')
     .replace(/^empty$/, '')
@@ -157,20 +157,20 @@ function bare(written: string): string {
     .slice(0, 200);
 }
 
-function unless(isTrue: boolean, instead: string | number | null): string | null {
-  return isTrue ? null : String(instead);
+function actualUnless(isTrue: boolean, actual: string | number | null): string | null {
+  return isTrue ? null : String(actual);
 }
 
-function those(truth: Truth, are: (node: TrueNode, id: string) => boolean): readonly string[] {
-  return [...truth.nodes].flatMap(([id, node]) => (are(node, id) ? [id] : []));
+function filterNodes(expected: ExpectedState, predicate: (node: ExpectedNode, id: string) => boolean): readonly string[] {
+  return [...expected.nodes].flatMap(([id, node]) => (predicate(node, id) ? [id] : []));
 }
 
 /** True for a running node that believes it is the leader but is not established. */
-function pretends({ up, seated, believes }: TrueNode, id: string): boolean {
+function isUnestablishedLeader({ up, seated, believes }: ExpectedNode, id: string): boolean {
   return up && !seated && believes === id;
 }
 
-function lookOf({ up, seated, glyph, believes }: TrueNode, id: string): Look {
+function getLaneStyle({ up, seated, glyph, believes }: ExpectedNode, id: string): LaneStyle {
   if (!up) return 'down';
   if (seated) return 'leads';
   if (glyph === 'crown' || believes === id) return 'claims';
@@ -180,38 +180,38 @@ function lookOf({ up, seated, glyph, believes }: TrueNode, id: string): Look {
 /**
  * Every `sure` node must be in the actual set, and every actual node must be in `sure` or `maybe`.
  */
-function oneOf(
+function checkNodeSet(
   { sure, maybe }: { readonly sure: readonly string[]; readonly maybe: readonly string[] },
-  really: readonly string[],
+  actualIds: readonly string[],
 ): string | null {
   const isTrue =
-    sure.every((id) => really.includes(id)) &&
-    really.every((id) => sure.includes(id) || maybe.includes(id));
-  return isTrue ? null : really.length === 0 ? 'none' : really.join(', ');
+    sure.every((id) => actualIds.includes(id)) &&
+    actualIds.every((id) => sure.includes(id) || maybe.includes(id));
+  return isTrue ? null : actualIds.length === 0 ? 'none' : actualIds.join(', ');
 }
 
-const wears = ({ written, short }: TrueFlight, text: string): boolean =>
+const hasLabel = ({ written, short }: ExpectedFlight, text: string): boolean =>
   text === written || text === short;
 
 /** Checks that each label matches a message in flight, and that no required message is missing. */
-function messages(
+function checkMessageLabels(
   words: readonly string[],
   some: boolean,
-  flights: readonly TrueFlight[],
+  flights: readonly ExpectedFlight[],
 ): string | null {
   // Match non-routine messages first, so that only optional ones are left over.
-  const left = [...flights].sort((a, b) => Number(a.routine) - Number(b.routine));
-  const take = (isIt: (flight: TrueFlight) => boolean): boolean => {
-    const at = left.findIndex(isIt);
-    if (at >= 0) left.splice(at, 1);
+  const unmatched = [...flights].sort((a, b) => Number(a.routine) - Number(b.routine));
+  const take = (isIt: (flight: ExpectedFlight) => boolean): boolean => {
+    const at = unmatched.findIndex(isIt);
+    if (at >= 0) unmatched.splice(at, 1);
     return at >= 0;
   };
   // Match full labels first, because many messages can share a short form.
   const shorts = words.filter((word) => !take(({ written }) => written === word));
-  if (!shorts.every((word) => take(({ short }) => short === word))) return all(flights);
-  return left.every(({ routine }) => some && routine) ? null : all(flights);
+  if (!shorts.every((word) => take(({ short }) => short === word))) return formatFlights(flights);
+  return unmatched.every(({ routine }) => some && routine) ? null : formatFlights(flights);
 }
 
-function all(flights: readonly TrueFlight[]): string {
+function formatFlights(flights: readonly ExpectedFlight[]): string {
   return flights.map(({ from, to, written }) => `“${written}” ${from}>${to}`).join(', ') || 'none';
 }

@@ -2,19 +2,19 @@
  * Claims about leaders, votes, rejections and links, and their checks. The caption, the cluster
  * view and the legend must all imply the same leader status.
  */
-import type { Crown, Standing } from './standing';
+import type { LeaderStatus, ExpectedLeadership } from './standing';
 
 /**
  * How a link is drawn: up (`whole`), down in both directions (`cut`) or up in one direction
  * (`open`).
  */
-export type LinkLook = 'whole' | 'cut' | 'open';
+export type LinkStyle = 'whole' | 'cut' | 'open';
 
-export type LeadClaim =
+export type LeadershipClaim =
   /** The node believes it is the leader, and its status is one of these. */
-  | { readonly on: 'crown'; readonly node: string; readonly among: readonly Crown[] }
+  | { readonly on: 'crown'; readonly node: string; readonly among: readonly LeaderStatus[] }
   /** The legend explains exactly these leader statuses. */
-  | { readonly on: 'crowns'; readonly are: readonly Crown[] }
+  | { readonly on: 'crowns'; readonly are: readonly LeaderStatus[] }
   /** The votes, such as `n1 yes, n2 pending`, or `yes pending` if there is no space for names. */
   | { readonly on: 'ballot'; readonly node: string; readonly is: readonly string[] }
   /** The filled fraction of the vote gauge, and the fraction needed to win. */
@@ -40,7 +40,7 @@ export type LeadClaim =
        */
       readonly count: number;
     }
-  | { readonly on: 'link'; readonly from: string; readonly to: string; readonly is: LinkLook }
+  | { readonly on: 'link'; readonly from: string; readonly to: string; readonly is: LinkStyle }
   /** Whether any link is drawn as cut. */
   | { readonly on: 'torn'; readonly is: boolean }
   /**
@@ -55,25 +55,25 @@ export type LeadClaim =
   /** The algorithm, node count and seed shown in the header. */
   | { readonly on: 'setup'; readonly is: readonly string[] };
 
-const ON: ReadonlySet<string> = new Set<LeadClaim['on']>([
+const LEADERSHIP_CLAIM_TYPES: ReadonlySet<string> = new Set<LeadershipClaim['on']>([
   ...(['crown', 'crowns', 'ballot', 'gauge', 'backers', 'odd', 'refusal', 'link'] as const),
   ...(['torn', 'cuts', 'step', 'asked', 'setup'] as const),
 ]);
 
-export function isOfLead<T extends { readonly on: string }>(claim: T): claim is T & LeadClaim {
-  return ON.has(claim.on);
+export function isLeadershipClaim<T extends { readonly on: string }>(claim: T): claim is T & LeadershipClaim {
+  return LEADERSHIP_CLAIM_TYPES.has(claim.on);
 }
 
-const listed = (all: readonly string[]): string => all.join(', ') || 'none';
+const formatList = (all: readonly string[]): string => all.join(', ') || 'none';
 
-export function leadInWords(claim: LeadClaim): string {
+export function formatLeadershipClaim(claim: LeadershipClaim): string {
   switch (claim.on) {
     case 'crown':
       return `the crown of ${claim.node}: ${claim.among.join(' or ')}`;
     case 'crowns':
-      return `crowns explained: ${listed(claim.are)}`;
+      return `crowns explained: ${formatList(claim.are)}`;
     case 'ballot':
-      return `${claim.node} has counted ${listed(claim.is)}`;
+      return `${claim.node} has counted ${formatList(claim.is)}`;
     case 'gauge':
       return `the gauge of ${claim.node} stands at ${claim.filled} and wins at ${claim.wins}`;
     case 'backers':
@@ -81,25 +81,25 @@ export function leadInWords(claim: LeadClaim): string {
     case 'odd':
       return `${claim.node} believes ${claim.is ? 'something else than' : 'what'} most do`;
     case 'refusal':
-      return `“${claim.word}” near ${listed(claim.ways)} is ${claim.is ? 'a' : 'no'} refusal`;
+      return `“${claim.word}” near ${formatList(claim.ways)} is ${claim.is ? 'a' : 'no'} refusal`;
     case 'link':
       return `the link ${claim.from}>${claim.to} is ${claim.is}`;
     case 'torn':
       return claim.is ? 'a link is cut' : 'no link is cut';
     case 'cuts':
-      return `cut: ${listed(claim.are)}`;
+      return `cut: ${formatList(claim.are)}`;
     case 'step':
       return `${claim.from} sends to ${claim.to}${claim.skips ? ', past others' : ''}`;
     case 'asked':
       return claim.is ? 'somebody asks for the lead' : 'nobody has asked for the lead';
     case 'setup':
-      return `what runs: ${listed(claim.is)}`;
+      return `what runs: ${formatList(claim.is)}`;
   }
 }
 
 /** The expected state needed to check leadership claims. */
-export interface Scene {
-  readonly standing: Standing;
+export interface LeadershipContext {
+  readonly standing: ExpectedLeadership;
   /** The messages in flight, with their labels and whether each is a rejection or a request. */
   readonly flights: readonly {
     readonly way: string;
@@ -113,37 +113,37 @@ export interface Scene {
 }
 
 /** A tenth of a pixel on the rim of the smallest gauge. */
-const ROUNDED = 0.008;
+const GAUGE_TOLERANCE = 0.008;
 
 /** Returns the actual value, or null if the claim is true. */
-export function leadDenied(claim: LeadClaim, scene: Scene): string | null {
-  const { standing, flights, setup } = scene;
+export function checkLeadershipClaim(claim: LeadershipClaim, context: LeadershipContext): string | null {
+  const { standing, flights, setup } = context;
   switch (claim.on) {
     case 'crown': {
       const crown = standing.crowns.get(claim.node);
       return crown !== undefined && claim.among.includes(crown) ? null : (crown ?? 'it has none');
     }
     case 'crowns': {
-      const worn = [...standing.crowns].filter(([id]) => standing.leading.has(id));
-      const are = [...new Set(worn.map(([, crown]) => crown))].sort();
-      return unless(are.join() === [...claim.are].sort().join(), listed(are));
+      const shownCrowns = [...standing.crowns].filter(([id]) => standing.leading.has(id));
+      const are = [...new Set(shownCrowns.map(([, crown]) => crown))].sort();
+      return actualUnless(are.join() === [...claim.are].sort().join(), formatList(are));
     }
     case 'ballot':
-      return ballot(claim.node, claim.is, scene);
+      return checkVotes(claim.node, claim.is, context);
     case 'gauge': {
       const { votes = [], wins = 0 } = standing.ballots.get(claim.node) ?? {};
       const yes = votes.filter((vote) => vote.endsWith(' yes')).length / votes.length;
       const isTrue =
-        Math.abs(yes - claim.filled) < ROUNDED &&
-        Math.abs(((wins / votes.length) % 1) - (claim.wins % 1)) < ROUNDED;
-      return unless(isTrue, `${yes}, ${wins / votes.length}`);
+        Math.abs(yes - claim.filled) < GAUGE_TOLERANCE &&
+        Math.abs(((wins / votes.length) % 1) - (claim.wins % 1)) < GAUGE_TOLERANCE;
+      return actualUnless(isTrue, `${yes}, ${wins / votes.length}`);
     }
     case 'backers': {
       const are = standing.backers.get(claim.node) ?? 'nobody';
-      return unless(are === claim.is, are);
+      return actualUnless(are === claim.is, are);
     }
     case 'odd':
-      return unless(
+      return actualUnless(
         standing.odd.has(claim.node) === claim.is,
         claim.is ? 'it does not' : 'it does',
       );
@@ -152,17 +152,17 @@ export function leadDenied(claim: LeadClaim, scene: Scene): string | null {
         ({ words, refuses }) => words.includes(claim.word) && refuses === claim.is,
       );
       const isSo = same.length >= claim.count && same.some(({ way }) => claim.ways.includes(way));
-      return unless(isSo, claim.is ? 'none such refuses' : 'it refuses');
+      return actualUnless(isSo, claim.is ? 'none such refuses' : 'it refuses');
     }
     case 'link': {
       const [there, back] = [`${claim.from}>${claim.to}`, `${claim.to}>${claim.from}`].map(
         (way) => !standing.cuts.has(way),
       );
       const is = there && back ? 'whole' : there ? 'open' : back ? 'open the other way' : 'cut';
-      return unless(is === claim.is, is);
+      return actualUnless(is === claim.is, is);
     }
     case 'torn':
-      return unless(standing.cuts.size > 0 === claim.is, listed([...standing.cuts]));
+      return actualUnless(standing.cuts.size > 0 === claim.is, formatList([...standing.cuts]));
     case 'cuts': {
       const isCut = (way: string): boolean => {
         const [a, b] = way.split(/[|>]/);
@@ -172,50 +172,50 @@ export function leadDenied(claim: LeadClaim, scene: Scene): string | null {
       };
       const isTrue =
         claim.are.every(isCut) && (!claim.all || claim.are.length === standing.cuts.size);
-      return unless(isTrue, listed([...standing.cuts]));
+      return actualUnless(isTrue, formatList([...standing.cuts]));
     }
     case 'step': {
-      const passed = between(standing.order, claim.from, claim.to);
-      return unless(passed.length > 0 === claim.skips, `between them stand ${listed(passed)}`);
+      const passed = getNodesBetween(standing.order, claim.from, claim.to);
+      return actualUnless(passed.length > 0 === claim.skips, `between them stand ${formatList(passed)}`);
     }
     case 'asked': {
       const asks = standing.asking.length > 0 || flights.some((one) => one.asks);
-      return unless(asks === claim.is, asks ? 'somebody does' : 'nobody does');
+      return actualUnless(asks === claim.is, asks ? 'somebody does' : 'nobody does');
     }
     case 'setup':
-      return unless(claim.is.join() === setup.join(), listed(setup));
+      return actualUnless(claim.is.join() === setup.join(), formatList(setup));
   }
 }
 
 /** Returns the nodes between `from` and `to` in ring order. */
-function between(order: readonly string[], from: string, to: string): readonly string[] {
+function getNodesBetween(order: readonly string[], from: string, to: string): readonly string[] {
   const start = order.indexOf(from);
-  const turned = [...order.slice(start + 1), ...order.slice(0, start + 1)];
-  return turned.slice(0, turned.indexOf(to));
+  const rotated = [...order.slice(start + 1), ...order.slice(0, start + 1)];
+  return rotated.slice(0, rotated.indexOf(to));
 }
 
 /**
  * Checks that the drawn votes match the node's count, and that the node has received each of them.
  */
-function ballot(
+function checkVotes(
   node: string,
   painted: readonly string[],
-  { standing, heard }: Scene,
+  { standing, heard }: LeadershipContext,
 ): string | null {
   const votes = standing.ballots.get(node)?.votes ?? [];
   const isNamed = painted.some((vote) => vote.includes(' '));
   const counted = isNamed ? votes : votes.map((vote) => vote.split(' ')[1]);
-  if (counted.join() !== painted.join()) return listed(votes);
-  const unheard = votes.filter((vote) => {
+  if (counted.join() !== painted.join()) return formatList(votes);
+  const unreceived = votes.filter((vote) => {
     const [voter = '', says] = vote.split(' ');
     if (voter === node || says === 'pending') return false;
     // Bully counts a missing reply as a no.
     const isSilence = says === 'no' && standing.algorithm === 'bully';
     return !isSilence && !heard(voter, node, says === 'yes' ? 'yes' : 'no');
   });
-  return unheard.length === 0 ? null : `no such answer has come: ${listed(unheard)}`;
+  return unreceived.length === 0 ? null : `no such answer has come: ${formatList(unreceived)}`;
 }
 
-function unless(isTrue: boolean, instead: string): string | null {
-  return isTrue ? null : instead;
+function actualUnless(isTrue: boolean, actual: string): string | null {
+  return isTrue ? null : actual;
 }

@@ -2,55 +2,55 @@
  * Extracts claims about leaders, votes, rejections and links from the cluster view and the legend.
  * Marks without text are read from their geometry.
  */
-import type { Claim } from './claims';
-import type { LinkLook } from './leadClaims';
-import type { PaintedVotes } from './marks';
-import type { Painted, PaintedNode } from './painted';
-import { waysOf } from './stage';
-import type { Crown } from './standing';
+import type { UiClaim } from './claims';
+import type { LinkStyle } from './leadClaims';
+import type { VoteRingSnapshot } from './marks';
+import type { PageSnapshot, NodeSnapshot } from './painted';
+import { findPossibleLinks } from './stage';
+import type { LeaderStatus } from './standing';
 
-const TURN = 2 * Math.PI;
+const FULL_CIRCLE = 2 * Math.PI;
 
-export function readLeading(painted: Painted): readonly Claim[] {
+export function readLeadershipMarks(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
-  const { nodes, marks } = painted;
+  const { nodes, marks } = snapshot;
   const { votes, tallies, flags, outlines } = marks;
   return [
-    ...nodes.flatMap((node): readonly Claim[] =>
+    ...nodes.flatMap((node): readonly UiClaim[] =>
       node.glyph === 'crown'
-        ? [{ by, on: 'crown', node: node.id, among: [crownOf(node.classes)] }]
+        ? [{ by, on: 'crown', node: node.id, among: [getLeaderStatus(node.classes)] }]
         : [],
     ),
-    ...Object.entries(votes).flatMap(([node, ring]) => ballotOf(node, ring)),
-    ...Object.entries(tallies).map(([node, is]): Claim =>
+    ...Object.entries(votes).flatMap(([node, ring]) => readVotes(node, ring)),
+    ...Object.entries(tallies).map(([node, is]): UiClaim =>
       node in votes
         ? { by, on: 'votes', node, is: is.replace('/', ' of ') }
         : { by, on: 'backers', node, is },
     ),
-    ...Object.entries(flags).flatMap(([node, { word, full }]): readonly Claim[] => [
+    ...Object.entries(flags).flatMap(([node, { word, full }]): readonly UiClaim[] => [
       // The flag for an unknown leader looks the same regardless of what other nodes believe.
       ...(word === '?' ? [] : [{ by, on: 'odd', node, is: full } as const]),
       { by, on: 'believes', node, is: word === '?' ? null : word },
     ]),
-    ...outlines.flatMap(({ shape, signed, ...pill }): readonly Claim[] => {
-      const ways = waysOf(pill, nodes);
+    ...outlines.flatMap(({ shape, signed, ...pill }): readonly UiClaim[] => {
+      const ways = findPossibleLinks(pill, nodes);
       const isClear = signed === (shape === 'refusal' || shape === 'grant');
       if (!isClear) return [{ by, on: 'unreadable', text: `${pill.text}: a ${shape}` }];
       const count = outlines.filter((one) => one.text === pill.text && one.shape === shape).length;
       return [{ by, on: 'refusal', word: pill.text, ways, is: shape === 'refusal', count }];
     }),
-    ...linksOf(painted),
+    ...readLinks(snapshot),
   ];
 }
 
-function crownOf(classes: readonly string[]): Crown {
+function getLeaderStatus(classes: readonly string[]): LeaderStatus {
   if (classes.includes('is-split')) return 'split';
   if (classes.includes('is-seated')) return 'leads';
   return classes.includes('is-elected') ? 'elected' : 'claims';
 }
 
 /** Splits SVG path data into subpaths, each a flat list of its numbers. */
-function partsOf(d: string): readonly (readonly number[])[] {
+function parseSubpaths(d: string): readonly (readonly number[])[] {
   return d
     .split('M')
     .slice(1)
@@ -58,29 +58,29 @@ function partsOf(d: string): readonly (readonly number[])[] {
 }
 
 /** Returns a point's clockwise angle from the top, as a fraction of a full circle. */
-function turnedTo([x = 0, y = 0]: readonly number[]): number {
-  const share = Math.atan2(y, x) / TURN + 0.25;
+function getAngleFraction([x = 0, y = 0]: readonly number[]): number {
+  const share = Math.atan2(y, x) / FULL_CIRCLE + 0.25;
   return (share + 1) % 1;
 }
 
 /** Reads the votes from the ring's segments and names, or from the gauge in a large cluster. */
-function ballotOf(node: string, ring: PaintedVotes): readonly Claim[] {
+function readVotes(node: string, ring: VoteRingSnapshot): readonly UiClaim[] {
   const by = 'stage';
   const { names, gauge, notch } = ring;
   if (notch !== '') {
-    const [filled = [0, 0]] = partsOf(gauge);
-    const [wedge = []] = partsOf(notch);
+    const [filled = [0, 0]] = parseSubpaths(gauge);
+    const [wedge = []] = parseSubpaths(notch);
     const middle = [0, 1].map((axis) => {
       const at = wedge.filter((_, index) => index % 2 === axis);
       return at.reduce((sum, one) => sum + one, 0) / at.length;
     });
     // A full ring is drawn as two arcs.
-    const isWhole = gauge.split('A').length > 2;
-    const end = isWhole ? 1 : gauge === '' ? 0 : turnedTo(filled.slice(-2));
-    return [{ by, on: 'gauge', node, filled: end, wins: turnedTo(middle) }];
+    const isFull = gauge.split('A').length > 2;
+    const end = isFull ? 1 : gauge === '' ? 0 : getAngleFraction(filled.slice(-2));
+    return [{ by, on: 'gauge', node, filled: end, wins: getAngleFraction(middle) }];
   }
   const segments = (['yes', 'no', 'pending'] as const).flatMap((vote) =>
-    partsOf(ring[vote]).map((part) => ({ vote, from: turnedTo(part) })),
+    parseSubpaths(ring[vote]).map((part) => ({ vote, from: getAngleFraction(part) })),
   );
   // The first segment is centered at the top.
   const half = 0.5 / segments.length;
@@ -88,22 +88,22 @@ function ballotOf(node: string, ring: PaintedVotes): readonly Claim[] {
     .map(({ vote, from }) => ({ vote, place: (from + half) % 1 }))
     .sort((a, b) => a.place - b.place)
     .map(({ vote }) => vote);
-  const claims: Claim[] = [{ by, on: 'ballot', node, is: votes }];
+  const claims: UiClaim[] = [{ by, on: 'ballot', node, is: votes }];
   return names.length === 0 ? claims : [...claims, { by, on: 'ballot', node, is: names }];
 }
 
 /** Matches each drawn link to the pair of nodes that it connects. */
-function linksOf({ nodes, marks }: Painted): readonly Claim[] {
+function readLinks({ nodes, marks }: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
   const { whole = '', cut = '', stub = '', open = '', step = '', closed = '' } = marks.links;
-  const claims: Claim[] = [];
-  const add = (d: string, every: number, is: LinkLook): void => {
-    const parts = partsOf(d);
+  const claims: UiClaim[] = [];
+  const add = (d: string, every: number, is: LinkStyle): void => {
+    const parts = parseSubpaths(d);
     for (let at = 0; at < parts.length; at += every) {
       const start = (parts[at] ?? []).slice(0, 2);
       // A cut link is drawn in pieces, and its second half ends at the other node.
       const end = (parts[is === 'cut' ? at + every / 2 : at] ?? []).slice(2, 4);
-      const pair = pairAt(nodes, start, end);
+      const pair = findLinkEndpoints(nodes, start, end);
       if (pair === null) claims.push({ by, on: 'unreadable', text: `a ${is} link` });
       else claims.push({ by, on: 'link', from: pair[0], to: pair[1], is });
     }
@@ -115,14 +115,14 @@ function linksOf({ nodes, marks }: Painted): readonly Claim[] {
   // A one-way link also draws its closed direction as cut.
   const opened = claims.flatMap((one) => (one.on === 'link' && one.is === 'open' ? [one] : []));
   const kept = claims.filter(
-    (one) => one.on !== 'link' || one.is !== 'cut' || !opened.some((link) => isSame(link, one)),
+    (one) => one.on !== 'link' || one.is !== 'cut' || !opened.some((link) => connectsSameNodes(link, one)),
   );
   for (const [d, skips] of [
     [step, false],
     [closed, true],
   ] as const) {
-    for (const part of partsOf(d)) {
-      const pair = pairAt(nodes, part.slice(0, 2), part.slice(2, 4));
+    for (const part of parseSubpaths(d)) {
+      const pair = findLinkEndpoints(nodes, part.slice(0, 2), part.slice(2, 4));
       if (pair === null) kept.push({ by, on: 'unreadable', text: 'a step of the ring' });
       else kept.push({ by, on: 'step', from: pair[0], to: pair[1], skips });
     }
@@ -142,27 +142,27 @@ interface Link {
   readonly to: string;
 }
 
-const isSame = (a: Link, b: Link): boolean =>
+const connectsSameNodes = (a: Link, b: Link): boolean =>
   (a.from === b.from && a.to === b.to) || (a.from === b.to && a.to === b.from);
 
 /** Each direction has its own path, which is offset from the line between the node centers. */
-const ASIDE_PX = 6.5;
+const MAX_LINK_OFFSET_PX = 6.5;
 
 /** Returns the two nodes that a line connects, or null if there are none. */
-function pairAt(
-  nodes: readonly PaintedNode[],
+function findLinkEndpoints(
+  nodes: readonly NodeSnapshot[],
   [x1 = 0, y1 = 0]: readonly number[],
   [x2 = 0, y2 = 0]: readonly number[],
 ): readonly [string, string] | null {
-  const long = Math.hypot(x2 - x1, y2 - y1);
+  const length = Math.hypot(x2 - x1, y2 - y1);
   // Among collinear nodes, prefer the pair closest to the line's ends. A short line matches both
   // directions, so take the better fit.
   let best: { readonly fit: number; readonly pair: readonly [string, string] } | null = null;
   for (const a of nodes) {
     for (const b of nodes) {
-      const apart = Math.hypot(b.x - a.x, b.y - a.y);
-      if (a === b || apart < long) continue;
-      const rim = (apart - long) / 2 / apart;
+      const distance = Math.hypot(b.x - a.x, b.y - a.y);
+      if (a === b || distance < length) continue;
+      const rim = (distance - length) / 2 / distance;
       const at = (share: number): readonly [number, number] => [
         a.x + (b.x - a.x) * share,
         a.y + (b.y - a.y) * share,
@@ -170,20 +170,20 @@ function pairAt(
       const [sx, sy] = at(rim);
       const [ex, ey] = at(1 - rim);
       const off = Math.max(Math.hypot(sx - x1, sy - y1), Math.hypot(ex - x2, ey - y2));
-      const fit = Math.round(apart) * 100 + off;
-      if (off <= ASIDE_PX && (best === null || fit < best.fit)) best = { fit, pair: [a.id, b.id] };
+      const fit = Math.round(distance) * 100 + off;
+      if (off <= MAX_LINK_OFFSET_PX && (best === null || fit < best.fit)) best = { fit, pair: [a.id, b.id] };
     }
   }
   return best?.pair ?? null;
 }
 
 /** Extracts the leader statuses that the legend explains, and what its other entries imply. */
-export function readLegend({ marks, playing }: Painted): readonly Claim[] {
+export function readLegend({ marks, playing }: PageSnapshot): readonly UiClaim[] {
   const by = 'legend';
   // During playback, obsolete legend entries remain for a while.
   if (playing || marks.legend.length === 0) return [];
   const crowns = marks.legend.filter(({ look }) => /\bglyph-crown\b/.test(look));
-  const are = crowns.map(({ look }) => crownOf(look.split(' ')));
+  const are = crowns.map(({ look }) => getLeaderStatus(look.split(' ')));
   // Read from the glyph, because "candidate" also labels a service's clients, whether or not an election is running.
   const asks = marks.legend.some(({ look }) => /\bglyph-(hand|electing)\b/.test(look));
   const cut = marks.legend.some(({ words }) =>
@@ -197,7 +197,7 @@ export function readLegend({ marks, playing }: Painted): readonly Claim[] {
 }
 
 /** Extracts the cut links from the text alternative. */
-export function readLinkWords({ marks }: Painted): readonly Claim[] {
+export function readLinkDescriptions({ marks }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
   const cuts: string[] = [];
   let all = true;
@@ -229,6 +229,6 @@ export function readLinkWords({ marks }: Painted): readonly Claim[] {
   return [{ by, on: 'cuts', are: cuts, all }];
 }
 
-export function readTitle({ marks }: Painted): readonly Claim[] {
+export function readHeader({ marks }: PageSnapshot): readonly UiClaim[] {
   return [{ by: 'title row', on: 'setup', is: marks.title }];
 }

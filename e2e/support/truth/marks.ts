@@ -4,7 +4,7 @@
  */
 
 /** One node's vote ring, as SVG path data for each kind of vote. */
-export interface PaintedVotes {
+export interface VoteRingSnapshot {
   readonly yes: string;
   readonly no: string;
   readonly pending: string;
@@ -15,8 +15,8 @@ export interface PaintedVotes {
   readonly names: readonly string[];
 }
 
-export interface PaintedMarks {
-  readonly votes: { readonly [node: string]: PaintedVotes };
+export interface MarksSnapshot {
+  readonly votes: { readonly [node: string]: VoteRingSnapshot };
   /** The count shown next to each node, such as `1/3`. */
   readonly tallies: { readonly [node: string]: string };
   /** The leader named on each node's flag. `full` means that the flag is highlighted. */
@@ -42,11 +42,11 @@ export interface PaintedMarks {
 }
 
 /** Runs in the page. */
-export function readMarks(): PaintedMarks {
+export function captureMarks(): MarksSnapshot {
   const all = (selector: string, within: ParentNode = document): Element[] => [
     ...within.querySelectorAll(selector),
   ];
-  const shown = (element: Element | null): element is Element => {
+  const isShown = (element: Element | null): element is Element => {
     for (let at = element; at !== null && at.tagName !== 'svg'; at = at.parentElement) {
       if (at.getAttribute('display') === 'none') return false;
     }
@@ -56,13 +56,13 @@ export function readMarks(): PaintedMarks {
     (element?.textContent ?? '').replace(/\s+/g, ' ').trim();
   const path = (selector: string, within: ParentNode): string => {
     const found = within.querySelector(selector);
-    return shown(found) ? (found.getAttribute('d') ?? '') : '';
+    return isShown(found) ? (found.getAttribute('d') ?? '') : '';
   };
   const stage = document.querySelector('svg[data-us]') ?? document;
-  const votes: Record<string, PaintedVotes> = {};
+  const votes: Record<string, VoteRingSnapshot> = {};
   for (const node of all('[data-node]', stage)) {
     const ring = node.querySelector('.votes');
-    if (!shown(ring)) continue;
+    if (!isShown(ring)) continue;
     votes[node.getAttribute('data-node') ?? ''] = {
       yes: path('.vote-yes', ring),
       no: path('.vote-no', ring),
@@ -70,7 +70,7 @@ export function readMarks(): PaintedMarks {
       gauge: path('.gauge', ring),
       notch: path('.vote-notch', ring),
       names: all('.vote-name', ring)
-        .filter((name) => shown(name))
+        .filter((name) => isShown(name))
         .map((name) => `${text(name)} ${/--(\w+)/.exec(name.getAttribute('class') ?? '')?.[1]}`),
     };
   }
@@ -80,11 +80,11 @@ export function readMarks(): PaintedMarks {
     const id = label.getAttribute('data-label') ?? '';
     const tally = label.querySelector('.tally-word');
     const flag = label.querySelector('.flag-word');
-    if (shown(tally)) tallies[id] = text(tally);
-    if (shown(flag)) flags[id] = { word: text(flag), full: flag.classList.contains('is-full') };
+    if (isShown(tally)) tallies[id] = text(tally);
+    if (isShown(flag)) flags[id] = { word: text(flag), full: flag.classList.contains('is-full') };
   }
   const outlines = all('[data-mark="pill"]', stage)
-    .filter((pill) => shown(pill))
+    .filter((pill) => isShown(pill))
     .map((pill) => {
       const [, x = '0', y = '0'] =
         /translate\(\s*(-?[\d.]+)[ ,]+(-?[\d.]+)/.exec(pill.getAttribute('transform') ?? '') ?? [];
@@ -113,7 +113,7 @@ export function readMarks(): PaintedMarks {
       tear: path('.stage-tear', stage),
       // An isolated group gets a tinted background when there is no space to draw the partition.
       ground: all('.stage-ground', stage)
-        .filter((one) => shown(one))
+        .filter((one) => isShown(one))
         .map((one) => one.getAttribute('class'))
         .join(),
       step: path('.ring-step:not(.ring-step--closed)', stage),

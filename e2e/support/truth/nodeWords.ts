@@ -1,11 +1,11 @@
 /** Extracts claims from a node description such as `n1: follower, term 1, follows n3, paused`. */
-import type { Claim, Surface } from './claims';
+import type { UiClaim, UiArea } from './claims';
 
 type Phrases = readonly (readonly [
   RegExp,
-  (id: string, match: RegExpExecArray) => readonly Plain[],
+  (id: string, match: RegExpExecArray) => readonly ClaimWithoutArea[],
 ])[];
-type Plain = Claim extends infer C ? (C extends Claim ? Omit<C, 'by'> : never) : never;
+type ClaimWithoutArea = UiClaim extends infer C ? (C extends UiClaim ? Omit<C, 'by'> : never) : never;
 
 const BELIEFS: Phrases = [
   [
@@ -34,22 +34,22 @@ const BADGE = /^[a-z]+ \d+$/;
  * `description` excludes the node's name. A crashed node yields only that claim. Otherwise, the
  * text before the badge and the belief is the role.
  */
-export function claimsOfWords(by: Surface, node: string, words: string): readonly Claim[] {
-  const parts = words.split(', ');
+export function readNodeDescription(by: UiArea, node: string, description: string): readonly UiClaim[] {
+  const parts = description.split(', ');
   if (/^(crashed|down)$/.test(parts[0] ?? '')) return [{ by, on: 'up', node, is: false }];
-  const claims: Claim[] = [
+  const claims: UiClaim[] = [
     { by, on: 'up', node, is: true },
     { by, on: 'paused', node, is: parts.includes('paused') },
   ];
-  const believes = parts.flatMap((part) => belief(by, node, part));
+  const believes = parts.flatMap((part) => readBelief(by, node, part));
   // A service's servers, clients without a session and workload nodes (bank, customers) may follow
   // no leader.
   const mayFollowNobody = /^[abcdsu]\d+$/.test(node);
   if (believes.length === 0 && !mayFollowNobody)
-    claims.push({ by, on: 'unreadable', text: `${node}: ${words}` });
+    claims.push({ by, on: 'unreadable', text: `${node}: ${description}` });
   // A role can itself contain a comma.
-  const told = parts.findIndex((part) => BADGE.test(part) || belief(by, node, part).length > 0);
-  const role = parts.slice(0, Math.max(0, told)).join(', ');
+  const roleEnd = parts.findIndex((part) => BADGE.test(part) || readBelief(by, node, part).length > 0);
+  const role = parts.slice(0, Math.max(0, roleEnd)).join(', ');
   if (role === '') return [...claims, ...believes];
   const badge = parts.find((part) => BADGE.test(part));
   const votes = parts.map((part) => VOTES.exec(part)?.[1]).find(Boolean);
@@ -60,10 +60,10 @@ export function claimsOfWords(by: Surface, node: string, words: string): readonl
   return [...claims, ...believes];
 }
 
-function belief(by: Surface, node: string, part: string): readonly Claim[] {
+function readBelief(by: UiArea, node: string, part: string): readonly UiClaim[] {
   for (const [pattern, claims] of BELIEFS) {
     const match = pattern.exec(part);
-    if (match !== null) return claims(node, match).map((claim) => ({ ...claim, by }) as Claim);
+    if (match !== null) return claims(node, match).map((claim) => ({ ...claim, by }) as UiClaim);
   }
   return [];
 }

@@ -3,16 +3,16 @@
  * that all of it comes from the same frame.
  */
 import type { Page } from 'playwright/test';
-import type { Drawn } from './displayList';
-import type { PaintedMarks } from './marks';
-import { readMarks } from './marks';
+import type { CanvasCall } from './displayList';
+import type { MarksSnapshot } from './marks';
+import { captureMarks } from './marks';
 
-export interface Box {
+export interface HorizontalSpan {
   readonly x: number;
   readonly width: number;
 }
 
-export interface PaintedNode {
+export interface NodeSnapshot {
   readonly id: string;
   readonly classes: readonly string[];
   /** The class of the node's icon, without the `glyph-` prefix. */
@@ -26,24 +26,24 @@ export interface PaintedNode {
   readonly y: number;
 }
 
-export interface PaintedPill {
+export interface PillSnapshot {
   readonly text: string;
   readonly x: number;
   readonly y: number;
 }
 
-export interface Painted {
+export interface PageSnapshot {
   /** The simulated time that the cluster view shows. */
   readonly us: number;
   readonly playing: boolean;
-  readonly nodes: readonly PaintedNode[];
+  readonly nodes: readonly NodeSnapshot[];
   readonly labels: readonly {
     readonly id: string;
     readonly name: string;
     readonly badge: string;
     readonly flag: string;
   }[];
-  readonly pills: readonly PaintedPill[];
+  readonly pills: readonly PillSnapshot[];
   /** Paths that draw many small messages at once. */
   readonly small: readonly { readonly look: string; readonly d: string }[];
   readonly messages: 'focus' | 'all';
@@ -59,7 +59,7 @@ export interface Painted {
     readonly box: { readonly x: number; readonly y: number; readonly width: number };
     readonly headX: number;
     readonly words: string;
-    readonly bands: readonly (Box & {
+    readonly bands: readonly (HorizontalSpan & {
       readonly tint: number;
       readonly pattern: number;
       readonly label: string;
@@ -67,12 +67,12 @@ export interface Painted {
       readonly said: string;
     })[];
     /** Periods without a leader. */
-    readonly gaps: readonly Box[];
-    readonly crowds: readonly Box[];
-    readonly lines: readonly (Box & { readonly down: boolean; readonly tip: string })[];
+    readonly gaps: readonly HorizontalSpan[];
+    readonly crowds: readonly HorizontalSpan[];
+    readonly lines: readonly (HorizontalSpan & { readonly down: boolean; readonly tip: string })[];
   };
   /** Null while the timeline is closed. */
-  readonly timeline: { readonly drawn: readonly Drawn[]; readonly lead: string } | null;
+  readonly timeline: { readonly drawn: readonly CanvasCall[]; readonly lead: string } | null;
   /** Null while the Node panel is closed. */
   readonly panel: {
     readonly node: string;
@@ -82,20 +82,20 @@ export interface Painted {
     readonly lines: readonly string[];
   } | null;
   readonly lead: string;
-  readonly marks: PaintedMarks;
+  readonly marks: MarksSnapshot;
 }
 
 /** The run must be paused, or the frame loop stopped. */
-export async function paintedOf(page: Page): Promise<Painted> {
-  return page.evaluate<Painted>(`({ ...(${readAll})(), marks: (${readMarks})() })`);
+export async function capturePageSnapshot(page: Page): Promise<PageSnapshot> {
+  return page.evaluate<PageSnapshot>(`({ ...(${capturePage})(), marks: (${captureMarks})() })`);
 }
 
 /** Runs in the page and reads only what is rendered. */
-function readAll(): Omit<Painted, 'marks'> {
+function capturePage(): Omit<PageSnapshot, 'marks'> {
   const all = (selector: string, within: ParentNode = document): Element[] => [
     ...within.querySelectorAll(selector),
   ];
-  const shown = (element: Element | null): boolean => {
+  const isShown = (element: Element | null): boolean => {
     for (let at = element; at !== null; at = at.parentElement) {
       if (at.getAttribute('display') === 'none') return false;
       if (at.tagName === 'svg') return true;
@@ -106,42 +106,42 @@ function readAll(): Omit<Painted, 'marks'> {
     (element?.textContent ?? '').replace(/\s+/g, ' ').trim();
   const shownText = (within: Element, selector: string): string => {
     const found = within.querySelector(selector);
-    return shown(found) ? text(found) : '';
+    return isShown(found) ? text(found) : '';
   };
   /** Excludes struck-out text and screen-reader-only text. */
-  const plain = (element: Element | null): string => {
+  const getCurrentText = (element: Element | null): string => {
     const copy = element?.cloneNode(true) as Element | undefined;
     for (const aside of copy?.querySelectorAll('del, .visually-hidden') ?? []) aside.remove();
     return text(copy);
   };
-  const numberOf = (element: Element | null, name: string): number =>
+  const getNumericAttribute = (element: Element | null, name: string): number =>
     Number(element?.getAttribute(name) ?? NaN);
-  const placed = (element: Element): readonly [number, number] => {
+  const getTranslation = (element: Element): readonly [number, number] => {
     const [, x = '0', y = '0'] =
       /translate\(\s*(-?[\d.]+)[ ,]+(-?[\d.]+)/.exec(element.getAttribute('transform') ?? '') ?? [];
     return [Number(x), Number(y)];
   };
   const root = getComputedStyle(document.documentElement);
   const probe = document.createElement('canvas').getContext('2d');
-  const normal = (colour: string): string => {
-    if (probe === null) return colour;
+  const normalizeColor = (color: string): string => {
+    if (probe === null) return color;
     // An invalid color such as `none` leaves `fillStyle` unchanged, so set a known value first.
     probe.fillStyle = '#010203';
-    probe.fillStyle = colour.trim();
+    probe.fillStyle = color.trim();
     return String(probe.fillStyle);
   };
-  const lead = normal(root.getPropertyValue('--lead'));
+  const lead = normalizeColor(root.getPropertyValue('--lead'));
 
   const stage = document.querySelector('svg[data-us]');
-  const nodes = all('[data-node]', stage ?? document).map((node): PaintedNode => {
+  const nodes = all('[data-node]', stage ?? document).map((node): NodeSnapshot => {
     const glyph = node.querySelector('[class*="glyph-"]');
     const disc = node.querySelector('.node-disc');
-    const [x, y] = placed(node);
+    const [x, y] = getTranslation(node);
     return {
       id: node.getAttribute('data-node') ?? '',
       classes: [...node.classList],
       glyph: /\bglyph-(\w+)/.exec(glyph?.getAttribute('class') ?? '')?.[1] ?? '',
-      fill: disc === null ? '' : normal(getComputedStyle(disc).fill),
+      fill: disc === null ? '' : normalizeColor(getComputedStyle(disc).fill),
       name: node.getAttribute('aria-label') ?? '',
       plate: shownText(node, '.node-plate'),
       x,
@@ -149,7 +149,7 @@ function readAll(): Omit<Painted, 'marks'> {
     };
   });
   const labels = all('[data-label]', stage ?? document)
-    .filter((label) => shown(label))
+    .filter((label) => isShown(label))
     .map((label) => ({
       id: label.getAttribute('data-label') ?? '',
       name: shownText(label, '.label-name'),
@@ -157,9 +157,9 @@ function readAll(): Omit<Painted, 'marks'> {
       flag: shownText(label, '.flag-word'),
     }));
   const pills = all('[data-mark="pill"]', stage ?? document)
-    .filter((pill) => shown(pill))
-    .map((pill): PaintedPill => {
-      const [x, y] = placed(pill);
+    .filter((pill) => isShown(pill))
+    .map((pill): PillSnapshot => {
+      const [x, y] = getTranslation(pill);
       return { text: text(pill.querySelector('.pill-word')), x, y };
     });
   const small = all('path.tick, path.dot', stage ?? document)
@@ -168,17 +168,17 @@ function readAll(): Omit<Painted, 'marks'> {
 
   const strip = document.querySelector('.strip');
   const stripBox = strip?.getBoundingClientRect();
-  const span = (element: Element | null): Box => ({
-    x: numberOf(element, 'x'),
-    width: numberOf(element, 'width'),
+  const span = (element: Element | null): HorizontalSpan => ({
+    x: getNumericAttribute(element, 'x'),
+    width: getNumericAttribute(element, 'width'),
   });
-  const bands = all('.strip__reign', strip ?? document).map((reign) => {
-    const group = reign.parentElement;
+  const bands = all('.strip__reign', strip ?? document).map((band) => {
+    const group = band.parentElement;
     const filled = group?.querySelector('[fill^="url(#strip-pattern-"]')?.getAttribute('fill');
     const [label = '', said = ''] = text(group?.querySelector('.strip__name')).split(' ');
     return {
-      ...span(reign),
-      tint: Number(/strip__reign--(\d+)/.exec(reign.getAttribute('class') ?? '')?.[1] ?? NaN),
+      ...span(band),
+      tint: Number(/strip__reign--(\d+)/.exec(band.getAttribute('class') ?? '')?.[1] ?? NaN),
       pattern: Number(/pattern-(\d+)/.exec(filled ?? '')?.[1] ?? 0),
       label,
       said,
@@ -191,13 +191,13 @@ function readAll(): Omit<Painted, 'marks'> {
   }));
 
   const canvas = document.querySelector<HTMLCanvasElement>('#timeline canvas');
-  const { drawnOn } = window as unknown as { drawnOn?: (canvas: HTMLCanvasElement) => Drawn[] };
+  const { drawnOn } = window as unknown as { drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[] };
   const select = document.querySelector<HTMLSelectElement>('.panel__body select');
   const table = document.querySelector('.panel__body table');
   const caption = document.querySelector('[data-caption]');
   const when = caption?.querySelector('.caption__when') ?? null;
   return {
-    us: numberOf(stage, 'data-us'),
+    us: getNumericAttribute(stage, 'data-us'),
     playing: document.querySelector('button[aria-label="Pause"]') !== null,
     nodes,
     labels,
@@ -223,7 +223,7 @@ function readAll(): Omit<Painted, 'marks'> {
     },
     strip: {
       box: { x: stripBox?.x ?? 0, y: stripBox?.y ?? 0, width: stripBox?.width ?? 0 },
-      headX: placed(strip?.querySelector('.strip__head') ?? document.body)[0],
+      headX: getTranslation(strip?.querySelector('.strip__head') ?? document.body)[0],
       words: strip?.getAttribute('aria-valuetext') ?? '',
       bands,
       gaps: all('.strip__gap', strip ?? document).map(span),
@@ -238,8 +238,8 @@ function readAll(): Omit<Painted, 'marks'> {
             node: select.value,
             words: text(document.querySelector('.panel__body p')),
             rows: all('tbody tr:not(.variables__part, .variables__help)', table).map((row) => ({
-              name: plain(row.querySelector('th')),
-              value: plain(row.querySelector('td')),
+              name: getCurrentText(row.querySelector('th')),
+              value: getCurrentText(row.querySelector('td')),
             })),
             timers: all('.timers:not(.leases) > div', document).length,
             lines: all('.panel__body p').map((line) => text(line)),

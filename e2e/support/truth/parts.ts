@@ -7,7 +7,7 @@
 const NODE = String.raw`[a-z]+\d+`;
 
 /** Matches status sentences and their continuations. */
-const STANDS = new RegExp(
+const STATUS_SENTENCE = new RegExp(
   [
     String.raw`^There is no (?:leader|master)\b|^No leader can be elected|^No side of the partition`,
     String.raw`^(?:All (?:\d+ )?(?:eligible )?(?:nodes|servers) are down|Only \d+ of \d+ (?:nodes|servers) |With .* (?:down|paused|unavailable), |A majority is \d)`,
@@ -35,16 +35,16 @@ const STANDS = new RegExp(
   ].join('|'),
 );
 
-export interface Parts {
+export interface CaptionParts {
   readonly event: string;
   readonly standing: string;
 }
 
-export function partsOf(text: string): Parts {
+export function splitCaption(text: string): CaptionParts {
   const sentences = text.split(/(?<=\.) (?=\S)/);
-  const stands = (sentence: string): boolean => STANDS.test(sentence);
+  const isStatus = (sentence: string): boolean => STATUS_SENTENCE.test(sentence);
   return {
-    event: sentences.filter((one) => !stands(one)).join(' '),
-    standing: sentences.filter(stands).join(' '),
+    event: sentences.filter((one) => !isStatus(one)).join(' '),
+    standing: sentences.filter(isStatus).join(' '),
   };
 }

@@ -1,49 +1,49 @@
 /** Collects the claims from every area of the page and finds the false ones. */
-import type { Claim } from './claims';
-import type { Lie } from './judge';
-import { liesIn } from './judge';
-import { readLeading, readLegend, readLinkWords, readTitle } from './leading';
-import { readTold } from './told';
+import type { UiClaim } from './claims';
+import type { Mismatch } from './judge';
+import { findFalseClaims } from './judge';
+import { readLeadershipMarks, readLegend, readLinkDescriptions, readHeader } from './leading';
+import { readCaptionLeaders } from './told';
 import { readTimeline } from './timeline';
-import type { Painted } from './painted';
+import type { PageSnapshot } from './painted';
 import { readCaption } from './sentences';
-import { readNames, readStage } from './stage';
-import { readStrip, readStripWords } from './strip';
-import { readClock, readCounts, readPanel, readTwin, readTwinNow } from './texts';
-import type { Truth } from './truth';
+import { readNodeNames, readStage } from './stage';
+import { readLeaderBar, readLeaderBarText } from './strip';
+import { readClock, readMessageCounts, readNodePanel, readNodeStateList, readRunSummary } from './texts';
+import type { ExpectedState } from './truth';
 
-const READERS: readonly ((painted: Painted) => readonly Claim[])[] = [
+const READERS: readonly ((snapshot: PageSnapshot) => readonly UiClaim[])[] = [
   readStage,
-  readNames,
-  readStrip,
-  readStripWords,
+  readNodeNames,
+  readLeaderBar,
+  readLeaderBarText,
   readTimeline,
-  readPanel,
+  readNodePanel,
   readCaption,
-  readTwin,
-  readTwinNow,
+  readNodeStateList,
+  readRunSummary,
   readClock,
-  readCounts,
-  readLeading,
+  readMessageCounts,
+  readLeadershipMarks,
   readLegend,
-  readLinkWords,
-  readTitle,
-  readTold,
+  readLinkDescriptions,
+  readHeader,
+  readCaptionLeaders,
 ];
 
-export function claimsOf(painted: Painted): readonly Claim[] {
-  return READERS.flatMap((read) => read(painted));
+export function readAllClaims(snapshot: PageSnapshot): readonly UiClaim[] {
+  return READERS.flatMap((read) => read(snapshot));
 }
 
 /**
  * If several events share a timestamp, the page may show the state after any of them, but all areas
  * must show the same one.
  */
-export function lies(painted: Painted, truths: readonly Truth[]): readonly Lie[] {
-  const claims = claimsOf(painted);
-  let fewest: readonly Lie[] | null = null;
-  for (const truth of truths) {
-    const found = liesIn(claims, truth);
+export function findMismatches(snapshot: PageSnapshot, states: readonly ExpectedState[]): readonly Mismatch[] {
+  const claims = readAllClaims(snapshot);
+  let fewest: readonly Mismatch[] | null = null;
+  for (const state of states) {
+    const found = findFalseClaims(claims, state);
     if (fewest === null || found.length < fewest.length) fewest = found;
   }
   return fewest ?? [];

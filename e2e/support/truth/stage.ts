@@ -2,48 +2,48 @@
  * Extracts claims from the cluster view's nodes, labels and messages, and from the nodes'
  * accessible names.
  */
-import type { Claim } from './claims';
-import { claimsOfWords } from './nodeWords';
-import type { Painted, PaintedNode, PaintedPill } from './painted';
+import type { UiClaim } from './claims';
+import { readNodeDescription } from './nodeWords';
+import type { PageSnapshot, NodeSnapshot, PillSnapshot } from './painted';
 
-type Point = Pick<PaintedPill, 'x' | 'y'>;
+type Point = Pick<PillSnapshot, 'x' | 'y'>;
 
 /** The farthest that a pill may be drawn from the line between its two nodes. */
-const BESIDE_PX = 70;
+const MAX_PILL_OFFSET_PX = 70;
 
 /** Approximate. */
-const NODE_PX = 30;
+const NODE_RADIUS_PX = 30;
 
-export function readStage(painted: Painted): readonly Claim[] {
+export function readStage(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
   return [
-    { by, on: 'nodes', ids: painted.nodes.map(({ id }) => id) },
-    { by, on: 'tiers', is: tiersOf(painted.nodes) },
-    { by, on: 'instant', ms: painted.us / 1000, within: 0 },
-    ...painted.nodes.flatMap((node) => marksOf(node, painted.lead)),
-    ...painted.labels.flatMap((label) => labelClaims(painted, label)),
-    ...messages(painted),
+    { by, on: 'nodes', ids: snapshot.nodes.map(({ id }) => id) },
+    { by, on: 'tiers', is: readTiers(snapshot.nodes) },
+    { by, on: 'instant', ms: snapshot.us / 1000, within: 0 },
+    ...snapshot.nodes.flatMap((node) => readNodeMarks(node, snapshot.lead)),
+    ...snapshot.labels.flatMap((label) => readLabel(snapshot, label)),
+    ...readMessages(snapshot),
   ];
 }
 
-export function readNames({ nodes }: Painted): readonly Claim[] {
-  return nodes.flatMap(({ id, name }): readonly Claim[] => {
+export function readNodeNames({ nodes }: PageSnapshot): readonly UiClaim[] {
+  return nodes.flatMap(({ id, name }): readonly UiClaim[] => {
     const by = 'names of the nodes';
     const [, named = '', words = ''] = /^(\w+): (.*)$/.exec(name) ?? [];
     if (named !== id) return [{ by, on: 'unreadable', text: name }];
-    return claimsOfWords(by, id, words);
+    return readNodeDescription(by, id, words);
   });
 }
 
-function marksOf(
-  { id: node, classes, glyph, fill, plate }: PaintedNode,
+function readNodeMarks(
+  { id: node, classes, glyph, fill, plate }: NodeSnapshot,
   lead: string,
-): readonly Claim[] {
+): readonly UiClaim[] {
   const by = 'stage';
   const seated = classes.includes('is-seated');
   // A service's leader shows its kind's icon on a solid disc.
   const unmarked = classes.includes('is-keeping') ? 'keeps' : 'plain';
-  const claims: Claim[] = [
+  const claims: UiClaim[] = [
     { by, on: 'up', node, is: !classes.includes('is-down') },
     { by, on: 'seated', node, is: seated || classes.includes('is-superseded') },
     { by, on: 'paused', node, is: classes.includes('is-paused') },
@@ -56,12 +56,12 @@ function marksOf(
   return claims;
 }
 
-function labelClaims(
-  { nodes }: Painted,
-  { id: node, name, badge, flag }: Painted['labels'][number],
-): readonly Claim[] {
+function readLabel(
+  { nodes }: PageSnapshot,
+  { id: node, name, badge, flag }: PageSnapshot['labels'][number],
+): readonly UiClaim[] {
   const by = 'stage';
-  const claims: Claim[] = [];
+  const claims: UiClaim[] = [];
   if (name !== '' && name !== node) claims.push({ by, on: 'unreadable', text: name });
   if (badge !== '') claims.push({ by, on: 'badge', node, is: badge });
   const believed = nodes.find(({ id }) => new RegExp(`\\b${id}$`).test(flag));
@@ -73,15 +73,15 @@ function labelClaims(
  * Detects whether one kind of node (identified by its first letter) is entirely above another.
  * Nodes off to the side are ignored.
  */
-function tiersOf(nodes: readonly PaintedNode[]): string {
-  const reach = (letter: string): readonly [number, number] => {
+function readTiers(nodes: readonly NodeSnapshot[]): string {
+  const getXRange = (letter: string): readonly [number, number] => {
     const xs = nodes.filter(({ id }) => id[0] === letter).map(({ x }) => x);
     return [Math.min(...xs), Math.max(...xs)];
   };
-  const [left, right] = reach('n');
+  const [left, right] = getXRange('n');
   const letters = [...new Set(nodes.map(({ id }) => id[0] ?? ''))].filter((letter) => {
-    const [from, to] = reach(letter);
-    return from <= right + NODE_PX && to >= left - NODE_PX;
+    const [from, to] = getXRange(letter);
+    return from <= right + NODE_RADIUS_PX && to >= left - NODE_RADIUS_PX;
   });
   const rows = letters.map((letter) => {
     const ys = nodes.filter(({ id }) => id[0] === letter).map(({ y }) => y);
@@ -93,38 +93,38 @@ function tiersOf(nodes: readonly PaintedNode[]): string {
 }
 
 /** Claims each pill's label, and that the pill lies between its sender and receiver. */
-function messages(painted: Painted): readonly Claim[] {
+function readMessages(snapshot: PageSnapshot): readonly UiClaim[] {
   const by = 'stage';
-  const { pills, small, nodes } = painted;
-  const some = painted.messages === 'focus';
+  const { pills, small, nodes } = snapshot;
+  const some = snapshot.messages === 'focus';
   // Messages drawn as dots have no labels.
   if (small.some(({ look }) => look.startsWith('dot'))) return [];
   const words = pills.map(({ text }) => text);
   return [
     { by, on: 'messages', words, some },
-    ...pills.map((pill): Claim => ({
+    ...pills.map((pill): UiClaim => ({
       by,
       on: 'flight',
       word: pill.text,
-      ways: waysOf(pill, nodes),
+      ways: findPossibleLinks(pill, nodes),
     })),
   ];
 }
 
 /** Returns the directed links, such as `n1>n2`, that a pill at this point could be on. */
-export function waysOf({ x, y }: Point, nodes: readonly PaintedNode[]): readonly string[] {
-  const ways: string[] = [];
+export function findPossibleLinks({ x, y }: Point, nodes: readonly NodeSnapshot[]): readonly string[] {
+  const links: string[] = [];
   for (const from of nodes) {
     for (const to of nodes) {
       if (from.id === to.id) continue;
       const [dx, dy] = [to.x - from.x, to.y - from.y];
       const length = Math.hypot(dx, dy) || 1;
-      const beside = Math.abs((x - from.x) * dy - (y - from.y) * dx) / length;
+      const offset = Math.abs((x - from.x) * dy - (y - from.y) * dx) / length;
       const along = ((x - from.x) * dx + (y - from.y) * dy) / (length * length);
-      const slack = BESIDE_PX / length;
-      if (beside <= BESIDE_PX && along >= -slack && along <= 1 + slack)
-        ways.push(`${from.id}>${to.id}`);
+      const slack = MAX_PILL_OFFSET_PX / length;
+      if (offset <= MAX_PILL_OFFSET_PX && along >= -slack && along <= 1 + slack)
+        links.push(`${from.id}>${to.id}`);
     }
   }
-  return ways;
+  return links;
 }

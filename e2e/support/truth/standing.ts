@@ -16,13 +16,13 @@ import type {
  * `elected`: has won, and no reachable node knows of a newer attempt. `claims`: only believes it
  * leads.
  */
-export type Crown = 'leads' | 'split' | 'elected' | 'claims';
+export type LeaderStatus = 'leads' | 'split' | 'elected' | 'claims';
 
-export interface Standing {
-  readonly mandate: Algorithm['mandate'];
+export interface ExpectedLeadership {
+  readonly mandate: Algorithm['leadershipRule'];
   readonly algorithm: string;
   /** The status of every running node that believes it is the leader. */
-  readonly crowns: ReadonlyMap<NodeId, Crown>;
+  readonly crowns: ReadonlyMap<NodeId, LeaderStatus>;
   /**
    * The nodes in a leader role. In Consul, a node can read its own old name from the key while only
    * standing by.
@@ -55,41 +55,41 @@ export interface Standing {
 }
 
 /** `hasLed` is true if the node was already an established leader in this attempt. */
-export function standingOf(
+export function computeExpectedLeadership(
   algorithm: Algorithm,
   world: WorldView,
   hasLed: (node: NodeId, attempt: number | null) => boolean,
-): Standing {
-  const { mandate, face } = algorithm;
+): ExpectedLeadership {
+  const { leadershipRule, presentation } = algorithm;
   const candidates = world.candidates.map((id) => world.node(id));
   const live = candidates.filter(({ up }) => up);
   const leaders = live.filter(({ id, belief }) => belief.leader === id);
-  const near = (id: NodeId): readonly NodeView[] =>
+  const getReachable = (id: NodeId): readonly NodeView[] =>
     live.filter((one) => one.id === id || (world.linked(id, one.id) && world.linked(one.id, id)));
   const majority = Math.floor(candidates.length / 2) + 1;
   const backers = new Map(
     leaders.map(({ id }) => {
-      const reached = near(id);
+      const reached = getReachable(id);
       const have = reached.filter(({ belief }) => belief.leader === id).length;
-      return [id, `${have}/${mandate === 'majority' ? majority : reached.length}`];
+      return [id, `${have}/${leadershipRule === 'majority' ? majority : reached.length}`];
     }),
   );
-  const crownOf = ({ id, belief }: NodeView): Crown => {
-    if (world.seats.some(({ node }) => node === id)) {
-      const isBehind = world.seats.some(({ attempt }) => attempt > (belief.attempt ?? 0));
-      if (mandate === 'majority' && isBehind) return 'claims';
-      return mandate === 'component' && world.seats.length > 1 ? 'split' : 'leads';
+  const getLeaderStatus = ({ id, belief }: NodeView): LeaderStatus => {
+    if (world.leaderships.some(({ node }) => node === id)) {
+      const isBehind = world.leaderships.some(({ attempt }) => attempt > (belief.attempt ?? 0));
+      if (leadershipRule === 'majority' && isBehind) return 'claims';
+      return leadershipRule === 'component' && world.leaderships.length > 1 ? 'split' : 'leads';
     }
-    const reached = near(id);
+    const reached = getReachable(id);
     const isEnough =
-      mandate !== 'majority' || (reached.length >= majority && !hasLed(id, belief.attempt));
+      leadershipRule !== 'majority' || (reached.length >= majority && !hasLed(id, belief.attempt));
     const isNewest = reached.every(
       (one) => one.belief.leader === id || (one.belief.attempt ?? -1) < (belief.attempt ?? 0),
     );
-    return mandate !== 'granted' && isEnough && isNewest ? 'elected' : 'claims';
+    return leadershipRule !== 'granted' && isEnough && isNewest ? 'elected' : 'claims';
   };
-  const isOdd = ({ id, belief }: NodeView): boolean => {
-    const side = sideOf(world, live, id);
+  const isDissenting = ({ id, belief }: NodeView): boolean => {
+    const side = getPartitionSide(world, live, id);
     const common = side.find(
       (one) =>
         2 * side.filter((other) => other.belief.leader === one.belief.leader).length > side.length,
@@ -98,26 +98,26 @@ export function standingOf(
     return usual !== null && belief.leader !== usual;
   };
   return {
-    mandate,
+    mandate: leadershipRule,
     algorithm: algorithm.id,
-    crowns: new Map(leaders.map((node) => [node.id, crownOf(node)])),
+    crowns: new Map(leaders.map((node) => [node.id, getLeaderStatus(node)])),
     leading: new Set(
-      live.filter(({ role }) => face.roles[role]?.glyph === 'crown').map(({ id }) => id),
+      live.filter(({ role }) => presentation.roles[role]?.glyph === 'crown').map(({ id }) => id),
     ),
     asking: world.ids
       .map((id) => world.node(id))
-      .filter(({ up, role }) => up && ['hand', 'electing'].includes(face.roles[role]?.glyph ?? ''))
+      .filter(({ up, role }) => up && ['hand', 'electing'].includes(presentation.roles[role]?.glyph ?? ''))
       .map(({ id }) => id),
     backers,
-    ballots: ballotsOf(algorithm, world),
-    odd: new Set(live.filter(isOdd).map(({ id }) => id)),
-    cuts: cutsOf(world),
-    order: face.ring?.order?.(world) ?? world.candidates,
+    ballots: getBallots(algorithm, world),
+    odd: new Set(live.filter(isDissenting).map(({ id }) => id)),
+    cuts: getCutLinks(world),
+    order: presentation.ring?.order?.(world) ?? world.candidates,
   };
 }
 
 /** Returns the running nodes that are connected to `id`, possibly through crashed nodes. */
-function sideOf(
+function getPartitionSide(
   { candidates, linked }: WorldView,
   live: readonly NodeView[],
   id: NodeId,
@@ -129,11 +129,11 @@ function sideOf(
   return live.filter((one) => side.has(one.id));
 }
 
-function ballotsOf({ face }: Algorithm, world: WorldView): Standing['ballots'] {
+function getBallots({ presentation }: Algorithm, world: WorldView): ExpectedLeadership['ballots'] {
   const ballots = new Map<NodeId, { readonly votes: readonly string[]; readonly wins: number }>();
   for (const id of world.ids) {
     const { up, state } = world.node(id);
-    const ring = up ? face.ornaments(state, world, id).find(({ kind }) => kind === 'voters') : null;
+    const ring = up ? presentation.decorations(state, world, id).find(({ kind }) => kind === 'voters') : null;
     if (ring?.kind !== 'voters') continue;
     const votes = ring.voters.map(({ node, vote }) => `${node} ${vote}`);
     ballots.set(id, { votes, wins: ring.notch });
@@ -141,7 +141,7 @@ function ballotsOf({ face }: Algorithm, world: WorldView): Standing['ballots'] {
   return ballots;
 }
 
-function cutsOf({ ids, linked }: WorldView): ReadonlySet<string> {
+function getCutLinks({ ids, linked }: WorldView): ReadonlySet<string> {
   const cuts = new Set<string>();
   for (const from of ids) {
     for (const to of ids) if (from !== to && !linked(from, to)) cuts.add(`${from}>${to}`);
@@ -153,36 +153,36 @@ function cutsOf({ ids, linked }: WorldView): ReadonlySet<string> {
  * Classifies a reply by its content, or returns null if the message is not a reply. A vote
  * notification is `either`, because it may or may not match the receiver's own vote.
  */
-export function answerOf(message: AnyMessage): 'yes' | 'no' | 'either' | null {
-  const type = bare(message);
+export function classifyReply(message: AnyMessage): 'yes' | 'no' | 'either' | null {
+  const type = getBaseType(message);
   if (type === 'NOTIFICATION') return 'either';
-  if (refuses(message)) return 'no';
-  const said = message['granted'] ?? message['success'] ?? message['done'];
-  return said === true || AGREEING.has(type) ? 'yes' : null;
+  if (isRejection(message)) return 'no';
+  const result = message['granted'] ?? message['success'] ?? message['done'];
+  return result === true || ACCEPTANCE_TYPES.has(type) ? 'yes' : null;
 }
 
 /** Strips the prefix of an embedded protocol, as in `fle/CLOSE`. */
-const bare = ({ type }: AnyMessage): string => type.slice(type.indexOf('/') + 1);
+const getBaseType = ({ type }: AnyMessage): string => type.slice(type.indexOf('/') + 1);
 
 /**
  * True if the message rejects a request or closes a connection, judged by its content rather than
  * its style.
  */
-export function refuses(message: AnyMessage): boolean {
-  const type = bare(message);
+export function isRejection(message: AnyMessage): boolean {
+  const type = getBaseType(message);
   if ([message['granted'], message['success'], message['done']].includes(false)) return true;
   if (type === 'PrepareReply') {
     // An acceptor rejects the request while it holds a lease for another proposer.
-    const isOwn = Number(message['accepted']) % PLACES === Number(message['b']) % PLACES;
+    const isOwn = Number(message['accepted']) % BALLOT_MODULUS === Number(message['b']) % BALLOT_MODULUS;
     return message['owner'] !== null && !isOwn;
   }
-  const field = EMPTY[type];
-  return REFUSING.has(type) || (field !== undefined && !message[field]);
+  const field = REJECTION_FIELDS[type];
+  return REJECTION_TYPES.has(type) || (field !== undefined && !message[field]);
 }
 
 /** A PaxosLease ballot modulo this number is its proposer's index. */
-const PLACES = 64;
-const REFUSING: ReadonlySet<string> = new Set([
+const BALLOT_MODULUS = 64;
+const REJECTION_TYPES: ReadonlySet<string> = new Set([
   'Nack',
   'NotLeader',
   'Redirect',
@@ -193,7 +193,7 @@ const REFUSING: ReadonlySet<string> = new Set([
   'CLOSE',
 ]);
 /** These replies are rejections if the given field is null, 0 or false. */
-const EMPTY: { readonly [type: string]: string } = {
+const REJECTION_FIELDS: { readonly [type: string]: string } = {
   MASTER: 'master',
   LOCK: 'generation',
   ConnectReply: 'session',
@@ -202,7 +202,7 @@ const EMPTY: { readonly [type: string]: string } = {
   RangeReply: 'mine',
   AreYouNormalReply: 'normal',
 };
-const AGREEING: ReadonlySet<string> = new Set([
+const ACCEPTANCE_TYPES: ReadonlySet<string> = new Set([
   'Promise',
   'Accepted',
   'PrepareReply',
@@ -216,7 +216,7 @@ const AGREEING: ReadonlySet<string> = new Set([
 /**
  * Records the replies that each node received, to check that every drawn vote has actually arrived.
  */
-export class Answers {
+export class ReplyLog {
   /** The event, link and verdict of each reply. */
   private readonly heard: {
     readonly event: number;
@@ -229,7 +229,7 @@ export class Answers {
   see({ event, message, from, node, after, effects }: Step): void {
     if (event.number <= this.seen || node === null) return;
     this.seen = event.number;
-    const says = message === null || after === null ? null : answerOf(message);
+    const says = message === null || after === null ? null : classifyReply(message);
     if (says !== null) this.heard.push({ event: event.number, way: `${from}>${node}`, says });
     if (effects.some((effect) => effect.do === 'attempt')) {
       this.asked.push({ event: event.number, node });

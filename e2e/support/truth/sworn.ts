@@ -4,47 +4,47 @@
  * and deep into a run.
  */
 import { existsSync } from 'node:fs';
-import { isComplete } from '../../../src/algorithms/testing/complete';
+import { isCompleteAlgorithm } from '../../../src/algorithms/testing/complete';
 import { Kernel } from '../../../src/engine/kernel';
 import type { Algorithm, Fact, Step } from '../../../src/engine/protocol';
 import { Trace } from '../../../src/engine/trace';
-import { variantFor } from '../../../src/engine/variants';
-import type { Claim, Court } from '../../../src/narration/testing/claim';
-import { cross } from '../../../src/narration/testing/claim';
-import { stepClaims } from '../../../src/narration/testing/claimsSteps';
-import { toldClaims } from '../../../src/narration/testing/claimsTold';
-import { Witness } from '../../../src/narration/testing/witness';
-import { assemble } from '../../../src/scenario/assemble';
+import { selectVariant } from '../../../src/engine/variants';
+import type { CaptionClaim, ClaimContext } from '../../../src/narration/testing/claim';
+import { verifyClaims } from '../../../src/narration/testing/claim';
+import { createGenericStepClaims } from '../../../src/narration/testing/claimsSteps';
+import { generalCaptionClaims } from '../../../src/narration/testing/claimsTold';
+import { IndependentRunRecord } from '../../../src/narration/testing/witness';
+import { buildRunSpec } from '../../../src/scenario/assemble';
 import type { Scenario } from '../../../src/scenario/types';
-import { loadWithWorkload } from '../../../src/scenario/withWorkload';
-import type { Painted } from './painted';
-import { partsOf } from './parts';
+import { loadAlgorithmWithWorkload } from '../../../src/scenario/withWorkload';
+import type { PageSnapshot } from './painted';
+import { splitCaption } from './parts';
 
 /** Loads the caption checks for an algorithm's variant, or else for the algorithm. */
-async function claimsOfFace(id: string, form: string): Promise<readonly Claim[]> {
-  for (const folder of [`captions/${form}`, 'captions']) {
+async function loadAlgorithmClaims(id: string, variantName: string): Promise<readonly CaptionClaim[]> {
+  for (const folder of [`captions/${variantName}`, 'captions']) {
     const file = `../../../src/algorithms/${id}/tests/${folder}/claims`;
     if (!existsSync(new URL(`${file}.ts`, import.meta.url))) continue;
-    const { claims } = (await import(file)) as { readonly claims: readonly Claim[] };
+    const { claims } = (await import(file)) as { readonly claims: readonly CaptionClaim[] };
     return claims;
   }
-  if (!isComplete(id)) return [];
+  if (!isCompleteAlgorithm(id)) return [];
   throw new Error(`nobody has written down what the sentences of ${id} claim`);
 }
 
 /** Finds a sentence about two leaders that follows another sentence. */
-const RIVALS =
+const TWO_LEADERS_SENTENCE =
   /(?<=\. )\S[^.]*(?:(?:both|all) believe they are|, but \w+ believes it is still the leader\.)/;
 
 /** Times are displayed to a tenth of a millisecond. */
-const ROUNDED_MS = 0.051;
+const TIME_TOLERANCE_MS = 0.051;
 /** One caption never summarizes more events than this. */
-const LONGEST = 40;
+const MAX_EVENTS_PER_CAPTION = 40;
 
 /** Replays a run from its start, as far as needed, to verify captions. */
-export class Sworn {
+export class CaptionVerifier {
   private events = 0;
-  private witness = new Witness();
+  private witness = new IndependentRunRecord();
   private facts: Fact[] = [];
   private last: Step | null = null;
   private kernel: Kernel;
@@ -53,24 +53,24 @@ export class Sworn {
   private constructor(
     private readonly scenario: Scenario,
     private readonly algorithm: Algorithm,
-    private readonly own: readonly Claim[],
+    private readonly own: readonly CaptionClaim[],
   ) {
     [this.kernel, this.trace] = this.begin();
   }
 
-  static async of(scenario: Scenario): Promise<Sworn> {
-    const whole = await loadWithWorkload(scenario.algorithm, scenario.workload?.kind);
-    if (whole === null) throw new Error(`no algorithm ${scenario.algorithm}`);
-    const form = variantFor(whole, scenario.params);
-    const variant = String(scenario.params?.['variant'] ?? whole.variantNames[0]);
-    return new Sworn(scenario, whole, await claimsOfFace(form.id, variant));
+  static async of(scenario: Scenario): Promise<CaptionVerifier> {
+    const algorithm = await loadAlgorithmWithWorkload(scenario.algorithm, scenario.workload?.kind);
+    if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
+    const variantName = selectVariant(algorithm, scenario.params);
+    const variant = String(scenario.params?.['variant'] ?? algorithm.variantNames[0]);
+    return new CaptionVerifier(scenario, algorithm, await loadAlgorithmClaims(variantName.id, variant));
   }
 
   private begin(): [Kernel, Trace] {
-    const spec = assemble(this.scenario, this.algorithm);
+    const spec = buildRunSpec(this.scenario, this.algorithm);
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map(({ id }) => id));
-    this.witness = new Witness();
+    this.witness = new IndependentRunRecord();
     this.facts = [];
     this.last = null;
     this.events = 0;
@@ -80,7 +80,7 @@ export class Sworn {
       reasons: true,
       onStep: (step) => {
         this.last = step;
-        this.witness.see(step, this.trace, this.facts);
+        this.witness.recordStep(step, this.trace, this.facts);
       },
     });
     return [this.kernel, this.trace];
@@ -90,14 +90,14 @@ export class Sworn {
   lies(text: string, events: number): readonly string[] {
     this.runTo(events);
     const step = this.last;
-    const rivals = RIVALS.exec(text);
-    if (rivals !== null) {
+    const twoLeaders = TWO_LEADERS_SENTENCE.exec(text);
+    if (twoLeaders !== null) {
       return [
-        ...this.denied(text.slice(0, rivals.index).trim(), events, events - 1, step),
-        ...this.denied(text.slice(rivals.index), events, events, null),
+        ...this.denied(text.slice(0, twoLeaders.index).trim(), events, events - 1, step),
+        ...this.denied(text.slice(twoLeaders.index), events, events, null),
       ];
     }
-    const { event, standing } = partsOf(text);
+    const { event, standing } = splitCaption(text);
     return [
       ...this.denied(event, events, events - 1, step),
       ...this.denied(standing, events, events, null),
@@ -111,14 +111,14 @@ export class Sworn {
     this.runTo(events);
     if (ms === null) return this.denied(text, events, Math.max(0, events - 1), null);
     const { after } = this.witness;
-    const near = (us: number): boolean => Math.abs(us / 1000 - ms) <= ROUNDED_MS;
+    const near = (us: number): boolean => Math.abs(us / 1000 - ms) <= TIME_TOLERANCE_MS;
     const [first, last] = [
       after.findIndex(({ us }, at) => at > 0 && near(us)),
       after.findLastIndex(({ us }) => near(us)),
     ];
     let fewest: readonly string[] | null = null;
     for (let from = first; from <= last && from > 0; from += 1) {
-      for (let until = from; until <= Math.min(last, from + LONGEST); until += 1) {
+      for (let until = from; until <= Math.min(last, from + MAX_EVENTS_PER_CAPTION); until += 1) {
         const found = this.denied(text, until, from - 1, null);
         if (fewest === null || found.length < fewest.length) fewest = found;
         if (found.length === 0) return [];
@@ -147,8 +147,8 @@ export class Sworn {
     const now = witness.after[events];
     if (was === undefined || now === undefined) throw new Error(`nothing is known of ${events}`);
     const { view } = kernel;
-    const court: Court = {
-      witness,
+    const context: ClaimContext = {
+      record: witness,
       was,
       now,
       events,
@@ -156,26 +156,26 @@ export class Sworn {
       ids: view.candidates,
       rank: (id) => view.node(id).priority,
     };
-    const single = stepClaims(() => this.trace.sent(step?.event.message ?? 0).fate);
-    const heard = [toldClaims, ...(step === null ? [] : [single, this.own])]
-      .map((claims) => cross(claims, text, court))
+    const single = createGenericStepClaims(() => this.trace.sent(step?.event.message ?? 0).fate);
+    const results = [generalCaptionClaims, ...(step === null ? [] : [single, this.own])]
+      .map((claims) => verifyClaims(claims, text, context))
       .filter(({ found }) => found > 0);
-    const isBorneOut = heard.some(({ wrong }) => wrong.length === 0);
-    return isBorneOut ? [] : heard.flatMap(({ wrong }) => wrong);
+    const isConfirmed = results.some(({ wrong }) => wrong.length === 0);
+    return isConfirmed ? [] : results.flatMap(({ wrong }) => wrong);
   }
 }
 
 /**
  * Captions past this point are not verified, because the whole run would have to be recorded again.
  */
-export const HEARD_EVENTS = 3000;
+export const MAX_VERIFIED_EVENTS = 3000;
 
 /** Returns the errors in the caption and the Why panel for the current event. */
-export function falseWords({ event, caption, marks }: Painted, sworn: Sworn): readonly string[] {
+export function findCaptionErrors({ event, caption, marks }: PageSnapshot, verifier: CaptionVerifier): readonly string[] {
   const events = Number(event.replaceAll(/\D/g, ''));
-  if (events === 0 || events > HEARD_EVENTS) return [];
+  if (events === 0 || events > MAX_VERIFIED_EVENTS) return [];
   return [
-    ...sworn.lies(caption.text, events).map((lie) => `caption: ${lie}`),
-    ...(marks.why === '' ? [] : sworn.lies(marks.why, events).map((lie) => `why: ${lie}`)),
+    ...verifier.lies(caption.text, events).map((error) => `caption: ${error}`),
+    ...(marks.why === '' ? [] : verifier.lies(marks.why, events).map((error) => `why: ${error}`)),
   ];
 }

@@ -1,19 +1,19 @@
 /** Extracts claims from the text alternative, the Node panel, the clock and the message counts. */
-import type { Claim } from './claims';
-import { claimsOfWords } from './nodeWords';
-import type { Painted } from './painted';
+import type { UiClaim } from './claims';
+import { readNodeDescription } from './nodeWords';
+import type { PageSnapshot } from './painted';
 
-export function readTwin({ twin }: Painted): readonly Claim[] {
+export function readNodeStateList({ twin }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
   const parsed = twin.map((line) => /^(\w+): (.*)$/.exec(line));
   return [
     { by, on: 'nodes', ids: parsed.map((match) => match?.[1] ?? '') },
-    ...parsed.flatMap((match, index): readonly Claim[] => {
+    ...parsed.flatMap((match, index): readonly UiClaim[] => {
       const [, node, words] = match ?? [];
       if (node === undefined || words === undefined) {
         return [{ by, on: 'unreadable', text: twin[index] ?? '' }];
       }
-      return claimsOfWords(by, node, words);
+      return readNodeDescription(by, node, words);
     }),
   ];
 }
@@ -22,7 +22,7 @@ export function readTwin({ twin }: Painted): readonly Claim[] {
  * Parses a summary such as `At 812.4 ms, after event 209. The run is paused. Leader: n3.` and the
  * list of messages in flight.
  */
-export function readTwinNow({ twinNow, twinMessages }: Painted): readonly Claim[] {
+export function readRunSummary({ twinNow, twinMessages }: PageSnapshot): readonly UiClaim[] {
   const by = 'text twin';
   const [, ms, count] = /^At ([\d,.]+) ms, after event ([\d,]+)\./.exec(twinNow) ?? [];
   if (ms === undefined || count === undefined) return [{ by, on: 'unreadable', text: twinNow }];
@@ -31,10 +31,10 @@ export function readTwinNow({ twinNow, twinMessages }: Painted): readonly Claim[
     return [{ by, on: 'unreadable', text: twinNow }];
   }
   return [
-    { by, on: 'instant', ms: figure(ms), within: 0.051 },
-    { by, on: 'events', count: figure(count) },
+    { by, on: 'instant', ms: parseNumber(ms), within: 0.051 },
+    { by, on: 'events', count: parseNumber(count) },
     { by, on: 'leaders', sure: leading?.split(', ') ?? [], maybe: [] },
-    ...sendings(twinMessages),
+    ...readMessageList(twinMessages),
   ];
 }
 
@@ -42,7 +42,7 @@ export function readTwinNow({ twinNow, twinMessages }: Painted): readonly Claim[
  * Parses lines such as `RequestVote from n3 to n1 (2 times)`. Routine messages may appear only as a
  * count.
  */
-function sendings(lines: readonly string[]): readonly Claim[] {
+function readMessageList(lines: readonly string[]): readonly UiClaim[] {
   const by = 'text twin';
   // Identical messages appear on two lines if some of them are on hold.
   const counts = new Map<string, { from: string; to: string; word: string; count: number }>();
@@ -58,23 +58,23 @@ function sendings(lines: readonly string[]): readonly Claim[] {
     } else if (number !== undefined) more += Number(number);
     else if (!line.startsWith('No message')) return [{ by, on: 'unreadable', text: line }];
   }
-  const told = [...counts.values()];
-  const all = told.reduce((sum, { count }) => sum + count, more);
-  const cutShort = lines.some((line) => line.endsWith(' more'));
-  const claims: Claim[] = [{ by, on: 'count', of: all }];
-  return cutShort
+  const entries = [...counts.values()];
+  const all = entries.reduce((sum, { count }) => sum + count, more);
+  const isTruncated = lines.some((line) => line.endsWith(' more'));
+  const claims: UiClaim[] = [{ by, on: 'count', of: all }];
+  return isTruncated
     ? claims
-    : [...claims, ...told.map((one): Claim => ({ by, on: 'sending', ...one }))];
+    : [...claims, ...entries.map((one): UiClaim => ({ by, on: 'sending', ...one }))];
 }
 
-const figure = (text: string): number => Number(text.replaceAll(',', ''));
+const parseNumber = (text: string): number => Number(text.replaceAll(',', ''));
 
-export function readPanel({ panel }: Painted): readonly Claim[] {
+export function readNodePanel({ panel }: PageSnapshot): readonly UiClaim[] {
   if (panel === null) return [];
   const by = 'panel';
   const { node, words, rows, timers, lines } = panel;
-  const claims: Claim[] = [
-    ...claimsOfWords(by, node, words),
+  const claims: UiClaim[] = [
+    ...readNodeDescription(by, node, words),
     { by, on: 'timers', node, count: timers },
   ];
   for (const { name, value } of rows) claims.push({ by, on: 'variable', node, name, is: value });
@@ -85,15 +85,15 @@ export function readPanel({ panel }: Painted): readonly Claim[] {
   return claims;
 }
 
-export function readClock({ clock, event }: Painted): readonly Claim[] {
+export function readClock({ clock, event }: PageSnapshot): readonly UiClaim[] {
   const by = 'clock';
   const ms = /([\d,.]+) ms/.exec(clock)?.[1];
   if (ms === undefined) return [{ by, on: 'unreadable', text: clock }];
   const count = /([\d,]+)/.exec(event)?.[1];
   if (count === undefined) return [{ by, on: 'unreadable', text: event }];
   return [
-    { by, on: 'instant', ms: figure(ms), within: 0.051 },
-    { by, on: 'events', count: figure(count) },
+    { by, on: 'instant', ms: parseNumber(ms), within: 0.051 },
+    { by, on: 'events', count: parseNumber(count) },
   ];
 }
 
@@ -101,10 +101,10 @@ export function readClock({ clock, event }: Painted): readonly Claim[] {
  * Parses `in flight: 3 large, 5 small, 2 hidden`. The sum is the number in flight, and `small` must
  * equal the number of dashes drawn.
  */
-export function readCounts({ counts, small }: Painted): readonly Claim[] {
+export function readMessageCounts({ counts, small }: PageSnapshot): readonly UiClaim[] {
   const by = 'counts';
   const [large, little, hidden] = ['large', 'small', 'hidden'].map((kind) =>
-    figure(new RegExp(`(\\d[\\d,]*) ${kind}`).exec(counts)?.[1] ?? '0'),
+    parseNumber(new RegExp(`(\\d[\\d,]*) ${kind}`).exec(counts)?.[1] ?? '0'),
   ) as [number, number, number];
   const isNone = counts === 'no messages in flight';
   if (isNone === large + little + hidden > 0) return [{ by, on: 'unreadable', text: counts }];

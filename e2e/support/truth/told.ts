@@ -2,46 +2,46 @@
  * Extracts the leader statuses that a caption implies, so that they can be checked like the crowns
  * in the cluster view. `CaptionVerifier` checks the same sentences against the run's history.
  */
-import type { Claim } from './claims';
-import type { Painted } from './painted';
-import type { Crown } from './standing';
+import type { UiClaim } from './claims';
+import type { PageSnapshot } from './painted';
+import type { LeaderStatus } from './standing';
 
 const NODE = String.raw`\b([a-z]+\d+)`;
 /** A caption joins two sentences in either order. */
 const SENTENCE_START = String.raw`(?<=^|\. )`;
-const SEATED: readonly Crown[] = ['leads', 'split'];
+const ESTABLISHED: readonly LeaderStatus[] = ['leads', 'split'];
 
-type Told = readonly [RegExp, readonly Crown[]];
+type LeaderSentenceRule = readonly [RegExp, readonly LeaderStatus[]];
 
-const told = (text: string, ...crowns: readonly Crown[]): Told => [
+const createRule = (text: string, ...crowns: readonly LeaderStatus[]): LeaderSentenceRule => [
   new RegExp(SENTENCE_START + text.replaceAll('NODE', NODE), 'g'),
   crowns,
 ];
 
-const CROWNS: readonly Told[] = [
-  told(
+const RULES: readonly LeaderSentenceRule[] = [
+  createRule(
     'NODE is the leader(?: for \\w+ \\d+)?(?:\\.|,? (?:and|but) | because| now that)',
-    ...SEATED,
+    ...ESTABLISHED,
   ),
-  told('NODE is the leader (?:until its lease|for at most)', ...SEATED),
-  told('NODE has been elected(?: for \\w+ \\d+)?(?:\\.| and is notifying| because)', 'elected'),
-  told('NODE is elected leader for term \\d+ with', 'elected', 'leads'),
-  told('NODE believes it is the leader(?: for \\w+ \\d+)?, (?:but no other|and \\d)', 'claims'),
-  told(
+  createRule('NODE is the leader (?:until its lease|for at most)', ...ESTABLISHED),
+  createRule('NODE has been elected(?: for \\w+ \\d+)?(?:\\.| and is notifying| because)', 'elected'),
+  createRule('NODE is elected leader for term \\d+ with', 'elected', 'leads'),
+  createRule('NODE believes it is the leader(?: for \\w+ \\d+)?, (?:but no other|and \\d)', 'claims'),
+  createRule(
     'NODE believes it is still the leader(?: for \\w+ \\d+)?, but it (?:can reach|has lost its maj)',
     'claims',
   ),
-  told('Split brain: NODE and [a-z]+\\d+ are both leaders', 'split'),
-  told('Split brain: [a-z]+\\d+ and NODE are both leaders', 'split'),
+  createRule('Split brain: NODE and [a-z]+\\d+ are both leaders', 'split'),
+  createRule('Split brain: [a-z]+\\d+ and NODE are both leaders', 'split'),
 ];
 
 /** The claims apply to the time that the caption describes. */
-export function readTold({ caption }: Painted): readonly Claim[] {
+export function readCaptionLeaders({ caption }: PageSnapshot): readonly UiClaim[] {
   const by = 'caption';
   const { text } = caption;
-  const claims: Claim[] = [];
-  for (const [said, among] of CROWNS) {
-    for (const [, node = ''] of text.matchAll(said)) claims.push({ by, on: 'crown', node, among });
+  const claims: UiClaim[] = [];
+  for (const [regex, among] of RULES) {
+    for (const [, node = ''] of text.matchAll(regex)) claims.push({ by, on: 'crown', node, among });
   }
   if (/, and all (?:live )?nodes agree/.test(text)) {
     const [, leader = ''] = new RegExp(`${NODE} is the leader`).exec(text) ?? [];

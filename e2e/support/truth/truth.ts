@@ -2,16 +2,16 @@
  * Computes the expected state by replaying the scenario in Node. It shares only the kernel, the
  * algorithm and its presentation texts with the page.
  */
-import { variantFor } from '../../../src/engine/variants';
+import { selectVariant } from '../../../src/engine/variants';
 import { Kernel } from '../../../src/engine/kernel';
-import type { Algorithm, Flight, Json, NodeView, Step, Micros } from '../../../src/engine/protocol';
-import { assemble } from '../../../src/scenario/assemble';
-import { loadWithWorkload } from '../../../src/scenario/withWorkload';
+import type { Algorithm, InFlightMessage, Json, NodeView, Step, Micros } from '../../../src/engine/protocol';
+import { buildRunSpec } from '../../../src/scenario/assemble';
+import { loadAlgorithmWithWorkload } from '../../../src/scenario/withWorkload';
 import type { Scenario } from '../../../src/scenario/types';
-import type { Standing } from './standing';
-import { Answers, refuses as saysNo, standingOf } from './standing';
+import type { ExpectedLeadership } from './standing';
+import { ReplyLog, isRejection as saysNo, computeExpectedLeadership } from './standing';
 
-export interface TrueNode {
+export interface ExpectedNode {
   readonly up: boolean;
   readonly paused: boolean;
   readonly role: string;
@@ -33,7 +33,7 @@ export interface TrueNode {
   readonly votes: string;
 }
 
-export interface TrueFlight {
+export interface ExpectedFlight {
   readonly from: string;
   readonly to: string;
   /** The message's label in the text alternative. */
@@ -49,23 +49,23 @@ export interface TrueFlight {
 }
 
 /** The state of the run after a given number of events. */
-export interface Truth {
+export interface ExpectedState {
   readonly us: Micros;
   readonly events: number;
-  readonly nodes: ReadonlyMap<string, TrueNode>;
+  readonly nodes: ReadonlyMap<string, ExpectedNode>;
   /** The upper and lower tier, such as `n over c`. Empty if there are no tiers. */
   readonly tiers: string;
-  readonly flights: readonly TrueFlight[];
+  readonly flights: readonly ExpectedFlight[];
   /**
    * The node that handled the last event. Null before the first event, and after a command or a
    * dropped message.
    */
   readonly actor: string | null;
   /** The nodes just before the first event at this timestamp. */
-  readonly before: ReadonlyMap<string, TrueNode>;
+  readonly before: ReadonlyMap<string, ExpectedNode>;
   /** Every number in any state or message. An attempt number in a caption must be one of these. */
   readonly numbers: ReadonlySet<number>;
-  readonly standing: Standing;
+  readonly standing: ExpectedLeadership;
   /** True if `node` has received this reply since it started its current attempt. */
   readonly heard: (voter: string, node: string, says: 'yes' | 'no') => boolean;
   /** The algorithm, the number of candidates and the seed. */
@@ -73,21 +73,21 @@ export interface Truth {
 }
 
 /** The number of events between two snapshots. */
-const SPACING = 400;
+const SNAPSHOT_INTERVAL = 400;
 /** Numbers on messages and nodes are truncated to this length. */
-const CHARACTERS = 4;
+const MAX_LABEL_CHARACTERS = 4;
 
-interface Frame {
+interface Checkpoint {
   readonly us: Micros;
   readonly events: number;
   readonly snapshot: ReturnType<Kernel['snapshot']>;
   readonly last: Step | null;
 }
 
-export class TrueRun {
-  private readonly frames: Frame[] = [];
+export class ReferenceRun {
+  private readonly frames: Checkpoint[] = [];
   private last: Step | null = null;
-  private readonly answers = new Answers();
+  private readonly answers = new ReplyLog();
 
   /** The event at which each node first became an established leader, keyed by `node attempt`. */
   private readonly seatedBy = new Map<string, number>();
@@ -101,11 +101,11 @@ export class TrueRun {
     this.keep();
   }
 
-  static async of(scenario: Scenario): Promise<TrueRun> {
-    const whole = await loadWithWorkload(scenario.algorithm, scenario.workload?.kind);
-    if (whole === null) throw new Error(`no algorithm ${scenario.algorithm}`);
-    const form = variantFor(whole, scenario.params);
-    return new TrueRun(scenario, form, new Kernel(assemble(scenario, whole)));
+  static async of(scenario: Scenario): Promise<ReferenceRun> {
+    const algorithm = await loadAlgorithmWithWorkload(scenario.algorithm, scenario.workload?.kind);
+    if (algorithm === null) throw new Error(`no algorithm ${scenario.algorithm}`);
+    const variant = selectVariant(algorithm, scenario.params);
+    return new ReferenceRun(scenario, variant, new Kernel(buildRunSpec(scenario, algorithm)));
   }
 
   /** Runs for `events` events or until the run ends, and returns the position. */
@@ -116,24 +116,24 @@ export class TrueRun {
   }
 
   /** True if at most `maxEvents` events happen by this time. Used to exclude message storms. */
-  isCalm(us: Micros, most: number): boolean {
+  isCalm(us: Micros, maxEvents: number): boolean {
     this.rewind(0);
     const { kernel } = this;
-    while (kernel.events <= most && (kernel.nextUs() ?? Infinity) <= us && kernel.step());
-    return kernel.events <= most;
+    while (kernel.events <= maxEvents && (kernel.nextUs() ?? Infinity) <= us && kernel.step());
+    return kernel.events <= maxEvents;
   }
 
   /**
    * Returns the possible states at this time. There are several if events share the timestamp,
    * because the user can stop between them.
    */
-  at(us: Micros): readonly Truth[] {
+  at(us: Micros): readonly ExpectedState[] {
     this.rewind(us);
     const { kernel } = this;
-    const found: Truth[] = [];
+    const found: ExpectedState[] = [];
     let before = this.nodes();
     for (;;) {
-      if (kernel.events > this.known + SPACING) this.keep();
+      if (kernel.events > this.known + SNAPSHOT_INTERVAL) this.keep();
       const next = kernel.nextUs();
       const isLast = next === null || next > us;
       if (isLast || kernel.us === us) found.push(this.now(us, before));
@@ -144,9 +144,9 @@ export class TrueRun {
   }
 
   /** Returns the state after `events` events, at the time `ms`. */
-  after(events: number, ms: number): Truth {
-    const frame = this.frames.findLast((one) => one.events <= events) ?? this.frames[0];
-    this.restore(frame);
+  after(events: number, ms: number): ExpectedState {
+    const checkpoint = this.frames.findLast((one) => one.events <= events) ?? this.frames[0];
+    this.restore(checkpoint);
     while (this.kernel.events < events && this.kernel.step());
     return this.now(Math.round(ms * 1000), this.nodes());
   }
@@ -156,7 +156,7 @@ export class TrueRun {
   private see(step: Step): void {
     this.last = step;
     this.answers.see(step);
-    for (const { node, attempt } of step.world.seats) {
+    for (const { node, attempt } of step.world.leaderships) {
       const key = `${node} ${attempt}`;
       if (!this.seatedBy.has(key)) this.seatedBy.set(key, step.event.number);
     }
@@ -172,26 +172,26 @@ export class TrueRun {
     this.restore(this.frames.findLast((one) => one.us < us) ?? this.frames[0]);
   }
 
-  private restore(frame: Frame | undefined): void {
-    if (frame === undefined) throw new Error('no snapshot');
-    this.kernel.restore(frame.snapshot);
-    this.last = frame.last;
+  private restore(checkpoint: Checkpoint | undefined): void {
+    if (checkpoint === undefined) throw new Error('no snapshot');
+    this.kernel.restore(checkpoint.snapshot);
+    this.last = checkpoint.last;
   }
 
-  private nodes(): ReadonlyMap<string, TrueNode> {
+  private nodes(): ReadonlyMap<string, ExpectedNode> {
     const { view } = this.kernel;
     return new Map(view.ids.map((id) => [id, this.node(view.node(id))]));
   }
 
-  private now(us: Micros, before: ReadonlyMap<string, TrueNode>): Truth {
+  private now(us: Micros, before: ReadonlyMap<string, ExpectedNode>): ExpectedState {
     const { view } = this.kernel;
     const nodes = this.nodes();
     const flights = this.kernel.flights();
     const numbers = new Set<number>();
-    for (const id of view.ids) numbersIn(view.node(id).state, numbers);
-    for (const { message } of flights) numbersIn(message, numbers);
-    if (this.last?.message) numbersIn(this.last.message, numbers);
-    if (this.last?.before) numbersIn(this.last.before, numbers);
+    for (const id of view.ids) collectNumbers(view.node(id).state, numbers);
+    for (const { message } of flights) collectNumbers(message, numbers);
+    if (this.last?.message) collectNumbers(this.last.message, numbers);
+    if (this.last?.before) collectNumbers(this.last.before, numbers);
     const { events } = this.kernel;
     const { algorithm, seed = '1' } = this.scenario;
     return {
@@ -203,7 +203,7 @@ export class TrueRun {
       actor: this.last?.node ?? null,
       numbers,
       before,
-      standing: standingOf(
+      standing: computeExpectedLeadership(
         this.algorithm,
         view,
         (node, attempt) => (this.seatedBy.get(`${node} ${attempt}`) ?? events) < events,
@@ -215,26 +215,26 @@ export class TrueRun {
 
   private tiers(): string {
     const { view } = this.kernel;
-    const { face } = this.algorithm;
+    const { presentation } = this.algorithm;
     const at = (place: string): string | undefined =>
-      view.ids.find((id) => (face.kinds?.[view.node(id).kind]?.place ?? 'main') === place)?.[0];
+      view.ids.find((id) => (presentation.kinds?.[view.node(id).kind]?.place ?? 'main') === place)?.[0];
     const [upper, lower] = [at('service'), at('main')];
-    const isBoth = face.layout === 'tiers' && upper !== undefined && lower !== undefined;
+    const isBoth = presentation.layout === 'tiers' && upper !== undefined && lower !== undefined;
     return isBoth ? `${upper} over ${lower}` : '';
   }
 
-  private node(node: NodeView): TrueNode {
-    const { face } = this.algorithm;
+  private node(node: NodeView): ExpectedNode {
+    const { presentation } = this.algorithm;
     const { view } = this.kernel;
-    const kind = face.kinds?.[node.kind];
-    const role = face.roles[node.role];
-    const badge = node.up ? (kind?.badge ?? face.badge)(node.state) : null;
-    const own = (kind?.variables ?? face.variables)(node.state);
-    const ofParts = Object.entries(kind?.parts ?? {}).flatMap(([part, { variables }]) =>
+    const kind = presentation.kinds?.[node.kind];
+    const role = presentation.roles[node.role];
+    const badge = node.up ? (kind?.badge ?? presentation.badge)(node.state) : null;
+    const own = (kind?.variables ?? presentation.variables)(node.state);
+    const layerVariables = Object.entries(kind?.parts ?? {}).flatMap(([part, { variables }]) =>
       variables(view.part(node.id, part)),
     );
-    const listed = [...own, ...ofParts];
-    const seated = view.seats.some((seat) => seat.node === node.id);
+    const listed = [...own, ...layerVariables];
+    const seated = view.leaderships.some((seat) => seat.node === node.id);
     return {
       up: node.up,
       paused: node.up && node.paused,
@@ -264,42 +264,42 @@ export class TrueRun {
   }
 
   private numberOf(node: NodeView): string {
-    const worn = this.algorithm.face.ornaments(node.state, this.kernel.view, node.id);
+    const decorations = this.algorithm.presentation.decorations(node.state, this.kernel.view, node.id);
     // A fence's number takes precedence over a token, and a token over a queue position.
-    const door = worn.find((one) => one.kind === 'door')?.number ?? null;
-    const token = worn.find((one) => one.kind === 'token')?.value ?? null;
-    const queue = worn.find((one) => one.kind === 'queue')?.number ?? null;
-    return String(door ?? token ?? queue ?? '').slice(0, CHARACTERS);
+    const door = decorations.find((one) => one.kind === 'door')?.number ?? null;
+    const token = decorations.find((one) => one.kind === 'token')?.value ?? null;
+    const queue = decorations.find((one) => one.kind === 'queue')?.number ?? null;
+    return String(door ?? token ?? queue ?? '').slice(0, MAX_LABEL_CHARACTERS);
   }
 
   private votesOf(node: NodeView): string {
-    const worn = this.algorithm.face.ornaments(node.state, this.kernel.view, node.id);
-    const ring = worn.find((one) => one.kind === 'voters');
+    const decorations = this.algorithm.presentation.decorations(node.state, this.kernel.view, node.id);
+    const ring = decorations.find((one) => one.kind === 'voters');
     if (ring === undefined) return '';
     return `${ring.voters.filter(({ vote }) => vote === 'yes').length} of ${ring.notch}`;
   }
 
-  private flight({ from, to, message, sentUs }: Flight): TrueFlight {
-    const { face } = this.algorithm;
-    const look = face.messages[message.type]?.(message);
-    const carries = String(look?.carries ?? '').slice(0, CHARACTERS);
-    const written = look?.carries === undefined ? message.type : `${message.type}(${look.carries})`;
-    const short = carries === '' ? (look?.initial ?? '') : carries;
-    const told = look?.shape === 'refusal' ? `${written} (rejected)` : written;
-    const routine = face.routine(message);
+  private flight({ from, to, message, sentUs }: InFlightMessage): ExpectedFlight {
+    const { presentation } = this.algorithm;
+    const style = presentation.messages[message.type]?.(message);
+    const carries = String(style?.carries ?? '').slice(0, MAX_LABEL_CHARACTERS);
+    const written = style?.carries === undefined ? message.type : `${message.type}(${style.carries})`;
+    const short = carries === '' ? (style?.initial ?? '') : carries;
+    const told = style?.shape === 'refusal' ? `${written} (rejected)` : written;
+    const routine = presentation.routine(message);
     const refuses = saysNo(message);
-    const asks = look?.shape === 'request' && !routine;
+    const asks = style?.shape === 'request' && !routine;
     return { from, to, told, written, short, routine, sentUs, refuses, asks };
   }
 
   private word(key: string): string {
-    return this.algorithm.face.texts.en[key] ?? key;
+    return this.algorithm.presentation.texts.en[key] ?? key;
   }
 }
 
-function numbersIn(value: unknown, found: Set<number>): void {
+function collectNumbers(value: unknown, found: Set<number>): void {
   if (typeof value === 'number') found.add(value);
   else if (typeof value === 'object' && value !== null) {
-    for (const inner of Object.values(value)) numbersIn(inner, found);
+    for (const inner of Object.values(value)) collectNumbers(inner, found);
   }
 }

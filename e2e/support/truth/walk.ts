@@ -2,50 +2,50 @@
  * Generates random runs from the fuzzer's fault schedules, opens them by link, and seeks to random
  * times with the leader bar and the keyboard.
  */
-import { loadAlgorithm, registry } from '../../../src/algorithms/registry';
-import { Draws } from '../../../src/fuzz/draws';
+import { loadAlgorithm, algorithmRegistry } from '../../../src/algorithms/registry';
+import { TrialRandom } from '../../../src/fuzz/draws';
 import type { Algorithm } from '../../../src/engine/protocol';
-import type { Trial } from '../../../src/fuzz/schedule';
-import { drawTrial } from '../../../src/fuzz/schedule';
-import { loadWithWorkload } from '../../../src/scenario/withWorkload';
+import type { FuzzTrial } from '../../../src/fuzz/schedule';
+import { generateTrial as drawTrial } from '../../../src/fuzz/schedule';
+import { loadAlgorithmWithWorkload } from '../../../src/scenario/withWorkload';
 import type { Scenario } from '../../../src/scenario/types';
-import type { Conclave } from '../conclave';
-import { linkTo } from '../moments';
-import { WORKLOADS } from '../services';
+import type { ConclavePage } from '../conclave';
+import { createShareLink } from '../moments';
+import { WORKLOAD_ALGORITHM_PAIRS } from '../services';
 import { expect } from '../test';
-import type { Painted } from './painted';
-import { paintedOf } from './painted';
-import { Sworn } from './sworn';
-import { TrueRun } from './truth';
+import type { PageSnapshot } from './painted';
+import { capturePageSnapshot } from './painted';
+import { CaptionVerifier } from './sworn';
+import { ReferenceRun } from './truth';
 
 /** The first sample comes from the link, and the others from seeking. */
-export const INSTANTS = 5;
-const NODES_MOST = 25;
+export const SAMPLES_PER_RUN = 5;
+const MAX_NODES = 25;
 /**
  * Retries and duplicates can cause hundreds of thousands of events. Other tests cover those runs.
  */
-const MOST_EVENTS = 60_000;
+const MAX_EVENTS = 60_000;
 /** Wall-clock time after which every part of the page has updated. */
-export const SETTLED_MS = 300;
+export const UI_SETTLE_MS = 300;
 /** Long enough for a long run of many nodes on a busy machine. */
-const OPENED_MS = 40_000;
+const OPEN_TIMEOUT_MS = 40_000;
 /** The keys that step by event or by key event. */
-const KEYS = ['.', '.', ',', ',', 'ArrowRight', 'ArrowLeft', 'Shift+ArrowRight', 'Shift+ArrowLeft'];
+const STEP_KEYS = ['.', '.', ',', ',', 'ArrowRight', 'ArrowLeft', 'Shift+ArrowRight', 'Shift+ArrowLeft'];
 
-export interface Walk {
+export interface RandomRun {
   readonly name: string;
   /** The algorithm and variant. */
   readonly form: string;
-  readonly run: TrueRun;
-  readonly sworn: Sworn;
+  readonly run: ReferenceRun;
+  readonly sworn: CaptionVerifier;
   readonly fragment: string;
   /** The time at which the link opens. */
   readonly us: number;
-  readonly draws: Draws;
+  readonly draws: TrialRandom;
 }
 
 /** An algorithm, or one of its variants. */
-interface Kind {
+interface AlgorithmCase {
   readonly name: string;
   readonly algorithm: Algorithm;
   readonly variant: string | null;
@@ -55,10 +55,10 @@ interface Kind {
  * Lists every algorithm variant and workload. Set `ONE_TRUTH_ONLY=ring,paxos/lease,payments` to
  * test only some of them.
  */
-async function kindsOf(): Promise<readonly Kind[]> {
+async function listAlgorithmCases(): Promise<readonly AlgorithmCase[]> {
   const only = process.env['ONE_TRUTH_ONLY']?.split(',') ?? [];
-  const kinds: Kind[] = [];
-  for (const { id } of registry) {
+  const kinds: AlgorithmCase[] = [];
+  for (const { id } of algorithmRegistry) {
     const algorithm = await loadAlgorithm(id);
     if (algorithm === null) throw new Error(`no algorithm ${id}`);
     const { variantNames } = algorithm;
@@ -66,21 +66,21 @@ async function kindsOf(): Promise<readonly Kind[]> {
     for (const variant of variantNames)
       kinds.push({ name: `${id}/${variant}`, algorithm, variant });
   }
-  for (const [workload, id] of WORKLOADS) {
-    const algorithm = await loadWithWorkload(id, workload);
+  for (const [workload, id] of WORKLOAD_ALGORITHM_PAIRS) {
+    const algorithm = await loadAlgorithmWithWorkload(id, workload);
     if (algorithm === null) throw new Error(`no algorithm ${id}`);
     const variant = algorithm.variantNames[0] ?? null;
     kinds.push({ name: `${workload} on ${id}`, algorithm, variant });
   }
-  const isMeant = ({ name, algorithm: { id, workload } }: Kind): boolean =>
+  const isSelected = ({ name, algorithm: { id, workload } }: AlgorithmCase): boolean =>
     only.length === 0 || [name, workload?.id ?? id].some((one) => only.includes(one));
-  return kinds.filter(isMeant);
+  return kinds.filter(isSelected);
 }
 
 /** The fuzzer picks the variant at random, so retry until it picks the requested one. */
-function trialOf({ algorithm, variant }: Kind, number: number, nodes: number): Trial {
-  for (let again = 0; ; again += 1) {
-    const trial = drawTrial(algorithm, again === 0 ? `${number}` : `${number}/${again}`, { nodes });
+function generateTrial({ algorithm, variant }: AlgorithmCase, number: number, nodes: number): FuzzTrial {
+  for (let attempt = 0; ; attempt += 1) {
+    const trial = drawTrial(algorithm, attempt === 0 ? `${number}` : `${number}/${attempt}`, { nodes });
     const drawn = trial.scenario.params?.['variant'] ?? algorithm.variantNames[0] ?? null;
     if (drawn === variant) return trial;
   }
@@ -90,26 +90,26 @@ function trialOf({ algorithm, variant }: Kind, number: number, nodes: number): T
  * Run numbers cycle through all algorithm cases. Returns null if the link would be too long or the
  * run is a message storm.
  */
-export async function drawWalk(number: number): Promise<Walk | null> {
-  const kinds = await kindsOf();
+export async function generateRandomRun(number: number): Promise<RandomRun | null> {
+  const kinds = await listAlgorithmCases();
   const kind = kinds[number % kinds.length];
   if (kind === undefined) throw new Error('nothing to look at');
-  const draws = new Draws(`one truth/${number}`);
+  const draws = new TrialRandom(`one truth/${number}`);
   // Small clusters show all labels, and large ones are drawn differently.
-  const nodes = draws.chance(2, 3) ? draws.whole(1, 9) : draws.whole(10, NODES_MOST);
-  const trial = trialOf(kind, number, nodes);
+  const nodes = draws.chance(2, 3) ? draws.integer(1, 9) : draws.integer(10, MAX_NODES);
+  const trial = generateTrial(kind, number, nodes);
   const messages = draws.pick(['all', 'focus'] as const);
   const scenario: Scenario = { ...trial.scenario, view: { messages } };
-  const run = await TrueRun.of(scenario);
-  const atUs = draws.whole(0, trial.calmUs);
+  const run = await ReferenceRun.of(scenario);
+  const atUs = draws.integer(0, trial.calmUs);
   // The leader bar allows seeking to twice this time.
-  if (!run.isCalm(2 * atUs, MOST_EVENTS)) return null;
+  if (!run.isCalm(2 * atUs, MAX_EVENTS)) return null;
   const [first] = run.at(atUs);
   const { us, ...at } = run.runTo(first?.events ?? 0);
   const name = `${kind.name}, ${nodes} nodes, seed ${trial.seed}`;
   try {
-    const fragment = await linkTo(scenario, at);
-    const sworn = await Sworn.of(scenario);
+    const fragment = await createShareLink(scenario, at);
+    const sworn = await CaptionVerifier.of(scenario);
     return { name, form: kind.name, run, sworn, fragment, us, draws };
   } catch (error) {
     if (/characters long, and many apps/.test(String(error))) return null;
@@ -118,38 +118,38 @@ export async function drawWalk(number: number): Promise<Walk | null> {
 }
 
 /** Opens the run's link without reloading the page. */
-export async function openWalk(
-  { page }: Conclave,
-  { name, fragment, us, run, draws }: Walk,
+export async function openRandomRun(
+  { page }: ConclavePage,
+  { name, fragment, us, run, draws }: RandomRun,
 ): Promise<void> {
   const nodes = run.at(us)[0]?.nodes.size ?? 0;
   await page.evaluate((hash) => window.location.assign(hash), fragment);
   await expect
     .poll(
       async () => {
-        await page.clock.runFor(SETTLED_MS);
-        const painted = await paintedOf(page);
-        return `${painted.us} us, ${painted.nodes.length} nodes, ${painted.twin.length} lines`;
+        await page.clock.runFor(UI_SETTLE_MS);
+        const snapshot = await capturePageSnapshot(page);
+        return `${snapshot.us} us, ${snapshot.nodes.length} nodes, ${snapshot.twin.length} lines`;
       },
-      { message: name, timeout: OPENED_MS },
+      { message: name, timeout: OPEN_TIMEOUT_MS },
     )
     .toBe(`${us} us, ${nodes} nodes, ${nodes} lines`);
-  if (draws.chance(1, 2)) await page.keyboard.press(String(draws.whole(1, Math.min(9, nodes))));
+  if (draws.chance(1, 2)) await page.keyboard.press(String(draws.integer(1, Math.min(9, nodes))));
 }
 
 /** Clicks a random point on the leader bar, or steps forward or back. */
-export async function seekSomewhere(
-  { page }: Conclave,
-  { strip }: Painted,
-  draws: Draws,
+export async function seekRandomly(
+  { page }: ConclavePage,
+  { strip }: PageSnapshot,
+  draws: TrialRandom,
 ): Promise<void> {
   const { x, y, width } = strip.box;
   if (draws.chance(1, 3)) {
-    await page.keyboard.press(draws.pick(KEYS));
+    await page.keyboard.press(draws.pick(STEP_KEYS));
   } else {
     // Occasionally click the very end, which simulates further and doubles the bar's span.
-    const share = draws.chance(1, 8) ? 0.995 : draws.whole(0, 1000) / 1000;
-    await page.mouse.click(x + share * (width - 1), y + 12);
+    const fraction = draws.chance(1, 8) ? 0.995 : draws.integer(0, 1000) / 1000;
+    await page.mouse.click(x + fraction * (width - 1), y + 12);
   }
-  await page.clock.runFor(SETTLED_MS);
+  await page.clock.runFor(UI_SETTLE_MS);
 }

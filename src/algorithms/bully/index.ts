@@ -5,40 +5,40 @@
  * README.md lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { authority } from '../../sdk/authority';
-import { guardsOf, pseudocodeOf } from '../../sdk/ruleTable';
-import { face } from './presentation/visuals';
-import { originalFace } from './presentation/garcia-molina/visuals';
-import { original } from './protocol/garcia-molina/layer';
-import { table as originalTable } from './presentation/garcia-molina/rules';
-import { ELECTION_MESSAGES, ORIGINAL_ELECTION_MESSAGES } from './protocol/messages';
-import { originalParams, params, resolveOriginal, resolveParams } from './protocol/params';
-import { bully } from './protocol/layer';
-import { table } from './presentation/rules';
+import { findEffectiveLeader } from '../../sdk/authority';
+import { buildGuards, buildPseudocode } from '../../sdk/ruleTable';
+import { presentation } from './presentation/visuals';
+import { garciaMolinaPresentation } from './presentation/garcia-molina/visuals';
+import { garciaMolinaLayer } from './protocol/garcia-molina/layer';
+import { garciaMolinaRules as originalTable } from './presentation/garcia-molina/rules';
+import { ELECTION_MESSAGES, GARCIA_MOLINA_ELECTION_MESSAGES } from './protocol/messages';
+import { garciaMolinaParamSpecs, paramSpecs, resolveGarciaMolinaParams, resolveParams } from './protocol/params';
+import { bullyLayer } from './protocol/layer';
+import { bullyRules } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'bully',
   version: 2,
   idea: 'The live node with the highest ID becomes the coordinator (leader). A node that does not reply in time is assumed to have crashed.',
-  mandate: 'component',
+  leadershipRule: 'component',
   variantNames: ['textbook', 'garcia-molina'],
   variants: {
     'garcia-molina': {
-      kinds: { replica: { parts: { bully: original }, order: ['bully'] } },
-      params: originalParams,
-      resolveParams: resolveOriginal,
-      electionMessages: ORIGINAL_ELECTION_MESSAGES,
-      rules: pseudocodeOf(originalTable),
-      face: originalFace,
+      kinds: { replica: { parts: { bully: garciaMolinaLayer }, order: ['bully'] } },
+      params: garciaMolinaParamSpecs,
+      resolveParams: resolveGarciaMolinaParams,
+      electionMessages: GARCIA_MOLINA_ELECTION_MESSAGES,
+      rules: buildPseudocode(originalTable),
+      presentation: garciaMolinaPresentation,
     },
   },
-  params,
-  kinds: { replica: { parts: { bully }, order: ['bully'] } },
+  params: paramSpecs,
+  kinds: { replica: { parts: { bully: bullyLayer }, order: ['bully'] } },
   candidates: 'replica',
   resolveParams,
-  authority,
+  authority: findEffectiveLeader,
   electionMessages: ELECTION_MESSAGES,
-  rules: pseudocodeOf(table),
-  face,
-  guards: guardsOf({ ...table, ...originalTable }),
+  rules: buildPseudocode(bullyRules),
+  presentation,
+  guards: buildGuards({ ...bullyRules, ...originalTable }),
 };

@@ -4,25 +4,25 @@
  */
 import type { Preset } from '../../engine/protocol';
 
-export { presetTexts } from './presentation/scenarioTexts';
+export { scenarioTexts } from './presentation/scenarioTexts';
 
-function preset(id: string, scenario: Preset['scenario']): Preset {
+function createPreset(id: string, scenario: Preset['scenario']): Preset {
   return { id, title: `preset.${id}.title`, watch: `preset.${id}.watch`, scenario };
 }
 
 /** Five nodes with n5 as the initial leader. */
-const FIVE = { v: 2, algorithm: 'bully', nodes: 5, seed: '1', initial: { leader: 'n5' } } as const;
+const TEXTBOOK_BASE = { v: 2, algorithm: 'bully', nodes: 5, seed: '1', initial: { leader: 'n5' } } as const;
 
-const ORIGINAL = { ...FIVE, params: { variant: 'garcia-molina' } } as const;
+const GARCIA_MOLINA_BASE = { ...TEXTBOOK_BASE, params: { variant: 'garcia-molina' } } as const;
 
-export const presets: readonly Preset[] = [
-  preset('leader-crashes', {
-    ...FIVE,
+export const scenarios: readonly Preset[] = [
+  createPreset('leader-crashes', {
+    ...TEXTBOOK_BASE,
     name: 'Leader crash',
     commands: [{ atMs: 500, do: 'crash', node: 'leader' }],
   }),
-  preset('lowest-notices', {
-    ...FIVE,
+  createPreset('lowest-notices', {
+    ...TEXTBOOK_BASE,
     name: 'Worst case: crash detected by the lowest node',
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
@@ -30,8 +30,8 @@ export const presets: readonly Preset[] = [
     ],
     shiftMs: 0,
   }),
-  preset('second-notices', {
-    ...FIVE,
+  createPreset('second-notices', {
+    ...TEXTBOOK_BASE,
     name: 'Best case: crash detected by the second-highest node',
     params: { shortcut: true },
     commands: [
@@ -40,8 +40,8 @@ export const presets: readonly Preset[] = [
     ],
     shiftMs: 0,
   }),
-  preset('slow-answer', {
-    ...FIVE,
+  createPreset('slow-answer', {
+    ...TEXTBOOK_BASE,
     name: 'Late OK message',
     network: { delayMs: 10, links: { 'n4>n3': { delayMs: 60 } } },
     // The ping timeout is long enough for the slow link, so that only the OK timeout expires.
@@ -51,8 +51,8 @@ export const presets: readonly Preset[] = [
       { atMs: 500, do: 'timeout', node: 'n3' },
     ],
   }),
-  preset('short-wait', {
-    ...FIVE,
+  createPreset('short-wait', {
+    ...TEXTBOOK_BASE,
     name: 'Timeout shorter than a round trip',
     network: { delayMs: 30 },
     // The OK timeout is shorter than the 60 ms round trip. The ping timeout is long enough.
@@ -62,8 +62,8 @@ export const presets: readonly Preset[] = [
       { atMs: 500, do: 'timeout', node: 'n3' },
     ],
   }),
-  preset('two-leaders', {
-    ...FIVE,
+  createPreset('two-leaders', {
+    ...TEXTBOOK_BASE,
     name: 'Split brain after a partition',
     commands: [
       {
@@ -77,8 +77,8 @@ export const presets: readonly Preset[] = [
       { atMs: 2500, do: 'heal' },
     ],
   }),
-  preset('highest-returns', {
-    ...FIVE,
+  createPreset('highest-returns', {
+    ...TEXTBOOK_BASE,
     name: 'Restart of the highest node',
     commands: [
       { atMs: 400, do: 'crash', node: 'n5' },
@@ -86,8 +86,8 @@ export const presets: readonly Preset[] = [
       { atMs: 1200, do: 'restart', node: 'n5' },
     ],
   }),
-  preset('overtaken', {
-    ...FIVE,
+  createPreset('overtaken', {
+    ...TEXTBOOK_BASE,
     name: 'Late COORDINATOR message',
     network: { delayMs: 5, links: { 'n4>n1': { delayMs: 20 } } },
     commands: [
@@ -96,8 +96,8 @@ export const presets: readonly Preset[] = [
       { atMs: 251, do: 'restart', node: 'n5' },
     ],
   }),
-  preset('answerer-dies', {
-    ...FIVE,
+  createPreset('answerer-dies', {
+    ...TEXTBOOK_BASE,
     name: 'Crash after replying OK',
     network: { delayMs: 10 },
     commands: [
@@ -106,13 +106,13 @@ export const presets: readonly Preset[] = [
       { atMs: 530, do: 'crash', node: 'n4' },
     ],
   }),
-  preset('original-crash', {
-    ...ORIGINAL,
+  createPreset('original-crash', {
+    ...GARCIA_MOLINA_BASE,
     name: 'Garcia-Molina: coordinator crash',
     commands: [{ atMs: 500, do: 'crash', node: 'leader' }],
   }),
-  preset('original-returns', {
-    ...ORIGINAL,
+  createPreset('original-returns', {
+    ...GARCIA_MOLINA_BASE,
     name: 'Garcia-Molina: restart of the highest node',
     network: { delayMs: 10 },
     commands: [
@@ -121,8 +121,8 @@ export const presets: readonly Preset[] = [
       { atMs: 2000, do: 'restart', node: 'n5' },
     ],
   }),
-  preset('original-joins', {
-    ...ORIGINAL,
+  createPreset('original-joins', {
+    ...GARCIA_MOLINA_BASE,
     name: 'Garcia-Molina: restart of a lower node',
     network: { delayMs: 10 },
     commands: [
@@ -130,8 +130,8 @@ export const presets: readonly Preset[] = [
       { atMs: 1300, do: 'restart', node: 'n2' },
     ],
   }),
-  preset('original-forgets', {
-    ...ORIGINAL,
+  createPreset('original-forgets', {
+    ...GARCIA_MOLINA_BASE,
     name: 'Garcia-Molina: restart of a halted node',
     network: { delayMs: 10 },
     commands: [
@@ -141,8 +141,8 @@ export const presets: readonly Preset[] = [
       { atMs: 601, do: 'restart', node: 'n2' },
     ],
   }),
-  preset('original-candidate-dies', {
-    ...ORIGINAL,
+  createPreset('original-candidate-dies', {
+    ...GARCIA_MOLINA_BASE,
     name: 'Garcia-Molina: candidate crash during an election',
     network: { delayMs: 10 },
     commands: [
@@ -151,8 +151,8 @@ export const presets: readonly Preset[] = [
       { atMs: 592, do: 'crash', node: 'n4' },
     ],
   }),
-  preset('original-slow', {
-    ...ORIGINAL,
+  createPreset('original-slow', {
+    ...GARCIA_MOLINA_BASE,
     name: 'Garcia-Molina: late reply',
     network: { delayMs: 10, links: { 'n4>n3': { delayMs: 200 } } },
     commands: [
@@ -160,8 +160,8 @@ export const presets: readonly Preset[] = [
       { atMs: 500, do: 'timeout', node: 'n3' },
     ],
   }),
-  preset('original-split', {
-    ...ORIGINAL,
+  createPreset('original-split', {
+    ...GARCIA_MOLINA_BASE,
     name: 'Garcia-Molina: network partition',
     commands: [
       {

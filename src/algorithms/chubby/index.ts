@@ -4,32 +4,32 @@
  * and client handlers. README.md lists the guarantees and their limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { authority } from './protocol/authority';
-import { face } from './presentation/visuals';
+import { findActiveMaster } from './protocol/authority';
+import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { otherNodes, params, resolveParams } from './protocol/params';
-import { clientPart, replicaPart } from './protocol/layers';
-import { guardsOf } from '../../sdk/ruleTable';
-import { rules, table } from './presentation/rules';
+import { createClientNodes, paramSpecs, resolveParams } from './protocol/params';
+import { clientLayer, replicaLayer } from './protocol/layers';
+import { buildGuards } from '../../sdk/ruleTable';
+import { rules, ruleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'chubby',
   version: 2,
   idea: 'Replicas elect a master that holds a lease. Clients elect a primary by acquiring a lock.',
-  mandate: 'granted',
+  leadershipRule: 'granted',
   quorum: true,
   variantNames: [],
-  params,
+  params: paramSpecs,
   kinds: {
-    replica: { parts: { chubby: replicaPart }, order: ['chubby'] },
-    client: { parts: { client: clientPart }, order: ['client'] },
+    replica: { parts: { chubby: replicaLayer }, order: ['chubby'] },
+    client: { parts: { client: clientLayer }, order: ['client'] },
   },
   candidates: 'replica',
-  otherNodes,
+  otherNodes: createClientNodes,
   resolveParams,
-  authority,
+  authority: findActiveMaster,
   electionMessages: ELECTION_MESSAGES,
   rules,
-  face,
-  guards: guardsOf(table),
+  presentation,
+  guards: buildGuards(ruleTable),
 };

@@ -5,7 +5,7 @@
 import type { Json, Preset } from '../../engine/protocol';
 
 /** Session timings at one tenth of the paper's values, so that expiry is quick enough to watch. */
-const QUICK = {
+const FAST_PARAMS = {
   leaseMs: 600,
   renewEveryMs: 200,
   backoffMs: [50, 250],
@@ -14,7 +14,7 @@ const QUICK = {
   lockDelayMs: 2000,
 } as const;
 
-function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function createPreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -28,7 +28,7 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
       network: { delayMs: [5, 15] },
       initial: { leader: 'n1' },
       ...rest,
-      params: { ...QUICK, ...(params as { readonly [name: string]: Json } | undefined) },
+      params: { ...FAST_PARAMS, ...(params as { readonly [name: string]: Json } | undefined) },
     },
   };
 }
@@ -36,7 +36,7 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
 /**
  * Crashes the whole cell until `untilMs`. A new master is elected about 0.75 s after the restart.
  */
-function gone(untilMs: number): Json {
+function createOutage(untilMs: number): Json {
   const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
   return [
     { atMs: 2000, do: 'crash', node },
@@ -44,25 +44,25 @@ function gone(untilMs: number): Json {
   ];
 }
 
-export const presets: readonly Preset[] = [
-  preset('typical', { commands: [{ atMs: 2000, do: 'crash', node: 'leader' }] }),
-  preset('best', { commands: [{ atMs: 2000, do: 'act', node: 'c1', action: 'release' }] }),
-  preset('worst', { commands: [{ atMs: 2000, do: 'crash', node: 'c1' }] }),
-  preset('split-vote', {
+export const scenarios: readonly Preset[] = [
+  createPreset('typical', { commands: [{ atMs: 2000, do: 'crash', node: 'leader' }] }),
+  createPreset('best', { commands: [{ atMs: 2000, do: 'act', node: 'c1', action: 'release' }] }),
+  createPreset('worst', { commands: [{ atMs: 2000, do: 'crash', node: 'c1' }] }),
+  createPreset('split-vote', {
     nodes: 4,
     initial: {},
     network: { delayMs: 10, links: { 'n2>n4': { delayMs: 5 } } },
     commands: [{ atMs: 30, do: 'timeout', node: ['n1', 'n2'] }],
   }),
-  preset('cut-off', {
+  createPreset('cut-off', {
     commands: [
       { atMs: 2000, do: 'partition', groups: [['c1'], ['rest']] },
       { atMs: 6000, do: 'heal' },
     ],
   }),
-  preset('jeopardy-safe', { disk: { writeMs: 20 }, commands: gone(5650) }),
-  preset('jeopardy-expired', { commands: gone(7050) }),
-  preset('drift', {
+  createPreset('jeopardy-safe', { disk: { writeMs: 20 }, commands: createOutage(5650) }),
+  createPreset('jeopardy-expired', { commands: createOutage(7050) }),
+  createPreset('drift', {
     commands: [
       { atMs: 2000, do: 'clock', node: 'n1', ppm: -400_000 },
       { atMs: 2000, do: 'partition', groups: [['n1', 'c1'], ['rest']] },
@@ -70,13 +70,13 @@ export const presets: readonly Preset[] = [
       { atMs: 5000, do: 'heal' },
     ],
   }),
-  preset('late-write', {
+  createPreset('late-write', {
     params: { lockDelayMs: 0 },
     commands: [
       { atMs: 2000, do: 'set', link: { from: 'c1', to: 'n1', oneWay: true, delayMs: 2500 } },
     ],
   }),
-  preset('stale-answer', {
+  createPreset('stale-answer', {
     network: { delayMs: 10 },
     commands: [
       // Duplicate the reply that grants c1 the lock, and deliver the copy three seconds late.
@@ -85,7 +85,7 @@ export const presets: readonly Preset[] = [
       { atMs: 1000, do: 'act', node: 'c1', action: 'release' },
     ],
   }),
-  preset('worn-out', {
+  createPreset('worn-out', {
     nodes: 3,
     commands: [
       { atMs: 1000, do: 'partition', groups: [['n2'], ['rest']] },

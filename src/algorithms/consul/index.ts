@@ -4,34 +4,34 @@
  * guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { embeddedGuards, embeddedRaft } from '../raft/embedded';
-import { guardsOf } from '../../sdk/ruleTable';
-import { RAFT, authority, storeLeader } from './protocol/authority';
-import { face } from './presentation/visuals';
+import { getEmbeddedRuleConditions, embeddedRaftLayer } from '../raft/embedded';
+import { buildGuards } from '../../sdk/ruleTable';
+import { RAFT_EMBEDDING, findLockHolder, findRaftLeader } from './protocol/authority';
+import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { doubts, otherNodes, params, resolveParams } from './protocol/params';
-import { clientPart, serverPart } from './protocol/layers';
-import { rules, table } from './presentation/rules';
+import { getParamWarnings, createServerNodes, consulParamSpecs, resolveParams } from './protocol/params';
+import { consulClientLayer, consulServerLayer } from './protocol/layers';
+import { consulRules, consulRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'consul',
   version: 3,
   idea: 'The candidate whose session holds the lock is the leader. If that session expires, its successor must wait out a lock-delay. Based on Consul 1.20 and later, with raft_multiplier 5 and hashicorp/raft 1.7.',
-  mandate: 'granted',
+  leadershipRule: 'granted',
   variantNames: [],
-  params,
+  params: consulParamSpecs,
   kinds: {
-    candidate: { parts: { client: clientPart }, order: ['client'] },
-    replica: { parts: { store: serverPart, raft: embeddedRaft }, order: ['store', 'raft'] },
+    candidate: { parts: { client: consulClientLayer }, order: ['client'] },
+    replica: { parts: { store: consulServerLayer, raft: embeddedRaftLayer }, order: ['store', 'raft'] },
   },
   candidates: 'candidate',
-  otherNodes,
+  otherNodes: createServerNodes,
   resolveParams,
-  doubts,
-  authority,
-  storeLeader,
+  getParamWarnings,
+  authority: findLockHolder,
+  storeLeader: findRaftLeader,
   electionMessages: ELECTION_MESSAGES,
-  rules,
-  face,
-  guards: { ...guardsOf(table), ...embeddedGuards(RAFT) },
+  rules: consulRules,
+  presentation,
+  guards: { ...buildGuards(consulRuleTable), ...getEmbeddedRuleConditions(RAFT_EMBEDDING) },
 };

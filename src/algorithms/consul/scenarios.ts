@@ -1,10 +1,10 @@
 /** Built-in Consul scenarios: a typical failover, the best and worst cases, and failure modes. */
 import type { Json, Preset } from '../../engine/protocol';
 
-export { presetTexts } from './presentation/scenarioTexts';
+export { scenarioTexts } from './presentation/scenarioTexts';
 
 /** Session timing is one fifteenth of the defaults, so that expiry is quick enough to watch. */
-const QUICK = {
+const SHORT_TIMEOUTS = {
   ttlMs: 1000,
   lockDelayMs: 1000,
   retryMs: 333,
@@ -12,7 +12,7 @@ const QUICK = {
   heartbeatMs: 30,
 } as const;
 
-function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function definePreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -25,15 +25,15 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
       seed: '7',
       network: { delayMs: [5, 15] },
       ...rest,
-      params: { ...QUICK, ...(params as { readonly [name: string]: Json } | undefined) },
+      params: { ...SHORT_TIMEOUTS, ...(params as { readonly [name: string]: Json } | undefined) },
     },
   };
 }
 
-export const presets: readonly Preset[] = [
-  preset('typical', { commands: [{ atMs: 3000, do: 'crash', node: 'leader' }] }),
-  preset('best', { commands: [{ atMs: 3000, do: 'act', node: 'leader', action: 'release' }] }),
-  preset('worst', {
+export const scenarios: readonly Preset[] = [
+  definePreset('typical', { commands: [{ atMs: 3000, do: 'crash', node: 'leader' }] }),
+  definePreset('best', { commands: [{ atMs: 3000, do: 'act', node: 'leader', action: 'release' }] }),
+  definePreset('worst', {
     params: { replicas: 3 },
     commands: [
       { atMs: 3000, do: 'crash', node: 'leader' },
@@ -41,17 +41,17 @@ export const presets: readonly Preset[] = [
       { atMs: 5500, do: 'restart', node: ['s1', 's2', 's3'] },
     ],
   }),
-  preset('lock-delay', {
+  definePreset('lock-delay', {
     commands: [{ atMs: 3000, do: 'act', node: 'leader', action: 'destroy' }],
   }),
-  preset('cut-off', {
+  definePreset('cut-off', {
     commands: [{ atMs: 3000, do: 'partition', groups: [['leader'], ['rest']] }],
   }),
-  preset('pause', {
+  definePreset('pause', {
     params: { careful: true },
     commands: [{ atMs: 3000, do: 'pause', node: 'leader', forMs: 4500, resumeFirst: 'messages' }],
   }),
-  preset('drift', {
+  definePreset('drift', {
     params: { lockDelayMs: 0, careful: true },
     commands: [
       { atMs: 2000, do: 'clock', node: 'leader', ppm: -500_000 },
@@ -60,14 +60,14 @@ export const presets: readonly Preset[] = [
       { atMs: 4400, do: 'heal' },
     ],
   }),
-  preset('store-leader', {
+  definePreset('store-leader', {
     params: { replicas: 3 },
     commands: [
       { atMs: 3000, do: 'crash', node: 'store-leader' },
       { atMs: 6000, do: 'restart', node: ['s1', 's2', 's3'] },
     ],
   }),
-  preset('stale-store', {
+  definePreset('stale-store', {
     params: { replicas: 3 },
     commands: [
       { atMs: 3000, do: 'partition', groups: [['store-leader', 'leader'], ['rest']] },
@@ -75,7 +75,7 @@ export const presets: readonly Preset[] = [
       { atMs: 5500, do: 'heal' },
     ],
   }),
-  preset('all-restart', {
+  definePreset('all-restart', {
     params: { replicas: 3, ttlMs: 3000 },
     network: { delayMs: [5, 15], loss: 0.2 },
     commands: [
@@ -83,7 +83,7 @@ export const presets: readonly Preset[] = [
       { atMs: 3500, do: 'restart', node: ['s1', 's2', 's3'] },
     ],
   }),
-  preset('pre-vote', {
+  definePreset('pre-vote', {
     params: { replicas: 3, checkQuorum: false, heartbeatMs: 100 },
     commands: [
       { atMs: 3000, do: 'partition', groups: [['s1'], ['rest']] },
@@ -92,7 +92,7 @@ export const presets: readonly Preset[] = [
       { atMs: 5000, do: 'timeout', node: 's1' },
     ],
   }),
-  preset('delete', {
+  definePreset('delete', {
     params: { behavior: 'delete', lockDelayMs: 500 },
     commands: [
       { atMs: 3000, do: 'act', node: 'leader', action: 'destroy' },

@@ -4,35 +4,35 @@
  * the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { embeddedGuards, embeddedRaft } from '../raft/embedded';
-import { RAFT, authority, storeLeader } from './protocol/authority';
-import { face } from './presentation/visuals';
+import { getEmbeddedRuleConditions, embeddedRaftLayer } from '../raft/embedded';
+import { RAFT_EMBEDDING, findElectionLeader, findRaftLeader } from './protocol/authority';
+import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { otherNodes, params, resolveParams } from './protocol/params';
-import { clientPart, storePart } from './protocol/layers';
-import { guardsOf } from '../../sdk/ruleTable';
-import { rules, table } from './presentation/rules';
+import { createServerNodes, etcdParamSpecs, resolveParams } from './protocol/params';
+import { etcdClientLayer, etcdServerLayer } from './protocol/layers';
+import { buildGuards } from '../../sdk/ruleTable';
+import { etcdRules, etcdRuleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'etcd',
   version: 2,
   idea: 'Each candidate creates a key with a lease and watches its predecessor. The oldest key wins. Based on etcd 3.5 and later.',
-  mandate: 'granted',
+  leadershipRule: 'granted',
   // An application that does not watch `session.Done()` gets a new session only by restarting.
   rejoinsBy: ({ careful }) => (careful === true ? null : 'restart'),
   variantNames: [],
-  params,
+  params: etcdParamSpecs,
   kinds: {
-    candidate: { parts: { client: clientPart }, order: ['client'] },
-    replica: { parts: { store: storePart, raft: embeddedRaft }, order: ['store', 'raft'] },
+    candidate: { parts: { client: etcdClientLayer }, order: ['client'] },
+    replica: { parts: { store: etcdServerLayer, raft: embeddedRaftLayer }, order: ['store', 'raft'] },
   },
   candidates: 'candidate',
-  otherNodes,
+  otherNodes: createServerNodes,
   resolveParams,
-  authority,
-  storeLeader,
+  authority: findElectionLeader,
+  storeLeader: findRaftLeader,
   electionMessages: ELECTION_MESSAGES,
-  rules,
-  face,
-  guards: { ...guardsOf(table), ...embeddedGuards(RAFT) },
+  rules: etcdRules,
+  presentation,
+  guards: { ...buildGuards(etcdRuleTable), ...getEmbeddedRuleConditions(RAFT_EMBEDDING) },
 };

@@ -4,32 +4,32 @@
  * protocol layers, then the candidate's handlers. README.md lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { authority } from './protocol/authority';
-import { face } from './presentation/visuals';
+import { findLeaseHolder } from './protocol/authority';
+import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { doubts, otherNodes, params, resolveParams } from './protocol/params';
-import { candidatePart, serverPart } from './protocol/layers';
-import { guardsOf } from '../../sdk/ruleTable';
-import { rules, table } from './presentation/rules';
+import { getParamWarnings, getServiceNodes, paramSpecs, resolveParams } from './protocol/params';
+import { candidateLayer, apiServerLayer } from './protocol/layers';
+import { buildGuards } from '../../sdk/ruleTable';
+import { pseudocodeRules, ruleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'kubernetes',
   version: 4,
   idea: 'The leader keeps renewing a Lease object, and another candidate takes over if the renewals stop. Based on Kubernetes 1.27 and later.',
-  mandate: 'granted',
+  leadershipRule: 'granted',
   variantNames: [],
-  params,
+  params: paramSpecs,
   kinds: {
-    candidate: { parts: { kubernetes: candidatePart }, order: ['kubernetes'] },
-    replica: { parts: { store: serverPart }, order: ['store'] },
+    candidate: { parts: { kubernetes: candidateLayer }, order: ['kubernetes'] },
+    replica: { parts: { store: apiServerLayer }, order: ['store'] },
   },
   candidates: 'candidate',
-  otherNodes,
+  otherNodes: getServiceNodes,
   resolveParams,
-  doubts,
-  authority,
+  getParamWarnings,
+  authority: findLeaseHolder,
   electionMessages: ELECTION_MESSAGES,
-  rules,
-  face,
-  guards: guardsOf(table),
+  rules: pseudocodeRules,
+  presentation,
+  guards: buildGuards(ruleTable),
 };

@@ -4,9 +4,9 @@
  */
 import type { Json, Preset } from '../../engine/protocol';
 
-const QUICK = { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 } as const;
+const FAST_PARAMS = { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 } as const;
 
-function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function createPreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -19,60 +19,60 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
       seed: '7',
       network: { delayMs: [5, 15] },
       ...rest,
-      params: { ...QUICK, ...(params as { readonly [name: string]: Json } | undefined) },
+      params: { ...FAST_PARAMS, ...(params as { readonly [name: string]: Json } | undefined) },
     },
   };
 }
 
-export const presets: readonly Preset[] = [
-  preset('typical', { commands: [{ atMs: 2000, do: 'crash', node: 'leader' }] }),
-  preset('best', {
+export const scenarios: readonly Preset[] = [
+  createPreset('typical', { commands: [{ atMs: 2000, do: 'crash', node: 'leader' }] }),
+  createPreset('best', {
     params: { careful: true },
     commands: [{ atMs: 2000, do: 'act', node: 'leader', action: 'release' }],
   }),
-  preset('let-go', {
+  createPreset('let-go', {
     commands: [
       { atMs: 1900, do: 'set', link: { from: 's1', to: 'leader', oneWay: true, delayMs: 900 } },
       { atMs: 2000, do: 'act', node: 'leader', action: 'release' },
     ],
     untilMs: 6000,
   }),
-  preset('worst', {
+  createPreset('worst', {
     nodes: 1,
     commands: [
       { atMs: 2000, do: 'crash', node: 'leader' },
       { atMs: 2050, do: 'restart', node: 'crashed' },
     ],
   }),
-  preset('cut-off', {
+  createPreset('cut-off', {
     commands: [
       { atMs: 2000, do: 'partition', groups: [['leader'], ['rest']] },
       { atMs: 8000, do: 'heal' },
     ],
   }),
-  preset('pause', {
+  createPreset('pause', {
     commands: [{ atMs: 2000, do: 'pause', node: 'leader', forMs: 6000, resumeFirst: 'messages' }],
   }),
-  preset('drift', {
+  createPreset('drift', {
     commands: [
       { atMs: 1000, do: 'clock', node: 'leader', ppm: -500_000 },
       { atMs: 2000, do: 'partition', groups: [['leader'], ['rest']] },
       { atMs: 8000, do: 'heal' },
     ],
   }),
-  preset('no-server', {
+  createPreset('no-server', {
     commands: [
       { atMs: 2000, do: 'crash', node: 's1' },
       { atMs: 7000, do: 'restart', node: 's1' },
     ],
   }),
-  preset('lost-answer', {
+  createPreset('lost-answer', {
     commands: [
       { atMs: 2000, do: 'block', types: ['UpdateReply'] },
       { atMs: 2450, do: 'unblock', types: ['UpdateReply'] },
     ],
   }),
-  preset('race', {
+  createPreset('race', {
     nodes: 5,
     network: { delayMs: [5, 100] },
     commands: [

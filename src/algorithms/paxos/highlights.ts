@@ -1,9 +1,9 @@
 /**
  * The highlight of each Paxos scenario: the event that the scenario demonstrates, and its caption.
  */
-import type { Points } from '../../scenario/types';
+import type { PresetHighlights } from '../../scenario/types';
 
-export const points: Points = {
+export const highlights: PresetHighlights = {
   typical: {
     when: 'applies',
     rule: 'CH1',

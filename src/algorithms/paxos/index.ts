@@ -4,26 +4,26 @@
  * single-decree protocol layer. The README lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { guardsOf } from '../../sdk/ruleTable';
-import { leaseTable } from './presentation/lease/rules';
-import { multiTable } from './presentation/multi/rules';
-import { singleTable } from './presentation/single/rules';
+import { buildGuards } from '../../sdk/ruleTable';
+import { leaseRuleTable } from './presentation/lease/rules';
+import { multiPaxosRuleTable } from './presentation/multi/rules';
+import { singleDecreeRuleTable } from './presentation/single/rules';
 import { leaseVariant } from './variants/lease';
-import { multiVariant } from './variants/multi';
-import { singleVariant } from './variants/single';
+import { multiPaxosVariant } from './variants/multi';
+import { singleDecreeVariant } from './variants/single';
 
 /**
  * `recovers: false` applies only to single-decree Paxos, so the other variants must not inherit it.
  */
-const { recovers: _, ...shared } = singleVariant;
+const { recovers: _, ...shared } = singleDecreeVariant;
 
 export const algorithm: Algorithm = {
   id: 'paxos',
   version: 1,
   idea: 'A proposer collects promises from a majority, then asks a majority to accept a value.',
   variantNames: ['single', 'multi', 'lease'],
-  variants: { single: singleVariant, multi: multiVariant, lease: leaseVariant },
+  variants: { single: singleDecreeVariant, multi: multiPaxosVariant, lease: leaseVariant },
   ...shared,
   candidates: 'replica',
-  guards: guardsOf({ ...singleTable, ...multiTable, ...leaseTable }),
+  guards: buildGuards({ ...singleDecreeRuleTable, ...multiPaxosRuleTable, ...leaseRuleTable }),
 };

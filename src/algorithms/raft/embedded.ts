@@ -5,37 +5,37 @@
  * and presentation that a host needs.
  */
 /* oxlint-disable conclave/no-restricted-syntax -- tables are made from tables: the order of their keys decides no run */
-import { inside, worldInside } from '../../engine/inside';
-import type { Embedding } from '../../engine/inside';
+import { getEmbeddedStep, getEmbeddedWorld } from '../../engine/inside';
+import type { LayerEmbedding } from '../../engine/inside';
 import type {
-  Face,
-  Guards,
+  Presentation,
+  RuleConditionTable,
   Json,
   NodeId,
-  Ornament,
-  Part,
-  RuleText,
+  Decoration,
+  ProtocolLayer,
+  PseudocodeRule,
   WorldView,
 } from '../../engine/protocol';
-import { at } from '../../lib/list';
-import { changingRules } from './presentation/changingRules';
-import { face } from './presentation/visuals';
+import { getItem } from '../../lib/list';
+import { membershipRules } from './presentation/changingRules';
+import { presentation } from './presentation/visuals';
 import { resolveParams } from './protocol/params';
-import { raft } from './protocol/layer';
-import { readsRules } from './presentation/readsRules';
+import { raftLayer } from './protocol/layer';
+import { readRules } from './presentation/readsRules';
 import { onRequest } from './protocol/replication';
-import { ofServers } from '../shared/headOfServers';
-import { guardsOf } from '../../sdk/ruleTable';
-import { rules, table } from './presentation/rules';
-import { snapshotMessages, snapshotRules } from './presentation/snapshotRules';
-import { transferMessages, transferRules } from './presentation/transferRules';
+import { qualifyRaftLeaderInCaption } from '../shared/headOfServers';
+import { buildGuards } from '../../sdk/ruleTable';
+import { pseudocodeRules, ruleTable } from './presentation/rules';
+import { snapshotMessageStyles, snapshotRules } from './presentation/snapshotRules';
+import { transferMessageStyles, transferRules } from './presentation/transferRules';
 import type { RaftContext, RaftState } from './protocol/types';
 
 /**
  * Sent to the host when the role, term or known leader changes. `leader` is null if no leader is
  * known.
  */
-export interface RoleNews {
+export interface RoleChangeUpcall {
   readonly call: 'role';
   readonly role: RaftState['role'];
   readonly leader: NodeId | null;
@@ -46,7 +46,7 @@ export interface RoleNews {
  * Sent to the host once for each committed entry, in log order. `command` is null for a no-op
  * entry.
  */
-export interface Applied {
+export interface ApplyUpcall {
   readonly call: 'apply';
   readonly index: number;
   readonly term: number;
@@ -54,12 +54,12 @@ export interface Applied {
 }
 
 /** Runs a handler, then reports newly applied entries and role changes to the layer above. */
-function telling<R>(s: RaftState, ctx: RaftContext, handle: () => R): R {
+function runWithUpcalls<R>(s: RaftState, ctx: RaftContext, handle: () => R): R {
   const { role, leaderHint, lastApplied } = s;
   const { currentTerm } = s.stable;
   const result = handle();
   for (let i = lastApplied; i < s.lastApplied; i++) {
-    const entry = at(s.stable.log, i);
+    const entry = getItem(s.stable.log, i);
     if (entry === undefined) break;
     ctx.up({ call: 'apply', index: i + 1, term: entry.term, command: entry.command });
   }
@@ -69,25 +69,25 @@ function telling<R>(s: RaftState, ctx: RaftContext, handle: () => R): R {
   return result;
 }
 
-type Handlers = Part['on'];
-type Timeouts = Part['timeouts'];
+type Handlers = ProtocolLayer['on'];
+type Timeouts = ProtocolLayer['timeouts'];
 type Call = (s: never, call: never, ctx: never) => Json;
 
-function tellingOn(on: Handlers): Handlers {
+function wrapMessageHandlers(on: Handlers): Handlers {
   return Object.fromEntries(
     Object.entries(on).map(([type, handle]) => [
       type,
       (s: RaftState, m: object, ctx: RaftContext) =>
-        telling(s, ctx, () => handle(s, m, ctx as never)),
+        runWithUpcalls(s, ctx, () => handle(s, m, ctx as never)),
     ]),
   ) as Handlers;
 }
 
-function tellingTimeouts(timeouts: Timeouts): Timeouts {
+function wrapTimerHandlers(timeouts: Timeouts): Timeouts {
   return Object.fromEntries(
     Object.entries(timeouts).map(([name, handle]) => [
       name,
-      (s: RaftState, ctx: RaftContext, key: string) => telling(s, ctx, () => handle(s, ctx, key)),
+      (s: RaftState, ctx: RaftContext, key: string) => runWithUpcalls(s, ctx, () => handle(s, ctx, key)),
     ]),
   ) as Timeouts;
 }
@@ -97,21 +97,21 @@ function tellingTimeouts(timeouts: Timeouts): Timeouts {
  * are left out.
  */
 const messages = Object.fromEntries(
-  Object.entries(raft.messages).filter(
-    ([type]) => !(type in transferMessages || type in snapshotMessages),
+  Object.entries(raftLayer.messages).filter(
+    ([type]) => !(type in transferMessageStyles || type in snapshotMessageStyles),
   ),
 );
-const timers = raft.timers.filter((name) => name !== 'transfer' && name !== 'lease');
-const { onSeat: _seat, onRequest: _request, actions: _actions, ...plain } = raft as Part;
+const timers = raftLayer.timers.filter((name) => name !== 'transfer' && name !== 'lease');
+const { onInitialState: _seat, onRequest: _request, actions: _actions, ...baseLayer } = raftLayer as ProtocolLayer;
 
 /** Downcalls that a host makes with `ctx.down`. */
 const calls: { readonly [name: string]: Call } = {
   start: (s: RaftState, _call: object, ctx: RaftContext) => {
-    telling(s, ctx, () => raft.onStart(s, ctx));
+    runWithUpcalls(s, ctx, () => raftLayer.onStart(s, ctx));
     return null;
   },
   restart: (s: RaftState, _call: object, ctx: RaftContext) => {
-    telling(s, ctx, () => raft.onRestart(s, ctx));
+    runWithUpcalls(s, ctx, () => raftLayer.onRestart(s, ctx));
     return null;
   },
   /** Appends a command and returns its log index, or null if this server is not the leader. */
@@ -119,29 +119,29 @@ const calls: { readonly [name: string]: Call } = {
     if (s.role !== 'leader') return null;
     const index = s.stable.log.length + 1;
     // The log can store any JSON command, but Raft's request type does not cover a host's commands.
-    telling(s, ctx, () => onRequest(s, command as never, ctx));
+    runWithUpcalls(s, ctx, () => onRequest(s, command as never, ctx));
     return index;
   },
 };
 
 /** The layer that a host lists as the innermost layer of a node kind, under the name `raft`. */
-export const embeddedRaft: Part = {
-  ...plain,
+export const embeddedRaftLayer: ProtocolLayer = {
+  ...baseLayer,
   messages,
   timers,
-  on: tellingOn(raft.on as Handlers),
-  timeouts: tellingTimeouts(raft.timeouts as Timeouts),
-  calls: calls as NonNullable<Part['calls']>,
+  on: wrapMessageHandlers(raftLayer.on as Handlers),
+  timeouts: wrapTimerHandlers(raftLayer.timeouts as Timeouts),
+  calls: calls as NonNullable<ProtocolLayer['calls']>,
 };
 
 /**
  * Resolves Raft's parameters from a host's, which must use Raft's names, such as
  * `electionTimeoutMs`.
  */
-export const resolveRaft = resolveParams;
+export const resolveRaftParams = resolveParams;
 
 /** Describes Raft as the second protocol layer of the given node kind. */
-export function embeddingIn(kind: string): Embedding {
+export function createRaftEmbedding(kind: string): LayerEmbedding {
   return {
     kind,
     part: 'raft',
@@ -158,10 +158,10 @@ export function embeddingIn(kind: string): Embedding {
 /**
  * Returns the leader of the embedded Raft cluster, or null if no replica is followed by a majority.
  */
-export function leaderAmong(world: WorldView, embedding: Embedding): NodeId | null {
+export function findEmbeddedLeader(world: WorldView, embedding: LayerEmbedding): NodeId | null {
   let best: { readonly node: NodeId; readonly attempt: number } | null = null;
-  for (const seat of worldInside(world, embedding).seats) {
-    if (best === null || seat.attempt > best.attempt) best = seat;
+  for (const leadership of getEmbeddedWorld(world, embedding).leaderships) {
+    if (best === null || leadership.attempt > best.attempt) best = leadership;
   }
   return best?.node ?? null;
 }
@@ -172,8 +172,8 @@ const PREFIX = 'raft:';
  * Rules that never apply in a host, which uses no initial state, leadership transfer, membership
  * changes, log compaction, Raft reads or leader leases.
  */
-const UNUSED: ReadonlySet<string> = new Set([
-  ...Object.keys({ ...transferRules, ...readsRules, ...changingRules, ...snapshotRules }),
+const UNUSED_RULES: ReadonlySet<string> = new Set([
+  ...Object.keys({ ...transferRules, ...readRules, ...membershipRules, ...snapshotRules }),
   'ST2',
   'CR2',
   'CR3',
@@ -183,20 +183,20 @@ const UNUSED: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns Raft's rules with their IDs prefixed by the layer path. */
-export function embeddedRules(): readonly RuleText[] {
-  return rules
-    .filter(({ id }) => !UNUSED.has(id))
+export function getEmbeddedRules(): readonly PseudocodeRule[] {
+  return pseudocodeRules
+    .filter(({ id }) => !UNUSED_RULES.has(id))
     .map((rule) => ({ ...rule, id: PREFIX + rule.id, group: `Raft: ${rule.group}` }));
 }
 
 /** Returns the conditions that explain why each Raft rule did or did not apply in a host's step. */
-export function embeddedGuards(embedding: Embedding): Guards {
+export function getEmbeddedRuleConditions(embedding: LayerEmbedding): RuleConditionTable {
   return Object.fromEntries(
-    Object.entries(guardsOf(table))
-      .filter(([id]) => !UNUSED.has(id))
-      .map(([id, ask]) => [
+    Object.entries(buildGuards(ruleTable))
+      .filter(([id]) => !UNUSED_RULES.has(id))
+      .map(([id, evaluate]) => [
         PREFIX + id,
-        (step: Parameters<typeof ask>[0]) => ask(inside(step, embedding)),
+        (step: Parameters<typeof evaluate>[0]) => evaluate(getEmbeddedStep(step, embedding)),
       ]),
   );
 }
@@ -205,29 +205,29 @@ export function embeddedGuards(embedding: Embedding): Guards {
  * Returns the pieces of Raft's presentation that a host merges into its own. Text keys get the
  * prefix `raft.`.
  */
-export function embeddedFace(embedding: Embedding) {
+export function createEmbeddedPresentation(embedding: LayerEmbedding) {
   const key = (text: string): string => `raft.${text}`;
-  const sentences: { [rule: string]: Face['sentences'][string] } = {};
-  for (const [id, say] of Object.entries(face.sentences)) {
-    if (UNUSED.has(id)) continue;
+  const sentences: { [rule: string]: Presentation['sentences'][string] } = {};
+  for (const [id, buildCaption] of Object.entries(presentation.sentences)) {
+    if (UNUSED_RULES.has(id)) continue;
     sentences[PREFIX + id] = (step) => {
-      const said = say(inside(step, embedding));
-      return said === null ? null : { ...said, key: key(said.key) };
+      const caption = buildCaption(getEmbeddedStep(step, embedding));
+      return caption === null ? null : { ...caption, key: key(caption.key) };
     };
   }
-  const messages: { [type: string]: Face['messages'][string] } = {};
-  for (const [type, look] of Object.entries(face.messages)) {
+  const messages: { [type: string]: Presentation['messages'][string] } = {};
+  for (const [type, getStyle] of Object.entries(presentation.messages)) {
     messages[`raft/${type}`] = (message) => {
-      const looks = look({ ...message, type });
-      return { ...looks, word: key(looks.word) };
+      const style = getStyle({ ...message, type });
+      return { ...style, word: key(style.word) };
     };
   }
   const texts: { [key: string]: string } = {};
-  for (const [name, text] of Object.entries(face.texts.en)) {
-    texts[key(name)] = ofServers(name, text);
+  for (const [name, text] of Object.entries(presentation.texts.en)) {
+    texts[key(name)] = qualifyRaftLeaderInCaption(name, text);
   }
-  const waits: { [timer: string]: Face['waits'][string] } = {};
-  for (const [timer, wait] of Object.entries(face.waits)) {
+  const waits: { [timer: string]: Presentation['waits'][string] } = {};
+  for (const [timer, wait] of Object.entries(presentation.waits)) {
     const { word, arc, until } = wait;
     waits[timer] = { word: key(word), arc, ...(until !== undefined && { until: key(until) }) };
   }
@@ -236,14 +236,14 @@ export function embeddedFace(embedding: Embedding) {
     messages,
     texts,
     waits,
-    routine: (message: Parameters<Face['routine']>[0]): boolean =>
+    routine: (message: Parameters<Presentation['routine']>[0]): boolean =>
       message.type.startsWith('raft/') &&
-      face.routine({ ...message, type: message.type.slice('raft/'.length) }),
-    variables: (state: RaftState): ReturnType<Face['variables']> =>
-      face.variables(state).map((one) => ({ ...one, help: key(one.help ?? '') })),
-    ornaments: (world: WorldView, node: NodeId): readonly Ornament[] =>
-      face
-        .ornaments(world.part(node, 'raft'), worldInside(world, embedding), node)
-        .map((one) => ('label' in one ? { ...one, label: key(one.label) } : one)) as Ornament[],
+      presentation.routine({ ...message, type: message.type.slice('raft/'.length) }),
+    variables: (state: RaftState): ReturnType<Presentation['variables']> =>
+      presentation.variables(state).map((item) => ({ ...item, help: key(item.help ?? '') })),
+    ornaments: (world: WorldView, node: NodeId): readonly Decoration[] =>
+      presentation
+        .decorations(world.part(node, 'raft'), getEmbeddedWorld(world, embedding), node)
+        .map((item) => ('label' in item ? { ...item, label: key(item.label) } : item)) as Decoration[],
   };
 }

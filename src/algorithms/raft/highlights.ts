@@ -1,9 +1,9 @@
 /**
  * The highlight of each Raft scenario: the event that the scenario demonstrates, and its caption.
  */
-import type { Points } from '../../scenario/types';
+import type { PresetHighlights } from '../../scenario/types';
 
-export const points: Points = {
+export const highlights: PresetHighlights = {
   'leader-crashes': {
     when: 'seated',
     node: 'n1',

@@ -4,28 +4,28 @@
  * protocol layer, then the election handlers. README.md lists the guarantees and omissions.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { authority, voters } from './protocol/authority';
-import { face } from './presentation/visuals';
+import { findAuthoritativeLeader, getVoterGroups } from './protocol/authority';
+import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { params, resolveParams } from './protocol/params';
-import { raft } from './protocol/layer';
-import { guardsOf } from '../../sdk/ruleTable';
-import { rules, table } from './presentation/rules';
+import { paramSpecs, resolveParams } from './protocol/params';
+import { raftLayer } from './protocol/layer';
+import { buildGuards } from '../../sdk/ruleTable';
+import { pseudocodeRules, ruleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'raft',
   version: 3,
   idea: 'A majority elects at most one leader per term, and only a candidate with an up-to-date log can win.',
-  mandate: 'majority',
+  leadershipRule: 'majority',
   variantNames: [],
-  params,
-  kinds: { replica: { parts: { raft }, order: ['raft'] } },
+  params: paramSpecs,
+  kinds: { replica: { parts: { raft: raftLayer }, order: ['raft'] } },
   candidates: 'replica',
   resolveParams,
-  authority,
-  voters,
+  authority: findAuthoritativeLeader,
+  voters: getVoterGroups,
   electionMessages: ELECTION_MESSAGES,
-  rules,
-  face,
-  guards: guardsOf(table),
+  rules: pseudocodeRules,
+  presentation,
+  guards: buildGuards(ruleTable),
 };

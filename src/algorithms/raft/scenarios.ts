@@ -3,20 +3,20 @@
  * are imported. The scenario tests check every statement in a `watch` text, so they fail if a
  * change of defaults or behavior makes one false.
  */
-import { presetTextsOf, presetsOf } from '../../sdk/presetTable';
-import type { Examples } from '../../sdk/presetTable';
-import { contactExamples } from './scenarios/contact';
-import { disksExamples } from './scenarios/disks';
-import { membersExamples } from './scenarios/members';
-import { preVoteExamples } from './scenarios/preVote';
-import { readsExamples } from './scenarios/reads';
-import { ticksExamples } from './scenarios/ticks';
-import { transferExamples } from './scenarios/transfer';
+import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
+import type { PresetTable } from '../../sdk/presetTable';
+import { checkQuorumScenarios } from './scenarios/contact';
+import { diskFaultScenarios } from './scenarios/disks';
+import { membershipScenarios } from './scenarios/members';
+import { preVoteScenarios } from './scenarios/preVote';
+import { readScenarios } from './scenarios/reads';
+import { tickTimerScenarios } from './scenarios/ticks';
+import { leadershipTransferScenarios } from './scenarios/transfer';
 
-const EVERYBODY = ['n1', 'n2', 'n3', 'n4', 'n5'];
+const ALL_NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 /** n1's requests reach n3 before n4, and n2's requests reach n4 before n3. */
-const CROSSED = {
+const CROSSED_LINK_DELAYS = {
   'n1>n3': { delayMs: 5 },
   'n1>n4': { delayMs: 15 },
   'n2>n3': { delayMs: 15 },
@@ -27,7 +27,7 @@ const CROSSED = {
  * Five logs of different lengths. Once n1 crashes, only the two longest remaining logs can win a
  * majority.
  */
-const STAIRS = {
+const STAGGERED_LOGS = {
   n1: [1, 1, 1, 1, 1],
   n2: [1, 1, 1, 1],
   n3: [1, 1, 1],
@@ -35,7 +35,7 @@ const STAIRS = {
   n5: [1],
 };
 
-const examples: Examples = {
+const coreScenarios: PresetTable = {
   'leader-crashes': {
     title: 'Leader crash',
     watch:
@@ -82,7 +82,7 @@ const examples: Examples = {
       algorithm: 'raft',
       nodes: 5,
       seed: '1',
-      network: { delayMs: 10, links: CROSSED },
+      network: { delayMs: 10, links: CROSSED_LINK_DELAYS },
       initial: { leader: 'n5' },
       commands: [
         { atMs: 400, do: 'crash', node: 'n5' },
@@ -118,8 +118,8 @@ const examples: Examples = {
       commands: [
         { atMs: 200, do: 'request', node: 'leader', op: { put: ['x', '1'] } },
         { atMs: 300, do: 'request', node: 'leader', op: { put: ['y', '2'] } },
-        { atMs: 800, do: 'crash', node: EVERYBODY },
-        { atMs: 1200, do: 'restart', node: EVERYBODY },
+        { atMs: 800, do: 'crash', node: ALL_NODES },
+        { atMs: 1200, do: 'restart', node: ALL_NODES },
         { atMs: 2200, do: 'request', node: 'leader', op: { put: ['z', '3'] } },
       ],
     },
@@ -165,7 +165,7 @@ const examples: Examples = {
       params: { electionTimeoutMs: [150, 155], heartbeatMs: 75 },
       network: { delayMs: 2.5 },
       disk: { writeMs: 10 },
-      initial: { leader: 'n1', logs: STAIRS },
+      initial: { leader: 'n1', logs: STAGGERED_LOGS },
       commands: [
         { atMs: 0, do: 'block', types: ['AppendEntriesReply'], to: 'n1' },
         { atMs: [0, 75], do: 'crash', node: 'n1' },
@@ -194,15 +194,15 @@ const examples: Examples = {
   },
 };
 
-const all: Examples = {
-  ...examples,
-  ...preVoteExamples,
-  ...contactExamples,
-  ...readsExamples,
-  ...transferExamples,
-  ...ticksExamples,
-  ...disksExamples,
-  ...membersExamples,
+const allScenarios: PresetTable = {
+  ...coreScenarios,
+  ...preVoteScenarios,
+  ...checkQuorumScenarios,
+  ...readScenarios,
+  ...leadershipTransferScenarios,
+  ...tickTimerScenarios,
+  ...diskFaultScenarios,
+  ...membershipScenarios,
 };
-export const presets = presetsOf(all);
-export const presetTexts = presetTextsOf(all);
+export const scenarios = buildPresets(allScenarios);
+export const scenarioTexts = buildPresetTexts(allScenarios);

@@ -3,24 +3,24 @@
  * Chang-Roberts, the circulating list, Hirschberg-Sinclair and Peterson. Start reading at
  * `changRobertsLayer`. README.md lists the guarantees and limits.
  */
-import type { Algorithm, Variant, Part } from '../../engine/protocol';
-import { authority } from '../../sdk/authority';
-import { guardsOf, pseudocodeOf } from '../../sdk/ruleTable';
+import type { Algorithm, VariantOverrides, ProtocolLayer } from '../../engine/protocol';
+import { findEffectiveLeader } from '../../sdk/authority';
+import { buildGuards, buildPseudocode } from '../../sdk/ruleTable';
 import type { RuleTable } from '../../sdk/ruleTable';
 import {
-  changRobertsFace,
-  hirschbergSinclairFace,
-  listFace,
-  passiveFace,
-  petersonFace,
+  changRobertsPresentation,
+  hirschbergSinclairPresentation,
+  listPresentation,
+  passivePresentation,
+  petersonPresentation,
 } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { paramsOf, resolveParams } from './protocol/params';
+import { createParamSpecs, resolveParams } from './protocol/params';
 import {
-  changRobertsPart,
-  hirschbergSinclairPart,
-  listPart,
-  petersonPart,
+  changRobertsLayer,
+  hirschbergSinclairLayer,
+  listLayer,
+  petersonLayer,
 } from './protocol/layers';
 import {
   changRobertsRules,
@@ -30,27 +30,27 @@ import {
   petersonRules,
 } from './presentation/rules';
 
-function variant(
-  part: Part,
+function createVariant(
+  layer: ProtocolLayer,
   table: RuleTable,
-  face: Algorithm['face'],
-  closesUp: Parameters<typeof paramsOf>[0],
-): Variant {
+  presentation: Algorithm['presentation'],
+  skipsCrashedNodes: Parameters<typeof createParamSpecs>[0],
+): VariantOverrides {
   return {
-    kinds: { replica: { parts: { ring: part }, order: ['ring'] } },
-    params: paramsOf(closesUp),
-    rules: pseudocodeOf(table),
-    face,
+    kinds: { replica: { parts: { ring: layer }, order: ['ring'] } },
+    params: createParamSpecs(skipsCrashedNodes),
+    rules: buildPseudocode(table),
+    presentation,
   };
 }
 
-const changRoberts = variant(changRobertsPart, changRobertsRules, changRobertsFace, 'can');
+const changRoberts = createVariant(changRobertsLayer, changRobertsRules, changRobertsPresentation, 'can');
 
 export const algorithm: Algorithm = {
   id: 'ring',
   version: 1,
   idea: 'Nodes pass IDs around a ring. The node whose ID travels all the way around becomes the coordinator (leader).',
-  mandate: 'component',
+  leadershipRule: 'component',
   // A lost message, or one that no node is left to stop, can prevent an election from ever
   // finishing.
   recovers: false,
@@ -58,25 +58,25 @@ export const algorithm: Algorithm = {
   variantNames: ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'],
   variants: {
     'chang-roberts': changRoberts,
-    passive: variant(changRobertsPart, passiveRules, passiveFace, 'can'),
-    list: variant(listPart, listRules, listFace, 'always'),
-    'hirschberg-sinclair': variant(
-      hirschbergSinclairPart,
+    passive: createVariant(changRobertsLayer, passiveRules, passivePresentation, 'can'),
+    list: createVariant(listLayer, listRules, listPresentation, 'always'),
+    'hirschberg-sinclair': createVariant(
+      hirschbergSinclairLayer,
       hirschbergSinclairRules,
-      hirschbergSinclairFace,
+      hirschbergSinclairPresentation,
       'never',
     ),
-    peterson: variant(petersonPart, petersonRules, petersonFace, 'never'),
+    peterson: createVariant(petersonLayer, petersonRules, petersonPresentation, 'never'),
   },
-  params: paramsOf('can'),
+  params: createParamSpecs('can'),
   kinds: changRoberts.kinds ?? {},
   candidates: 'replica',
   resolveParams,
-  authority,
+  authority: findEffectiveLeader,
   electionMessages: ELECTION_MESSAGES,
-  rules: pseudocodeOf(changRobertsRules),
-  face: changRobertsFace,
-  guards: guardsOf({
+  rules: buildPseudocode(changRobertsRules),
+  presentation: changRobertsPresentation,
+  guards: buildGuards({
     ...changRobertsRules,
     ...passiveRules,
     ...listRules,

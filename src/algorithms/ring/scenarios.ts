@@ -5,11 +5,11 @@
 import type { Json, Preset } from '../../engine/protocol';
 
 /** Creates nodes with the given IDs, in ring order. */
-function ringOf(ids: readonly number[]): Json {
+function createRingNodes(ids: readonly number[]): Json {
   return ids.map((priority, index) => ({ id: `n${index + 1}`, priority }));
 }
 
-function preset(id: string, variant: string, scenario: { readonly [key: string]: Json }): Preset {
+function createPreset(id: string, variant: string, scenario: { readonly [key: string]: Json }): Preset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -27,44 +27,44 @@ function preset(id: string, variant: string, scenario: { readonly [key: string]:
   };
 }
 
-const SEATED: Json = { leader: 'n5' };
+const INITIAL_LEADER: Json = { leader: 'n5' };
 
-export const presets: readonly Preset[] = [
-  preset('typical', 'chang-roberts', { nodes: ringOf([3, 1, 4, 2, 5]) }),
-  preset('best', 'chang-roberts', {}),
-  preset('worst', 'chang-roberts', { nodes: ringOf([5, 4, 3, 2, 1]) }),
-  preset('lost-token', 'chang-roberts', {
-    initial: SEATED,
+export const scenarios: readonly Preset[] = [
+  createPreset('typical', 'chang-roberts', { nodes: createRingNodes([3, 1, 4, 2, 5]) }),
+  createPreset('best', 'chang-roberts', {}),
+  createPreset('worst', 'chang-roberts', { nodes: createRingNodes([5, 4, 3, 2, 1]) }),
+  createPreset('lost-token', 'chang-roberts', {
+    initial: INITIAL_LEADER,
     commands: [
       { atMs: 200, do: 'crash', node: 'n5' },
       { atMs: 300, do: 'timeout', node: 'n1' },
     ],
   }),
-  preset('orphan', 'chang-roberts', {
+  createPreset('orphan', 'chang-roberts', {
     params: { ackWaitMs: 50, restartMs: 2000, initiators: ['n1'] },
     commands: [{ atMs: 75, do: 'crash', node: 'n5' }],
   }),
-  preset('passive', 'passive', { params: { initiators: ['n2', 'n4'] } }),
-  preset('list', 'list', {
-    initial: SEATED,
+  createPreset('passive', 'passive', { params: { initiators: ['n2', 'n4'] } }),
+  createPreset('list', 'list', {
+    initial: INITIAL_LEADER,
     commands: [
       { atMs: 200, do: 'crash', node: ['n4', 'n5'] },
       { atMs: 300, do: 'timeout', node: 'n1' },
     ],
   }),
-  preset('two-lists', 'list', {
-    initial: SEATED,
+  createPreset('two-lists', 'list', {
+    initial: INITIAL_LEADER,
     commands: [
       { atMs: 200, do: 'crash', node: 'n5' },
       { atMs: 300, do: 'timeout', node: ['n1', 'n3'] },
     ],
   }),
-  preset('two-rings', 'list', {
-    initial: SEATED,
+  createPreset('two-rings', 'list', {
+    initial: INITIAL_LEADER,
     commands: [{ atMs: 200, do: 'partition', groups: [['n1', 'n2', 'n3'], ['rest']] }],
   }),
-  preset('hirschberg-sinclair', 'hirschberg-sinclair', {
-    nodes: ringOf([3, 8, 1, 5, 2, 7, 4, 6]),
+  createPreset('hirschberg-sinclair', 'hirschberg-sinclair', {
+    nodes: createRingNodes([3, 8, 1, 5, 2, 7, 4, 6]),
   }),
-  preset('peterson', 'peterson', { nodes: ringOf([3, 8, 1, 5, 2, 7, 4, 6]) }),
+  createPreset('peterson', 'peterson', { nodes: createRingNodes([3, 8, 1, 5, 2, 7, 4, 6]) }),
 ];

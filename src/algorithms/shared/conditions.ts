@@ -1,13 +1,13 @@
 /** Formatters for conditions that the rule tables of Bully and the ring elections share. */
-import type { Json, Values } from '../../engine/protocol';
-import { shown } from '../../sdk/conditions';
-import type { Condition } from '../../sdk/ruleTable';
+import type { Json, ConditionValues } from '../../engine/protocol';
+import { formatPseudocodeValue } from '../../sdk/conditions';
+import type { RuleCondition } from '../../sdk/ruleTable';
 
 /**
  * Creates a rule condition from a fixed text and a function that formats the values recorded for
  * it.
  */
-export function describe(text: string, format: (values: Values) => string): Condition {
+export function createRuleCondition(text: string, format: (values: ConditionValues) => string): RuleCondition {
   return (values) => ({ text, value: format(values) });
 }
 
@@ -15,14 +15,14 @@ export function describe(text: string, format: (values: Values) => string): Cond
  * Creates the condition `name = expected`. The recorded value is shown unless it would only repeat
  * the text.
  */
-export function expectValue(
+export function createEqualsCondition(
   name: string,
-  wanted: Json,
-  format: (value: Json | undefined) => string = shown,
-): Condition {
-  return describe(`${name} = ${shown(wanted)}`, (values) => {
+  expected: Json,
+  format: (value: Json | undefined) => string = formatPseudocodeValue,
+): RuleCondition {
+  return createRuleCondition(`${name} = ${formatPseudocodeValue(expected)}`, (values) => {
     const actual = format(values[name]);
-    return actual === shown(wanted) ? '' : actual;
+    return actual === formatPseudocodeValue(expected) ? '' : actual;
   });
 }
 

@@ -6,7 +6,7 @@
 import type { Context, MessageContext, NodeId, Micros } from '../../engine/protocol';
 
 /** The fields of a node's state that the failure detector uses. */
-export interface Pinging {
+export interface PingState {
   /** The leader according to this node, or null if it knows of none. */
   leader: NodeId | null;
   /** True while the node is waiting for the leader to reply to a PING. */
@@ -20,27 +20,27 @@ export interface PingParams {
   readonly pingWaitUs: Micros;
 }
 
-type Messages = { PING: object; PONG: object };
-type Timers = 'ping' | 'pingWait';
-type Ctx = Context<Messages, Timers, PingParams>;
+type PingMessages = { PING: object; PONG: object };
+type PingTimer = 'ping' | 'pingWait';
+type PingContext = Context<PingMessages, PingTimer, PingParams>;
 
-export function watch(ctx: Ctx): void {
+export function startPinging(ctx: PingContext): void {
   ctx.setTimer('ping', ctx.params.pingEveryUs);
 }
 
 /** Cancels the ping timer and stops waiting for any pending PONG. */
-export function unwatch(s: Pinging, ctx: Ctx): void {
+export function stopPinging(s: PingState, ctx: PingContext): void {
   s.awaitingPong = false;
   ctx.cancelTimer('ping');
   ctx.cancelTimer('pingWait');
 }
 
-function followsAnother({ leader }: Pinging, ctx: Ctx): boolean {
+function followsAnother({ leader }: PingState, ctx: PingContext): boolean {
   return leader !== null && leader !== ctx.self;
 }
 
 /** Rule PI1: pings the leader when the ping interval elapses. */
-export function onPingDue(s: Pinging, ctx: Ctx): void {
+export function onPingDue(s: PingState, ctx: PingContext): void {
   const { leader } = s;
   if (!ctx.when('PI1', followsAnother(s, ctx), { leader })) return; // The timer was fired manually.
   ctx.send(leader as NodeId, { type: 'PING' });
@@ -55,9 +55,9 @@ export function onPingDue(s: Pinging, ctx: Ctx): void {
  * leader.
  */
 export function onPing(
-  s: Pinging,
+  s: PingState,
   _m: object,
-  ctx: MessageContext<Messages, Timers, PingParams>,
+  ctx: MessageContext<PingMessages, PingTimer, PingParams>,
 ): void {
   if (ctx.when('PI3', followsAnother(s, ctx), { leader: s.leader })) return;
   ctx.rule('PI2');
@@ -66,9 +66,9 @@ export function onPing(
 
 /** Rules PO1 and PO2: accepts the expected PONG and ignores any other. */
 export function onPong(
-  s: Pinging,
+  s: PingState,
   _m: object,
-  ctx: MessageContext<Messages, Timers, PingParams>,
+  ctx: MessageContext<PingMessages, PingTimer, PingParams>,
 ): void {
   const { awaitingPong, leader } = s;
   if (!ctx.when('PO1', awaitingPong && ctx.from === leader, { awaitingPong, leader })) {

@@ -3,7 +3,7 @@
  * all small clusters.
  */
 import { describe, expect, it } from 'vitest';
-import { majority, majorityReached, tolerated, voteOutcome } from './quorum';
+import { getMajoritySize, getHighestReachedByMajority, getToleratedFailures, getVoteOutcome } from './quorum';
 import type { VoteOutcome } from './quorum';
 
 describe('B6 quorum arithmetic', () => {
@@ -15,22 +15,22 @@ describe('B6 quorum arithmetic', () => {
     [5, 3, 2],
     [7, 4, 3],
   ])('%i voters: majority %i, %i crashes tolerated', (voters, needed, crashes) => {
-    expect(majority(voters)).toBe(needed);
-    expect(tolerated(voters)).toBe(crashes);
+    expect(getMajoritySize(voters)).toBe(needed);
+    expect(getToleratedFailures(voters)).toBe(crashes);
   });
 
   it("never gives both sides of a partition a majority, for 1 to 50 voters", () => {
     for (let voters = 1; voters <= 50; voters++) {
       for (let left = 0; left <= voters; left++) {
-        const both = left >= majority(voters) && voters - left >= majority(voters);
+        const both = left >= getMajoritySize(voters) && voters - left >= getMajoritySize(voters);
         expect(both).toBe(false);
       }
     }
   });
 
   it("gives neither side a majority in an even split of 2 or 4 voters", () => {
-    expect(1 >= majority(2)).toBe(false);
-    expect(2 >= majority(4)).toBe(false);
+    expect(1 >= getMajoritySize(2)).toBe(false);
+    expect(2 >= getMajoritySize(4)).toBe(false);
   });
 });
 
@@ -61,7 +61,7 @@ describe("C-E3 vote counting", () => {
   ])('%s of %i voters is %s', (answers, voters, outcome) => {
     const count = (answer: string): number => [...answers].filter((one) => one === answer).length;
     expect(answers.length).toBe(voters);
-    expect(voteOutcome(count('y'), count('n'), voters)).toBe(outcome);
+    expect(getVoteOutcome(count('y'), count('n'), voters)).toBe(outcome);
   });
 
   it("matches a brute-force search over the outstanding votes", () => {
@@ -73,7 +73,7 @@ describe("C-E3 vote counting", () => {
           let possible = false;
           for (let more = 0; more <= silent; more++) possible ||= wins(more);
           const naive = wins(0) ? 'won' : possible ? 'pending' : 'lost';
-          expect(voteOutcome(yes, no, voters)).toBe(naive);
+          expect(getVoteOutcome(yes, no, voters)).toBe(naive);
         }
       }
     }
@@ -96,7 +96,7 @@ describe("getHighestReachedByMajority", () => {
         for (let n = 0; n <= 3; n++) {
           if (2 * reached.filter((one) => one >= n).length > size) naive = n;
         }
-        expect(majorityReached(reached)).toBe(naive);
+        expect(getHighestReachedByMajority(reached)).toBe(naive);
       }
     }
   });
@@ -104,8 +104,8 @@ describe("getHighestReachedByMajority", () => {
   it("returns 0 without voters and does not mutate its argument", () => {
     const reached = [1, 3, 2];
 
-    expect(majorityReached([])).toBe(0);
-    expect(majorityReached(reached)).toBe(2);
+    expect(getHighestReachedByMajority([])).toBe(0);
+    expect(getHighestReachedByMajority(reached)).toBe(2);
     expect(reached).toEqual([1, 3, 2]);
   });
 });

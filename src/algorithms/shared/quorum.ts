@@ -2,27 +2,27 @@
  * Quorum helpers shared by all voting algorithms: majority arithmetic, and finding the leader that
  * actually has a quorum. Nothing here depends on a protocol's messages.
  */
-import type { NodeId, PartState, VoterGroups, WorldView } from '../../engine/protocol';
+import type { NodeId, LayerState, VoterGroups, WorldView } from '../../engine/protocol';
 
 /** The result of a vote so far, from the candidate's point of view. */
 export type VoteOutcome = 'won' | 'lost' | 'pending';
 
 /** The smallest quorum size at which any two quorums overlap. `voters` must be at least 1. */
-export function majority(voters: number): number {
+export function getMajoritySize(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
 /** The number of voters that can fail while a majority remains. */
-export function tolerated(voters: number): number {
-  return voters - majority(voters);
+export function getToleratedFailures(voters: number): number {
+  return voters - getMajoritySize(voters);
 }
 
 /**
  * Returns the outcome of a vote with `yes` grants and `no` rejections so far. The vote is lost if
  * there would be no majority even with all outstanding votes.
  */
-export function voteOutcome(yes: number, no: number, voters: number): VoteOutcome {
-  const needed = majority(voters);
+export function getVoteOutcome(yes: number, no: number, voters: number): VoteOutcome {
+  const needed = getMajoritySize(voters);
   if (yes >= needed) return 'won';
   return voters - no < needed ? 'lost' : 'pending';
 }
@@ -31,21 +31,21 @@ export function voteOutcome(yes: number, no: number, voters: number): VoteOutcom
  * Given one value per voter, returns the largest N such that a majority of the values are >= N.
  * Returns 0 if there are no voters.
  */
-export function majorityReached(reached: readonly number[]): number {
+export function getHighestReachedByMajority(reached: readonly number[]): number {
   if (reached.length === 0) return 0;
   const descending = reached.slice().sort((a, b) => b - a);
-  return descending[majority(reached.length) - 1] ?? 0;
+  return descending[getMajoritySize(reached.length) - 1] ?? 0;
 }
 
 /**
  * Reads term numbers (or epochs or ballots) from a node's state, to determine whether a leader
  * still has a quorum.
  */
-export interface Numbered {
+export interface TermAccessors {
   /** The term, epoch or ballot in which the node is the leader, or null if it is not the leader. */
-  leads(state: PartState): number | null;
+  leads(state: LayerState): number | null;
   /** The highest term that the node has accepted. It rejects requests from earlier terms. */
-  agreedTo(state: PartState): number;
+  agreedTo(state: LayerState): number;
   /** See `Algorithm.voters`. Defaults to a majority of all candidates. */
   voters?(world: WorldView, node: NodeId): VoterGroups | null;
 }
@@ -55,11 +55,11 @@ export interface Numbered {
  * believe. A leader can commit while a majority, including itself, is up, is connected to it in
  * both directions and has not accepted a later term.
  */
-export function authorityByNumber({
+export function createQuorumLeaderFinder({
   leads,
   agreedTo,
   voters,
-}: Numbered): (world: WorldView) => { readonly leader: NodeId; readonly token: number } | null {
+}: TermAccessors): (world: WorldView) => { readonly leader: NodeId; readonly token: number } | null {
   return (world) => {
     const { candidates } = world;
     let best: { readonly leader: NodeId; readonly token: number } | null = null;
@@ -73,10 +73,10 @@ export function authorityByNumber({
         return up && reached && agreedTo(state) <= token;
       });
       const groups = voters?.(world, leader) ?? [candidates];
-      const isEnough = groups.every(
-        (group) => supporters.filter((id) => group.includes(id)).length >= majority(group.length),
+      const hasQuorum = groups.every(
+        (group) => supporters.filter((id) => group.includes(id)).length >= getMajoritySize(group.length),
       );
-      if (isEnough) best = { leader, token };
+      if (hasQuorum) best = { leader, token };
     }
     return best;
   };

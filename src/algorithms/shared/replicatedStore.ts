@@ -3,29 +3,29 @@
  * requests as commands and remembers which requests await a reply. Each store defines its own
  * commands and messages.
  */
-import type { Context, MessageMap, NodeId, PartState } from '../../engine/protocol';
+import type { Context, MessageMap, NodeId, LayerState } from '../../engine/protocol';
 
 /** A client request that is waiting for its command to be applied. */
-export interface Waiting {
+export interface PendingRequest {
   readonly from: NodeId;
   readonly number: number;
 }
 
 /** The state that every store replica has. It is lost in a crash and rebuilt from the log. */
-export interface Replica extends PartState {
+export interface StoreReplicaState extends LayerState {
   role: 'follower' | 'candidate' | 'leader';
   leader: NodeId | null;
   term: number;
   /** The number of log entries applied to the replica's database. */
   applied: number;
   /** On the leader: the requests whose commands have been proposed but not yet applied. */
-  waiting: readonly Waiting[];
+  waiting: readonly PendingRequest[];
 }
 
 type AnyContext = Pick<Context<MessageMap, string, object>, 'down' | 'becomes'>;
 
 /** Optional command fields that identify the client request awaiting a reply. */
-interface Named {
+interface RequestIdentity {
   readonly from?: NodeId;
   readonly number?: number;
 }
@@ -34,8 +34,8 @@ interface Named {
  * Proposes a command to the Raft log. If the command has `from` and `number`, its request is
  * recorded as pending.
  */
-export function propose(s: Replica, command: object, ctx: AnyContext): void {
-  const { from, number } = command as Named;
+export function proposeCommand(s: StoreReplicaState, command: object, ctx: AnyContext): void {
+  const { from, number } = command as RequestIdentity;
   if (from !== undefined && number !== undefined) s.waiting = [...s.waiting, { from, number }];
   ctx.down({ call: 'propose', command });
 }
@@ -44,11 +44,11 @@ export function propose(s: Replica, command: object, ctx: AnyContext): void {
  * Removes the pending request for this command, so that it is answered only once. Returns true if
  * this replica received the request during its current leadership.
  */
-export function isAsked(s: Replica, command: object): boolean {
-  const { from, number } = command as Named;
-  const found = s.waiting.find((one) => one.from === from && one.number === number);
+export function takePendingRequest(s: StoreReplicaState, command: object): boolean {
+  const { from, number } = command as RequestIdentity;
+  const found = s.waiting.find((request) => request.from === from && request.number === number);
   if (found === undefined) return false;
-  s.waiting = s.waiting.filter((one) => one !== found);
+  s.waiting = s.waiting.filter((request) => request !== found);
   return true;
 }
 
@@ -56,25 +56,25 @@ export function isAsked(s: Replica, command: object): boolean {
  * Updates the replica with the role that Raft reports. Returns whether it won or lost leadership,
  * or null if neither.
  */
-export function takeRole(
-  s: Replica,
-  news: { readonly role?: unknown; readonly leader?: unknown; readonly term?: unknown },
+export function applyRaftRoleChange(
+  s: StoreReplicaState,
+  update: { readonly role?: unknown; readonly leader?: unknown; readonly term?: unknown },
   ctx: AnyContext,
 ): 'won' | 'lost' | null {
-  const was = s.role;
-  s.role = news.role === 'leader' ? 'leader' : news.role === 'follower' ? 'follower' : 'candidate';
-  s.leader = news.leader as NodeId | null;
-  s.term = news.term as number;
-  if (was === s.role) return null;
-  ctx.becomes(ROLE_NAMES[s.role], 'raft');
+  const previousRole = s.role;
+  s.role = update.role === 'leader' ? 'leader' : update.role === 'follower' ? 'follower' : 'candidate';
+  s.leader = update.leader as NodeId | null;
+  s.term = update.term as number;
+  if (previousRole === s.role) return null;
+  ctx.becomes(STORE_ROLE_NAMES[s.role], 'raft');
   if (s.role === 'leader') return 'won';
-  if (was !== 'leader') return null;
+  if (previousRole !== 'leader') return null;
   s.waiting = [];
   return 'lost';
 }
 
 /** Display roles of store replicas, named so as not to clash with the roles of their clients. */
-export const ROLE_NAMES = {
+export const STORE_ROLE_NAMES = {
   follower: 'storeFollower',
   candidate: 'storeCandidate',
   leader: 'storeLeader',

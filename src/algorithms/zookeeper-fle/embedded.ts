@@ -3,44 +3,44 @@
  * role changes and commits to the layer above, and adds calls to propose and read transactions. The
  * standalone algorithm does not use this module.
  */
-import { inside, worldInside } from '../../engine/inside';
-import type { Embedding } from '../../engine/inside';
+import { getEmbeddedStep, getEmbeddedWorld } from '../../engine/inside';
+import type { LayerEmbedding } from '../../engine/inside';
 import type {
   AnyMessage,
-  Face,
-  Guards,
+  Presentation,
+  RuleConditionTable,
   Json,
   NodeId,
-  Ornament,
-  Part,
-  PartCall,
-  PartState,
-  RuleText,
+  Decoration,
+  ProtocolLayer,
+  LayerCall,
+  LayerState,
+  PseudocodeRule,
   WorldView,
 } from '../../engine/protocol';
 import { slice } from '../../lib/list';
-import { guardsOf } from '../../sdk/ruleTable';
-import { face } from './presentation/visuals';
-import { fle } from './protocol/layer';
-import { rules, table } from './presentation/rules';
-import { propose } from './protocol/serving';
+import { buildGuards } from '../../sdk/ruleTable';
+import { presentation } from './presentation/visuals';
+import { fleLayer } from './protocol/layer';
+import { rules, ruleTable } from './presentation/rules';
+import { proposeTransactions } from './protocol/serving';
 import type {
   FleContext,
   FleMessages,
   FleParams,
   FleState,
   FleTimer,
-  Role,
+  FleRole,
   Zxid,
 } from './protocol/types';
-import { lengthUpTo, written } from './protocol/zxid';
+import { getPrefixLength, formatRuleValue } from './protocol/zxid';
 
 export type { FleParams, FleState } from './protocol/types';
 
 /** Event sent to the layer above when this server's role changes. */
-export interface StandingEvent {
+export interface RoleChangeEvent {
   readonly call: 'standing';
-  readonly role: Role;
+  readonly role: FleRole;
   /**
    * The leader this server follows, or its own ID if it is the leader. Null until it is serving.
    */
@@ -50,26 +50,26 @@ export interface StandingEvent {
 }
 
 /** Derives the role that `ctx.becomes` would report from the server state and Zab phase. */
-export function roleOf({ state, zab }: FleState): Role {
+export function getFleRole({ state, zab }: FleState): FleRole {
   if (state === 'LOOKING') return 'looking';
   if (state === 'LEADING') return zab === 'BROADCAST' ? 'leading' : 'elected';
   return zab === 'BROADCAST' ? 'following' : 'joining';
 }
 
-interface Before {
-  readonly role: Role;
+interface PreviousStatus {
+  readonly role: FleRole;
   readonly committed: Zxid;
 }
 
 /** Reports a handler's changes to the layer above: new commits first, then any role change. */
-function tell(s: FleState, before: Before, ctx: FleContext): void {
+function notifyUpperLayer(s: FleState, before: PreviousStatus, ctx: FleContext): void {
   if (s.committed > before.committed) ctx.up({ call: 'committed' });
-  const role = roleOf(s);
+  const role = getFleRole(s);
   if (role === before.role) return;
   const isServing = role === 'leading' || role === 'following';
   const leader = isServing ? s.vote.leader : null;
   const epoch = role === 'leading' ? s.epoch : s.stable.currentEpoch;
-  const event: StandingEvent = {
+  const event: RoleChangeEvent = {
     call: 'standing',
     role,
     leader: role === 'leading' ? ctx.self : leader,
@@ -84,34 +84,34 @@ type Handler<A extends readonly unknown[]> = (s: FleState, ...rest: A) => void;
  * Wraps a handler so that it notifies the layer above. `ctxIndex` is the position of the context
  * among the arguments after the state.
  */
-function telling<A extends readonly unknown[]>(handle: Handler<A>, ctxAt: 0 | 1): Handler<A> {
+function wrapHandler<A extends readonly unknown[]>(handle: Handler<A>, ctxIndex: 0 | 1): Handler<A> {
   return (s, ...rest) => {
-    const before = { role: roleOf(s), committed: s.committed };
+    const before = { role: getFleRole(s), committed: s.committed };
     handle(s, ...rest);
-    tell(s, before, rest[ctxAt] as FleContext);
+    notifyUpperLayer(s, before, rest[ctxIndex] as FleContext);
   };
 }
 
 /** Applies `wrapHandler` to every handler in a table. */
-function allTelling<T extends object>(table: T, ctxAt: 0 | 1): T {
+function wrapHandlers<T extends object>(table: T, ctxIndex: 0 | 1): T {
   // Handlers are looked up by name, so key order does not affect determinism.
   // oxlint-disable-next-line conclave/no-restricted-syntax -- see above: nothing of a run hangs on it
   const entries = Object.entries(table).map(
     ([name, handle]) =>
-      [name, telling(handle as Handler<readonly unknown[]>, ctxAt)] as readonly [string, unknown],
+      [name, wrapHandler(handle as Handler<readonly unknown[]>, ctxIndex)] as readonly [string, unknown],
   );
   return Object.fromEntries(entries) as T;
 }
 
 /** Proposes the commands as transactions. May only be called on an active leader. */
-function onPropose(s: FleState, { commands }: PartCall, ctx: FleContext): Json {
-  propose(s, commands as readonly string[], ctx);
+function onPropose(s: FleState, { commands }: LayerCall, ctx: FleContext): Json {
+  proposeTransactions(s, commands as readonly string[], ctx);
   return null;
 }
 
 /** Returns the committed commands, starting at the zero-based log index `from`. */
-function onRead(s: FleState, { from }: PartCall): Json {
-  const until = Math.max(0, lengthUpTo(s.stable.log, s.committed));
+function onRead(s: FleState, { from }: LayerCall): Json {
+  const until = Math.max(0, getPrefixLength(s.stable.log, s.committed));
   return slice(s.stable.log, Number(from), until).map(({ command }) => command);
 }
 
@@ -124,27 +124,27 @@ function onSize(s: FleState): Json {
  * The `fle` layer for use below another layer. It omits `onRequest` because the upper layer handles
  * requests.
  */
-export const embeddedFle: Part<FleState, FleMessages, FleTimer, FleParams> = {
-  messages: fle.messages,
-  timers: fle.timers,
-  suspect: fle.suspect,
+export const embeddedFleLayer: ProtocolLayer<FleState, FleMessages, FleTimer, FleParams> = {
+  messages: fleLayer.messages,
+  timers: fleLayer.timers,
+  suspect: fleLayer.suspect,
   ordered: true,
-  init: fle.init,
-  copyState: fle.copyState,
-  onStart: fle.onStart,
-  onRestart: fle.onRestart,
-  ...(fle.connection && { connection: fle.connection }),
-  ...(fle.refuse && { refuse: fle.refuse }),
-  ...(fle.onConnect && { onConnect: fle.onConnect }),
-  on: allTelling(fle.on, 1),
-  timeouts: allTelling(fle.timeouts, 0),
+  init: fleLayer.init,
+  copyState: fleLayer.copyState,
+  onStart: fleLayer.onStart,
+  onRestart: fleLayer.onRestart,
+  ...(fleLayer.connection && { connection: fleLayer.connection }),
+  ...(fleLayer.refuse && { refuse: fleLayer.refuse }),
+  ...(fleLayer.onConnect && { onConnect: fleLayer.onConnect }),
+  on: wrapHandlers(fleLayer.on, 1),
+  timeouts: wrapHandlers(fleLayer.timeouts, 0),
   calls: {
     start: (s, _call, ctx) => {
-      fle.onStart(s, ctx);
+      fleLayer.onStart(s, ctx);
       return null;
     },
     restart: (s, _call, ctx) => {
-      fle.onRestart(s, ctx);
+      fleLayer.onRestart(s, ctx);
       return null;
     },
     propose: onPropose,
@@ -156,13 +156,13 @@ export const embeddedFle: Part<FleState, FleMessages, FleTimer, FleParams> = {
 // ------------------------------------------------------- property checking and presentation
 
 /** Describes `fle` as the second layer in nodes of the given kind. */
-export function embeddingIn(kind: string): Embedding {
+export function createFleEmbedding(kind: string): LayerEmbedding {
   return {
     kind,
     part: 'fle',
     place: 1,
     asked: ['RQ1'],
-    roleOf: (state) => roleOf(state as FleState),
+    roleOf: (state) => getFleRole(state as FleState),
     beliefOf: (state) => {
       const s = state as FleState;
       const { leader } = s.vote;
@@ -174,30 +174,30 @@ export function embeddingIn(kind: string): Embedding {
   };
 }
 
-const PREFIX = 'fle:';
-const WIRE = 'fle/';
+const RULE_PREFIX = 'fle:';
+const MESSAGE_PREFIX = 'fle/';
 
 /**
  * Returns the FLE rules with the `fle:` prefix, excluding rules that the host algorithm never
  * reaches.
  */
-export function embeddedRules(without: readonly string[]): readonly RuleText[] {
+export function getEmbeddedRules(excludedRules: readonly string[]): readonly PseudocodeRule[] {
   return rules
-    .filter(({ id }) => !without.includes(id))
-    .map((rule) => ({ ...rule, id: PREFIX + rule.id, group: `Ensemble: ${rule.group}` }));
+    .filter(({ id }) => !excludedRules.includes(id))
+    .map((rule) => ({ ...rule, id: RULE_PREFIX + rule.id, group: `Ensemble: ${rule.group}` }));
 }
 
 /**
  * Builds the functions that explain why each FLE rule did or did not apply in a step of the host
  * algorithm.
  */
-export function embeddedGuards(embedding: Embedding, without: readonly string[]): Guards {
-  const guards = guardsOf(table, written);
-  const found: { [rule: string]: Guards[string] } = {};
+export function createEmbeddedRuleConditions(embedding: LayerEmbedding, excludedRules: readonly string[]): RuleConditionTable {
+  const guards = buildGuards(ruleTable, formatRuleValue);
+  const found: { [rule: string]: RuleConditionTable[string] } = {};
   for (const { id } of rules) {
-    const ask = guards[id];
-    if (ask === undefined || without.includes(id)) continue;
-    found[PREFIX + id] = (step) => ask(inside(step, embedding));
+    const explain = guards[id];
+    if (explain === undefined || excludedRules.includes(id)) continue;
+    found[RULE_PREFIX + id] = (step) => explain(getEmbeddedStep(step, embedding));
   }
   return found;
 }
@@ -211,30 +211,30 @@ function nameEnsembleLeader(text: string, key: string): string {
  * Builds the FLE presentation that a host algorithm merges into its own. Text keys get the prefix
  * `fle.`.
  */
-export function embeddedFace(embedding: Embedding, without: readonly string[]) {
+export function createEmbeddedPresentation(embedding: LayerEmbedding, excludedRules: readonly string[]) {
   const key = (text: string): string => `fle.${text}`;
-  const sentences: { [rule: string]: Face['sentences'][string] } = {};
+  const sentences: { [rule: string]: Presentation['sentences'][string] } = {};
   for (const { id } of rules) {
-    const say = face.sentences[id];
-    if (say === undefined || without.includes(id)) continue;
-    sentences[PREFIX + id] = (step) => {
-      const said = say(inside(step, embedding));
-      return said === null ? null : { ...said, key: key(said.key) };
+    const describe = presentation.sentences[id];
+    if (describe === undefined || excludedRules.includes(id)) continue;
+    sentences[RULE_PREFIX + id] = (step) => {
+      const sentence = describe(getEmbeddedStep(step, embedding));
+      return sentence === null ? null : { ...sentence, key: key(sentence.key) };
     };
   }
   return {
     sentences,
-    messages: renamed(
-      face.messages,
-      (type) => WIRE + type,
-      (look, type) => (message: AnyMessage) => {
-        const looks = look({ ...message, type });
-        return { ...looks, word: key(looks.word) };
+    messages: mapEntries(
+      presentation.messages,
+      (type) => MESSAGE_PREFIX + type,
+      (getStyle, type) => (message: AnyMessage) => {
+        const style = getStyle({ ...message, type });
+        return { ...style, word: key(style.word) };
       },
     ),
-    texts: renamed(face.texts.en, key, nameEnsembleLeader),
-    waits: renamed(
-      face.waits,
+    texts: mapEntries(presentation.texts.en, key, nameEnsembleLeader),
+    waits: mapEntries(
+      presentation.waits,
       (timer) => timer,
       ({ word, arc, until }) => ({
         word: key(word),
@@ -243,25 +243,25 @@ export function embeddedFace(embedding: Embedding, without: readonly string[]) {
       }),
     ),
     routine: ({ type, ...message }: AnyMessage): boolean =>
-      type.startsWith(WIRE) && face.routine({ ...message, type: type.slice(WIRE.length) }),
-    variables: (state: PartState): ReturnType<Face['variables']> =>
-      face.variables(state).map((one) => ({ ...one, help: key(one.help ?? '') })),
-    ornaments: (world: WorldView, node: NodeId): readonly Ornament[] =>
-      face
-        .ornaments(world.part(node, 'fle'), worldInside(world, embedding), node)
+      type.startsWith(MESSAGE_PREFIX) && presentation.routine({ ...message, type: type.slice(MESSAGE_PREFIX.length) }),
+    variables: (state: LayerState): ReturnType<Presentation['variables']> =>
+      presentation.variables(state).map((one) => ({ ...one, help: key(one.help ?? '') })),
+    ornaments: (world: WorldView, node: NodeId): readonly Decoration[] =>
+      presentation
+        .decorations(world.part(node, 'fle'), getEmbeddedWorld(world, embedding), node)
         .map((one) => ('label' in one && one.label ? { ...one, label: key(one.label) } : one)),
   };
 }
 
 /** Maps both the keys and the values of an object. */
-function renamed<A, B>(
+function mapEntries<A, B>(
   table: { readonly [name: string]: A },
   name: (name: string) => string,
   make: (value: A, name: string) => B,
 ): { readonly [name: string]: B } {
   // oxlint-disable-next-line conclave/no-restricted-syntax -- a table is looked up by name: its order decides nothing
   const entries = Object.entries(table).map(
-    ([was, value]) => [name(was), make(value, was)] as const,
+    ([oldName, value]) => [name(oldName), make(value, oldName)] as const,
   );
   return Object.fromEntries(entries);
 }

@@ -4,31 +4,31 @@
  * reading at the `fle` layer, then `onNotification`. README.md lists the guarantees.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { authority } from './protocol/authority';
-import { face } from './presentation/visuals';
+import { leaderAuthority } from './protocol/authority';
+import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { params, resolveParams } from './protocol/params';
-import { fle } from './protocol/layer';
-import { guardsOf } from '../../sdk/ruleTable';
-import { rules, table } from './presentation/rules';
-import { written } from './protocol/zxid';
+import { paramSpecs, resolveParams } from './protocol/params';
+import { fleLayer } from './protocol/layer';
+import { buildGuards } from '../../sdk/ruleTable';
+import { rules, ruleTable } from './presentation/rules';
+import { formatRuleValue } from './protocol/zxid';
 
 export const algorithm: Algorithm = {
   id: 'zookeeper-fle',
   version: 3,
   idea: 'Servers exchange votes until a quorum agrees on the server with the most recent log. Based on ZooKeeper 3.9.3 and later.',
-  mandate: 'majority',
+  leadershipRule: 'majority',
   variantNames: [],
-  params,
-  kinds: { replica: { parts: { fle }, order: ['fle'] } },
+  params: paramSpecs,
+  kinds: { replica: { parts: { fle: fleLayer }, order: ['fle'] } },
   candidates: 'replica',
   resolveParams,
   // A server that accepted an epoch in which no leader was established cannot rejoin until the next
   // election.
   rejoinsBy: () => 'suspicion',
-  authority,
+  authority: leaderAuthority,
   electionMessages: ELECTION_MESSAGES,
   rules,
-  face,
-  guards: guardsOf(table, written),
+  presentation,
+  guards: buildGuards(ruleTable, formatRuleValue),
 };

@@ -3,7 +3,7 @@
  */
 import type { Json, Preset } from '../../engine/protocol';
 
-function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function createPreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
   return {
     id,
     title: `preset.${id}.title`,
@@ -12,8 +12,8 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
   };
 }
 
-export const presets: readonly Preset[] = [
-  preset('typical', {
+export const scenarios: readonly Preset[] = [
+  createPreset('typical', {
     initial: { leader: 'n5', logs: { n1: [1, 1], n2: [1, 1], n3: [1, 1], n4: [1, 1], n5: [1, 1] } },
     commands: [
       { atMs: 300, do: 'crash', node: 'leader' },
@@ -21,12 +21,12 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 4000,
   }),
-  preset('best', { network: { delayMs: 10 }, untilMs: 1000 }),
-  preset('longest-log', {
+  createPreset('best', { network: { delayMs: 10 }, untilMs: 1000 }),
+  createPreset('longest-log', {
     initial: { logs: { n1: [1, 2, 3], n2: [1, 2, 3], n3: [1, 2], n4: [1, 2], n5: [1] } },
     untilMs: 1000,
   }),
-  preset('late-joiner', {
+  createPreset('late-joiner', {
     initial: { leader: 'n4' },
     commands: [
       { atMs: 200, do: 'crash', node: 'n5' },
@@ -34,12 +34,12 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 1500,
   }),
-  preset('elected-dies', {
+  createPreset('elected-dies', {
     network: { delayMs: 10 },
     commands: [{ atMs: 150, do: 'crash', node: 'n5' }],
     untilMs: 5000,
   }),
-  preset('hasty', {
+  createPreset('hasty', {
     nodes: 3,
     params: { finalizeWaitMs: 1 },
     network: {
@@ -54,7 +54,7 @@ export const presets: readonly Preset[] = [
     commands: [{ atMs: 200, do: 'pause', node: 'n2', forMs: 500 }],
     untilMs: 2500,
   }),
-  preset('cut-off', {
+  createPreset('cut-off', {
     initial: { leader: 'n5' },
     commands: [
       { atMs: 300, do: 'partition', groups: [['n5', 'n1'], ['rest']] },
@@ -63,7 +63,7 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 8000,
   }),
-  preset('forgetful', {
+  createPreset('forgetful', {
     nodes: 3,
     initial: { leader: 'n2' },
     commands: [
@@ -75,7 +75,7 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 2500,
   }),
-  preset('majority-lost', {
+  createPreset('majority-lost', {
     initial: { leader: 'n5' },
     commands: [
       { atMs: 300, do: 'crash', node: ['n3', 'n4', 'n5'] },

@@ -2,9 +2,9 @@
  * The highlight of each ZooKeeper recipe example scenario: the event that triggers it and its
  * caption.
  */
-import type { Points } from '../../scenario/types';
+import type { PresetHighlights } from '../../scenario/types';
 
-export const points: Points = {
+export const highlights: PresetHighlights = {
   typical: {
     when: 'seated',
     node: 'n5',

@@ -5,34 +5,34 @@
  * limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { embeddedFle, embeddedGuards } from '../zookeeper-fle/embedded';
-import { authority, storeLeader } from './protocol/authority';
-import { EMBEDDING, face } from './presentation/visuals';
+import { embeddedFleLayer, createEmbeddedRuleConditions } from '../zookeeper-fle/embedded';
+import { findActualLeader, findEnsembleLeader } from './protocol/authority';
+import { FLE_EMBEDDING, presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
-import { otherNodes, params, resolveParams } from './protocol/params';
-import { clientPart, serverPart } from './protocol/layers';
-import { guardsOf } from '../../sdk/ruleTable';
-import { NEVER, rules, table } from './presentation/rules';
+import { createServerNodes, paramSpecs, resolveParams } from './protocol/params';
+import { clientLayer, serverLayer } from './protocol/layers';
+import { buildGuards } from '../../sdk/ruleTable';
+import { UNREACHABLE_FLE_RULES, rules, ruleTable } from './presentation/rules';
 
 export const algorithm: Algorithm = {
   id: 'zookeeper',
   version: 3,
   idea: 'Each candidate creates a sequential znode and watches its predecessor. The znode with the lowest sequence number wins. Based on ZooKeeper 3.9.3 and later.',
-  mandate: 'granted',
+  leadershipRule: 'granted',
   variantNames: ['successor', 'herd'],
-  params,
+  params: paramSpecs,
   kinds: {
-    client: { parts: { client: clientPart }, order: ['client'] },
-    server: { parts: { zookeeper: serverPart }, order: ['zookeeper'] },
-    replica: { parts: { zookeeper: serverPart, fle: embeddedFle }, order: ['zookeeper', 'fle'] },
+    client: { parts: { client: clientLayer }, order: ['client'] },
+    server: { parts: { zookeeper: serverLayer }, order: ['zookeeper'] },
+    replica: { parts: { zookeeper: serverLayer, fle: embeddedFleLayer }, order: ['zookeeper', 'fle'] },
   },
   candidates: 'client',
-  otherNodes,
+  otherNodes: createServerNodes,
   resolveParams,
-  authority,
-  storeLeader,
+  authority: findActualLeader,
+  storeLeader: findEnsembleLeader,
   electionMessages: ELECTION_MESSAGES,
   rules,
-  face,
-  guards: { ...guardsOf(table), ...embeddedGuards(EMBEDDING, NEVER) },
+  presentation,
+  guards: { ...buildGuards(ruleTable), ...createEmbeddedRuleConditions(FLE_EMBEDDING, UNREACHABLE_FLE_RULES) },
 };

@@ -4,7 +4,7 @@
  */
 import type { Json, Preset } from '../../engine/protocol';
 
-function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function createPreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
   return {
     id,
     title: `preset.${id}.title`,
@@ -20,37 +20,37 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
   };
 }
 
-export const presets: readonly Preset[] = [
-  preset('typical', {
+export const scenarios: readonly Preset[] = [
+  createPreset('typical', {
     commands: [
       { atMs: 1000, do: 'crash', node: 'leader' },
       { atMs: 3000, do: 'restart', node: 'crashed' },
     ],
     untilMs: 5000,
   }),
-  preset('best', {
+  createPreset('best', {
     commands: [{ atMs: 1000, do: 'act', node: 'leader', action: 'resign' }],
     untilMs: 2000,
   }),
-  preset('worst', {
+  createPreset('worst', {
     commands: [
       { atMs: 1000, do: 'crash', node: 's1' },
       { atMs: 3000, do: 'restart', node: 's1' },
     ],
     untilMs: 5000,
   }),
-  preset('mid-queue', { commands: [{ atMs: 1000, do: 'crash', node: 'n2' }], untilMs: 3000 }),
-  preset('herd', {
+  createPreset('mid-queue', { commands: [{ atMs: 1000, do: 'crash', node: 'n2' }], untilMs: 3000 }),
+  createPreset('herd', {
     nodes: 8,
     params: { variant: 'herd' },
     commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
     untilMs: 3000,
   }),
-  preset('pause', {
+  createPreset('pause', {
     commands: [{ atMs: 1000, do: 'pause', node: 'leader', forMs: 2000, resumeFirst: 'messages' }],
     untilMs: 5000,
   }),
-  preset('stubborn', {
+  createPreset('stubborn', {
     params: { tickMs: 50, careful: false },
     commands: [
       { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] },
@@ -58,7 +58,7 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 6000,
   }),
-  preset('drift', {
+  createPreset('drift', {
     params: { tickMs: 50, careful: true },
     commands: [
       { atMs: 900, do: 'clock', node: 'leader', ppm: -500_000 },
@@ -67,7 +67,7 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 6000,
   }),
-  preset('store-leader', {
+  createPreset('store-leader', {
     params: { replicas: 3, sessionTimeoutMs: 1000 },
     commands: [
       { atMs: 2000, do: 'crash', node: 'store-leader' },
@@ -75,7 +75,7 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 7000,
   }),
-  preset('expiry-saved', {
+  createPreset('expiry-saved', {
     params: { replicas: 3 },
     commands: [
       { atMs: 2000, do: 'crash', node: 'leader' },
@@ -83,7 +83,7 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 6000,
   }),
-  preset('moved', {
+  createPreset('moved', {
     nodes: 3,
     params: { replicas: 3 },
     commands: [
@@ -93,7 +93,7 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 4000,
   }),
-  preset('lost-create', {
+  createPreset('lost-create', {
     nodes: 3,
     network: { delayMs: 10 },
     commands: [
@@ -102,7 +102,7 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 3000,
   }),
-  preset('cut-off-server', {
+  createPreset('cut-off-server', {
     nodes: 3,
     params: { replicas: 3, careful: true },
     commands: [
@@ -113,7 +113,7 @@ export const presets: readonly Preset[] = [
     ],
     untilMs: 5000,
   }),
-  preset('hard-times', {
+  createPreset('hard-times', {
     nodes: 3,
     seed: '60',
     params: { replicas: 5, sessionTimeoutMs: 1000 },

@@ -1,6 +1,6 @@
 /** Runs the CLI in this thread, with its input files in memory. For tests only. */
-import { command } from '../command';
-import type { Io } from '../io';
+import { runCommandLine } from '../command';
+import type { CliIo } from '../io';
 
 export interface CliResult {
   readonly code: number;
@@ -14,12 +14,12 @@ export interface CliResult {
 export async function runCli(
   argv: readonly string[],
   files: Record<string, unknown> = {},
-  terminal?: Io['terminal'],
+  terminal?: CliIo['terminal'],
 ): Promise<CliResult> {
   const stdout: string[] = [];
   const stderr: string[] = [];
   const written: string[] = [];
-  const code = await command(argv, {
+  const code = await runCommandLine(argv, {
     ...(terminal && { terminal }),
     out: (text) => stdout.push(text),
     say: (line) => stderr.push(line),

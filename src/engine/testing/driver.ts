@@ -3,17 +3,17 @@
  * test cases: `hup`, `cut`, `settle` and `expectSent`. By default, timers fire only through `hup`
  * and `fire`, and `settle` delivers messages until none are left.
  */
-import type { Deed } from '../../scenario/types';
-import { otherNodeSpecs } from '../otherNodes';
-import { variantFor } from '../variants';
+import type { CommandAction } from '../../scenario/types';
+import { getNonCandidateSpecs } from '../otherNodes';
+import { selectVariant } from '../variants';
 import { Kernel } from '../kernel';
-import type { Algorithm, AnyMessage, Fact, Json, NodeId, Op, PartState, Step } from '../protocol';
+import type { Algorithm, AnyMessage, Fact, Json, NodeId, ClientOperation, LayerState, Step } from '../protocol';
 import type { CommandSpec, LinkSpec, RunSpec } from '../spec';
 import { Trace } from '../trace';
 import { freezeDeep } from './freeze';
 
 /** Options for a test cluster. Times in `params` are in milliseconds, as in a scenario. */
-export interface DrivenOptions {
+export interface ClusterDriverOptions {
   readonly nodes: number;
   readonly params?: { readonly [name: string]: Json };
   readonly seed?: string;
@@ -34,7 +34,7 @@ export interface SentMessage {
 }
 
 /** Returns the algorithm's default parameters with `given` applied on top, in scenario units. */
-function givenOf(
+function fillDefaultParams(
   algorithm: Algorithm,
   given: { readonly [name: string]: Json } = {},
 ): { readonly [name: string]: Json } {
@@ -45,16 +45,16 @@ function givenOf(
 }
 
 /** Returns the parameters, including defaults, as handlers read them. */
-export function paramsOf(
+export function resolveTestParams(
   algorithm: Algorithm,
   given: { readonly [name: string]: Json } = {},
 ): object {
-  return algorithm.resolveParams(givenOf(algorithm, given));
+  return algorithm.resolveParams(fillDefaultParams(algorithm, given));
 }
 
 /** A run specification for tests that do not go through a scenario document. */
-export function specOf(whole: Algorithm, options: DrivenOptions): RunSpec {
-  const algorithm = variantFor(whole, options.params);
+export function createTestSpec(baseAlgorithm: Algorithm, options: ClusterDriverOptions): RunSpec {
+  const algorithm = selectVariant(baseAlgorithm, options.params);
   const ids = Array.from({ length: options.nodes }, (_, index) => `n${index + 1}`);
   const link: LinkSpec = {
     delay: { dist: 'fixed', us: options.delayUs ?? 1000 },
@@ -62,12 +62,12 @@ export function specOf(whole: Algorithm, options: DrivenOptions): RunSpec {
     duplicate: 0,
     fifo: false,
   };
-  const seated = options.leader !== undefined || options.logs !== undefined;
+  const hasInitialState = options.leader !== undefined || options.logs !== undefined;
   return {
     algorithm,
     seed: options.seed ?? 'driver',
-    given: givenOf(algorithm, options.params),
-    params: paramsOf(algorithm, options.params),
+    given: fillDefaultParams(algorithm, options.params),
+    params: resolveTestParams(algorithm, options.params),
     actors: [
       ...ids.map((id, index) => ({
         id,
@@ -75,7 +75,7 @@ export function specOf(whole: Algorithm, options: DrivenOptions): RunSpec {
         candidate: true,
         priority: index + 1,
       })),
-      ...otherNodeSpecs(algorithm, givenOf(algorithm, options.params)),
+      ...getNonCandidateSpecs(algorithm, fillDefaultParams(algorithm, options.params)),
     ],
     link,
     links: new Map(),
@@ -85,16 +85,16 @@ export function specOf(whole: Algorithm, options: DrivenOptions): RunSpec {
     clocks: new Map(),
     initial: {
       timers: 'fresh',
-      seating: seated ? { leader: options.leader ?? null, logs: options.logs ?? {} } : null,
+      state: hasInitialState ? { leader: options.leader ?? null, logs: options.logs ?? {} } : null,
     },
     commands: [],
     untilUs: null,
-    ...(options.timers === true ? {} : { timersNeverRing: true }),
+    ...(options.timers === true ? {} : { manualTimers: true }),
   };
 }
 
 /** A cluster controlled by a test. Past states and messages are deep-frozen to catch mutation. */
-export class Driver {
+export class ClusterDriver {
   readonly kernel: Kernel;
   readonly facts: Fact[] = [];
   readonly steps: Step[] = [];
@@ -104,8 +104,8 @@ export class Driver {
   /** The time that `advance` has reached, which may be later than the last event. */
   private waitedUs = 0;
 
-  constructor(algorithm: Algorithm, options: DrivenOptions) {
-    const spec = specOf(algorithm, options);
+  constructor(algorithm: Algorithm, options: ClusterDriverOptions) {
+    const spec = createTestSpec(algorithm, options);
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map((actor) => actor.id));
     this.kernel.observe({
@@ -126,22 +126,22 @@ export class Driver {
    * Executes a command now, along with its immediate consequences such as a forced timer or a
    * restart. For a `set` of links, `rules` holds the new settings in kernel format.
    */
-  do(deed: Deed, rules?: Partial<LinkSpec>): this {
-    return this.doAll([deed], rules);
+  do(action: CommandAction, rules?: Partial<LinkSpec>): this {
+    return this.doAll([action], rules);
   }
 
   /** Executes several commands back to back at the current time. */
-  doAll(deeds: readonly Deed[], rules?: Partial<LinkSpec>): this {
+  doAll(actions: readonly CommandAction[], rules?: Partial<LinkSpec>): this {
     const us = Math.max(this.waitedUs, this.kernel.us);
     const after = this.kernel.us === us ? this.kernel.instantCount : 0;
-    for (const deed of deeds) {
-      const command = { atMs: us / 1000, after, ...deed } as CommandSpec['command'];
+    for (const action of actions) {
+      const command = { atMs: us / 1000, after, ...action } as CommandSpec['command'];
       const key = String(this.commands.length);
       const changed = rules === undefined ? {} : { rules };
       this.commands.push({ command, atLoUs: us, atHiUs: us, after, key, ...changed });
     }
     this.kernel.setCommands(this.commands);
-    for (const _ of deeds) this.kernel.step();
+    for (const _ of actions) this.kernel.step();
     while (this.kernel.nextUs() === us) this.kernel.step();
     return this;
   }
@@ -156,7 +156,7 @@ export class Driver {
     return this.do({ do: 'timeout', node, timer });
   }
 
-  request(node: NodeId, op: Op): this {
+  request(node: NodeId, op: ClientOperation): this {
     return this.do({ do: 'request', node, op });
   }
 
@@ -176,7 +176,7 @@ export class Driver {
 
   /** Steps until no messages are in flight and no disk writes are pending. */
   settle(): this {
-    for (let guard = 0; guard < 100_000; guard++) {
+    for (let iteration = 0; iteration < 100_000; iteration++) {
       if (this.kernel.flights().length === 0 && !this.isWriting()) return this;
       if (!this.kernel.step()) return this;
     }
@@ -203,7 +203,7 @@ export class Driver {
   }
 
   /** A node's state, typed by the caller. */
-  state<S extends PartState>(node: NodeId): S {
+  state<S extends LayerState>(node: NodeId): S {
     return this.kernel.view.node(node).state as S;
   }
 

@@ -4,25 +4,25 @@
  */
 import type { AnyMessage, Effect, Fact, Step } from '../protocol';
 
-function ms(us: number): string {
-  const whole = Math.floor(us / 1000);
-  return `${whole}.${String(us % 1000).padStart(3, '0')}`;
+function formatMs(us: number): string {
+  const wholeMs = Math.floor(us / 1000);
+  return `${wholeMs}.${String(us % 1000).padStart(3, '0')}`;
 }
 
-function fields(message: AnyMessage): string {
+function formatFields(message: AnyMessage): string {
   return Object.entries(message)
     .filter(([name]) => name !== 'type')
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
     .join(' ');
 }
 
-function headOf(step: Step): string {
+function formatEventHeader(step: Step): string {
   const { event, message, from, node } = step;
   switch (event.kind) {
     case 'deliver':
     case 'drop':
     case 'arrive':
-      return `${event.kind} ${from} -> ${node} ${message?.type} ${message === null ? '' : fields(message)}`;
+      return `${event.kind} ${from} -> ${node} ${message?.type} ${message === null ? '' : formatFields(message)}`;
     case 'timer':
       return `timer ${node} ${event.timer?.name}${event.timer?.key ? ` ${event.timer.key}` : ''}`;
     case 'command':
@@ -32,16 +32,16 @@ function headOf(step: Step): string {
   }
 }
 
-function effectLine(effect: Effect): string | null {
+function formatEffect(effect: Effect): string | null {
   switch (effect.do) {
     case 'send':
-      return `send ${effect.to} ${effect.message.type} ${fields(effect.message)}`;
+      return `send ${effect.to} ${effect.message.type} ${formatFields(effect.message)}`;
     case 'setTimer':
-      return `set ${effect.name}${effect.key === '' ? '' : ` ${effect.key}`} ${ms(effect.us)}`;
+      return `set ${effect.name}${effect.key === '' ? '' : ` ${effect.key}`} ${formatMs(effect.us)}`;
     case 'cancelTimer':
       return `cancel ${effect.name}${effect.key === '' ? '' : ` ${effect.key}`}`;
     case 'persist':
-      return `persist ${ms(effect.writeUs)}`;
+      return `persist ${formatMs(effect.writeUs)}`;
     case 'becomes':
       return `becomes ${effect.role} (${effect.why})`;
     case 'believes':
@@ -55,7 +55,7 @@ function effectLine(effect: Effect): string | null {
   }
 }
 
-function factLine(fact: Fact): string | null {
+function formatFact(fact: Fact): string | null {
   switch (fact.fact) {
     case 'seated':
       return `SEATED ${fact.node} ${fact.attempt}`;
@@ -76,19 +76,19 @@ function factLine(fact: Fact): string | null {
 }
 
 /** Formats one line per event, followed by its effects and facts, indented. */
-export function goldenTrace(steps: readonly Step[], facts: readonly Fact[]): string {
+export function formatGoldenTrace(steps: readonly Step[], facts: readonly Fact[]): string {
   const lines: string[] = [];
   let next = 0;
   for (const step of steps) {
     lines.push(
-      `${String(step.event.number).padStart(4)} ${ms(step.event.us)} ${headOf(step)}`.trimEnd(),
+      `${String(step.event.number).padStart(4)} ${formatMs(step.event.us)} ${formatEventHeader(step)}`.trimEnd(),
     );
     for (const effect of step.effects) {
-      const line = effectLine(effect);
+      const line = formatEffect(effect);
       if (line !== null) lines.push(`       ${line}`.trimEnd());
     }
     for (; next < facts.length && (facts[next] as Fact).event <= step.event.number; next++) {
-      const line = factLine(facts[next] as Fact);
+      const line = formatFact(facts[next] as Fact);
       if (line !== null) lines.push(`       ${line}`.trimEnd());
     }
   }

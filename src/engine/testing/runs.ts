@@ -3,13 +3,13 @@ import { Kernel } from '../kernel';
 import type { Fact, Step } from '../protocol';
 import type { CommandSpec, RunSpec } from '../spec';
 import { Trace } from '../trace';
-import type { Deed } from '../../scenario/types';
-import { specOf } from './driver';
-import { toy } from './toy';
+import type { CommandAction } from '../../scenario/types';
+import { createTestSpec } from './driver';
+import { toyAlgorithm } from './toy';
 
 /** Creates command specs with fixed times. */
-export function commands(
-  list: readonly (Deed & { atMs: number; after?: number })[],
+export function createTimedCommands(
+  list: readonly (CommandAction & { atMs: number; after?: number })[],
 ): CommandSpec[] {
   return list.map((command, index) => ({
     command,
@@ -21,9 +21,9 @@ export function commands(
 }
 
 /** Five toy nodes on a lossy network, with a crash, a partition and a pause. */
-export function spec(more: Partial<RunSpec> = {}): RunSpec {
+export function createFaultyToySpec(overrides: Partial<RunSpec> = {}): RunSpec {
   return {
-    ...specOf(toy, { nodes: 5, seed: '7', timers: true }),
+    ...createTestSpec(toyAlgorithm, { nodes: 5, seed: '7', timers: true }),
     link: {
       delay: { dist: 'uniform', loUs: 5000, hiUs: 15000 },
       loss: 0.02,
@@ -31,27 +31,27 @@ export function spec(more: Partial<RunSpec> = {}): RunSpec {
       fifo: false,
     },
     untilUs: 2_000_000,
-    commands: commands([
+    commands: createTimedCommands([
       { atMs: 400, do: 'crash', node: 'leader' },
       { atMs: 700, do: 'partition', groups: [['n1', 'any'], ['rest']] },
       { atMs: 1000, do: 'heal' },
       { atMs: 1100, do: 'restart', node: 'crashed' },
       { atMs: 1200, do: 'pause', node: 'leader', forMs: 150 },
     ]),
-    ...more,
+    ...overrides,
   };
 }
 
 /** Runs a spec to its end and returns what the observer recorded. */
-export function run(
+export function runKernelToEnd(
   runSpec: RunSpec,
-  watch = true,
+  isObserved = true,
 ): { kernel: Kernel; facts: Fact[]; steps: Step[]; trace: Trace } {
   const kernel = new Kernel(runSpec);
   const facts: Fact[] = [];
   const steps: Step[] = [];
   const trace = new Trace(runSpec.actors.map((actor) => actor.id));
-  if (watch) kernel.observe({ trace, facts, onStep: (step) => steps.push(step) });
+  if (isObserved) kernel.observe({ trace, facts, onStep: (step) => steps.push(step) });
   while (kernel.step());
   return { kernel, facts, steps, trace };
 }

@@ -3,10 +3,10 @@
  * out claims leadership and then repeats its claim as a heartbeat; the highest claim wins. It is
  * not a correct election algorithm.
  */
-import type { Algorithm, Context, MessageContext, Part, PartState } from '../protocol';
+import type { Algorithm, Context, MessageContext, ProtocolLayer, LayerState } from '../protocol';
 
 /** The state of a toy node. `stable.claims` is its claim number, which survives crashes. */
-export interface ToyState extends PartState {
+export interface ToyState extends LayerState {
   stable: { claims: number };
   heard: number;
   leader: string | null;
@@ -31,7 +31,7 @@ function rearm(ctx: Ctx): void {
   ctx.setTimer('wait', ctx.random.between(lo, hi));
 }
 
-function claim(s: ToyState, ctx: Ctx): void {
+function claimLeadership(s: ToyState, ctx: Ctx): void {
   ctx.rule('T1');
   s.stable.claims += 1;
   ctx.attempt(s.stable.claims);
@@ -63,7 +63,7 @@ function onClaim(s: ToyState, message: ToyMessages['Claim'], ctx: MsgCtx): void 
   rearm(ctx);
 }
 
-const part: Part<ToyState, ToyMessages, Timer, ToyParams> = {
+const toyLayer: ProtocolLayer<ToyState, ToyMessages, Timer, ToyParams> = {
   messages: { Claim: { claims: 'int', words: { list: 'text' } }, Fine: { heard: 'int' } },
   timers: ['wait', 'beat'],
   suspect: 'wait',
@@ -77,11 +77,11 @@ const part: Part<ToyState, ToyMessages, Timer, ToyParams> = {
     ctx.becomes('follower', 'restarted');
     rearm(ctx);
   },
-  onSeat: (s, seating, ctx) => {
-    s.leader = seating.leader;
-    ctx.becomes(seating.leader === ctx.self ? 'leader' : 'follower', 'seated');
-    ctx.believes(seating.leader, 0);
-    if (seating.leader === ctx.self) ctx.setTimer('beat', ctx.params.beatUs);
+  onInitialState: (s, initialState, ctx) => {
+    s.leader = initialState.leader;
+    ctx.becomes(initialState.leader === ctx.self ? 'leader' : 'follower', 'seated');
+    ctx.believes(initialState.leader, 0);
+    if (initialState.leader === ctx.self) ctx.setTimer('beat', ctx.params.beatUs);
     else rearm(ctx);
   },
   on: {
@@ -91,7 +91,7 @@ const part: Part<ToyState, ToyMessages, Timer, ToyParams> = {
     },
   },
   timeouts: {
-    wait: claim,
+    wait: claimLeadership,
     beat: (s, ctx) => {
       ctx.broadcast({ type: 'Claim', claims: s.stable.claims, words: [] });
       ctx.setTimer('beat', ctx.params.beatUs);
@@ -112,11 +112,11 @@ const part: Part<ToyState, ToyMessages, Timer, ToyParams> = {
 /**
  * The complete toy algorithm, for testing the UI, checkers and narration without a real algorithm.
  */
-export const toy: Algorithm = {
+export const toyAlgorithm: Algorithm = {
   id: 'toy',
   version: 1,
   idea: 'A toy.',
-  mandate: 'majority',
+  leadershipRule: 'majority',
   variantNames: [],
   params: [
     {
@@ -136,7 +136,7 @@ export const toy: Algorithm = {
       help: 'help.beatMs',
     },
   ],
-  kinds: { node: { parts: { toy: part }, order: ['toy'] } },
+  kinds: { node: { parts: { toy: toyLayer }, order: ['toy'] } },
   candidates: 'node',
   resolveParams: (params) => {
     const wait = params['waitMs'];
@@ -161,14 +161,14 @@ export const toy: Algorithm = {
     },
     { id: 'T3', source: 'made up', group: 'Claim arrives', lines: ['else ignore it'] },
   ],
-  face: {
+  presentation: {
     roles: {
       leader: { glyph: 'crown', word: 'role.leader' },
       follower: { glyph: 'plain', word: 'role.follower' },
     },
     messages: {
-      Claim: () => ({ word: 'word.claim', initial: 'C', shape: 'announce', colour: 'lead' }),
-      Fine: () => ({ word: 'word.fine', initial: 'F', shape: 'grant', colour: 'yes' }),
+      Claim: () => ({ word: 'word.claim', initial: 'C', shape: 'announce', color: 'lead' }),
+      Fine: () => ({ word: 'word.fine', initial: 'F', shape: 'grant', color: 'yes' }),
     },
     routine: (message) => message.type === 'Fine' || (message['words'] as string[]).length === 0,
     waits: { wait: { word: 'wait.wait', arc: true, detection: true } },
@@ -182,7 +182,7 @@ export const toy: Algorithm = {
       { name: 'claims', value: (state as ToyState).stable.claims, durable: true },
       { name: 'leader', value: (state as ToyState).leader, durable: false },
     ],
-    ornaments: () => [],
+    decorations: () => [],
     about: { assumes: ['about.assumes'], differs: ['about.differs'] },
     layout: 'circle',
     texts: {

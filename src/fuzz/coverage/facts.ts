@@ -5,7 +5,7 @@ import type { ObservedRun } from '../observed';
 /**
  * Tracks which nodes believe that they lead, and in which attempt, as the facts of a run arrive.
  */
-export class SelfBelievers {
+export class SelfBeliefTracker {
   private readonly attempts = new Map<NodeId, Attempt>();
 
   note(fact: Fact): void {
@@ -20,14 +20,14 @@ export class SelfBelievers {
   }
 
   /** True if at least two nodes believe that they lead in different attempts. */
-  get differ(): boolean {
+  get hasDistinctAttempts(): boolean {
     return new Set(this.attempts.values()).size > 1;
   }
 }
 
 /** True if two live nodes both believed that they led at any time from `fromUs` on. */
-export function ledTogether({ facts }: ObservedRun, fromUs: Micros = 0): boolean {
-  const believers = new SelfBelievers();
+export function hadSplitBrain({ facts }: ObservedRun, fromUs: Micros = 0): boolean {
+  const believers = new SelfBeliefTracker();
   return facts.some((fact) => {
     believers.note(fact);
     return fact.us >= fromUs && believers.count > 1;
@@ -35,12 +35,12 @@ export function ledTogether({ facts }: ObservedRun, fromUs: Micros = 0): boolean
 }
 
 /** Returns the live nodes that believe that they lead at the end of the run. */
-export function leadersNow({ kernel: { view } }: ObservedRun): readonly NodeId[] {
+export function getSelfDeclaredLeaders({ kernel: { view } }: ObservedRun): readonly NodeId[] {
   return view.candidates.filter((id) => view.node(id).up && view.node(id).belief.leader === id);
 }
 
 /** Counts how often an established leader stepped down, from `fromUs` on. */
-export function depositions({ facts }: ObservedRun, fromUs: Micros = 0, node?: NodeId): number {
+export function countStepDowns({ facts }: ObservedRun, fromUs: Micros = 0, node?: NodeId): number {
   return facts.filter(
     (fact) =>
       fact.fact === 'unseated' &&
@@ -51,16 +51,16 @@ export function depositions({ facts }: ObservedRun, fromUs: Micros = 0, node?: N
 }
 
 /** Counts the election attempts of all nodes from `fromUs` on. */
-export function attempts({ facts }: ObservedRun, fromUs: Micros = 0): number {
+export function countElectionAttempts({ facts }: ObservedRun, fromUs: Micros = 0): number {
   return facts.filter((fact) => fact.fact === 'attempt' && fact.us >= fromUs).length;
 }
 
 /** True if there is no established leader at the end of the run. */
 export function isLeaderless({ kernel }: ObservedRun): boolean {
-  return kernel.view.seats.length === 0;
+  return kernel.view.leaderships.length === 0;
 }
 
 /** True if the run violated the property, whether or not its assumptions held. */
-export function breaks(run: ObservedRun, id: string): boolean {
+export function violatesProperty(run: ObservedRun, id: string): boolean {
   return run.findings(run.kernel.us).some((found) => found.id === id && found.breach !== null);
 }

@@ -2,14 +2,14 @@
  * Building blocks for coverage observers: role tracking, applied rules and split-brain detection.
  */
 import type { Fact, NodeId, Step } from '../../engine/protocol';
-import { SelfBelievers } from './facts';
-import type { Lookout, Sight } from './types';
+import { SelfBeliefTracker } from './facts';
+import type { CoverageObserver, CoverageGoal } from './types';
 
 /** A placeholder for a crashed node whose role is unknown. No algorithm uses this role name. */
 const DOWN = 'down';
 
 /** Tracks each node's current role and the role that it had when it crashed. */
-export class Roles {
+export class RoleTracker {
   private readonly now = new Map<NodeId, string>();
   private readonly lost = new Map<NodeId, string>();
 
@@ -29,20 +29,20 @@ export class Roles {
   }
 }
 
-export function applied(step: Step, rule: string): boolean {
+export function hasAppliedRule(step: Step, rule: string): boolean {
   return step.effects.some((effect) => effect.do === 'rule' && effect.id === rule);
 }
 
 /** Reports `two-leaders` when two nodes believe that they lead in different attempts. */
-export const together: Lookout = (_run, saw) => {
-  const believers = new SelfBelievers();
+export const observeTwoLeaders: CoverageObserver = (_run, markReached) => {
+  const believers = new SelfBeliefTracker();
   return (_step, facts) => {
     for (const fact of facts) believers.note(fact);
-    if (facts.length > 0 && believers.differ) saw('two-leaders');
+    if (facts.length > 0 && believers.hasDistinctAttempts) markReached('two-leaders');
   };
 };
 
 /** By default, the goal must be reached at least once in the swarm. */
-export function sight(id: string, what: string, more: Partial<Sight> = {}): Sight {
-  return { id, what, share: 0, where: 'swarm', ...more };
+export function createCoverageGoal(id: string, what: string, overrides: Partial<CoverageGoal> = {}): CoverageGoal {
+  return { id, what, share: 0, where: 'swarm', ...overrides };
 }

@@ -4,19 +4,19 @@
  */
 import type { Command, Scenario } from '../../scenario/types';
 
-type Runs = (seed: string) => Scenario;
+type ScenarioFactory = (seed: string) => Scenario;
 
 /**
  * Set explicitly because the services have different defaults, and the commands below are timed for
  * these values.
  */
-const TIMES = { electionTimeoutMs: [1000, 2000], heartbeatMs: 100, preVote: false } as const;
+const RAFT_TIMING = { electionTimeoutMs: [1000, 2000], heartbeatMs: 100, preVote: false } as const;
 
-function three(
+function createThreeNodeScenario(
   algorithm: string,
   params: NonNullable<Scenario['params']>,
   commands: readonly Command[],
-): Runs {
+): ScenarioFactory {
   return (seed) => ({
     v: 2,
     algorithm,
@@ -24,15 +24,15 @@ function three(
     seed,
     commands,
     untilMs: 9000,
-    params: { ...TIMES, replicas: 3, ...params },
+    params: { ...RAFT_TIMING, replicas: 3, ...params },
   });
 }
 
 /**
  * A replica that missed the whole log is the first to request pre-votes, and all others reject it.
  */
-export function refusedByAll(algorithm: string): Runs {
-  return three(algorithm, { preVote: true }, [
+export function createRejectedPreVoteScenario(algorithm: string): ScenarioFactory {
+  return createThreeNodeScenario(algorithm, { preVote: true }, [
     { atMs: 50, do: 'crash', node: 's3' },
     { atMs: [5000, 5200], do: 'crash', node: ['s1', 's2'] },
     { atMs: 5300, do: 'restart', node: ['s1', 's2', 's3'] },
@@ -41,8 +41,8 @@ export function refusedByAll(algorithm: string): Runs {
 }
 
 /** A replica that was down during two elections requests pre-votes for a stale term. */
-export function termsBehind(algorithm: string): Runs {
-  return three(algorithm, { preVote: true }, [
+export function createStalePreVoteScenario(algorithm: string): ScenarioFactory {
+  return createThreeNodeScenario(algorithm, { preVote: true }, [
     { atMs: 50, do: 'crash', node: 's3' },
     { atMs: 3500, do: 'crash', node: ['s1', 's2'] },
     { atMs: 3600, do: 'restart', node: ['s1', 's2'] },
@@ -55,8 +55,8 @@ export function termsBehind(algorithm: string): Runs {
  * The old store leader's entry is on every disk, but only the next leader receives the
  * acknowledgments.
  */
-export function writtenBefore(algorithm: string): Runs {
-  return three(algorithm, {}, [
+export function createInheritedEntryScenario(algorithm: string): ScenarioFactory {
+  return createThreeNodeScenario(algorithm, {}, [
     { atMs: 2500, do: 'crash', node: 'n3' },
     { atMs: 3900, do: 'block', types: ['raft/AppendEntriesReply'] },
     { atMs: 4000, do: 'restart', node: 'n3' },

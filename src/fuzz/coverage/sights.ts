@@ -4,61 +4,61 @@
  */
 import { findInFolder } from '../../lib/findInFolder';
 import type { Algorithm } from '../../engine/protocol';
-import { variantsOf } from '../../engine/variants';
-import { timerNames, wireNames } from '../../scenario/fitting';
-import { Roles, sight } from './lookouts';
-import type { Lookout, Sight, Sights } from './types';
+import { listVariants } from '../../engine/variants';
+import { getTimerNames, getMessageWireNames } from '../../scenario/fitting';
+import { RoleTracker, createCoverageGoal } from './lookouts';
+import type { CoverageObserver, CoverageGoal, AlgorithmCoverage } from './types';
 
-const files = import.meta.glob<{ readonly sights: Sights }>(
+const files = import.meta.glob<{ readonly coverageGoals: AlgorithmCoverage }>(
   '../../{algorithms,workloads}/*/fuzz/coverageGoals.ts',
   {
     eager: true,
   },
 );
 
-function sightsFor({ id }: Algorithm): Sights {
-  return findInFolder(files, id)?.sights ?? {};
+function getAlgorithmCoverage({ id }: Algorithm): AlgorithmCoverage {
+  return findInFolder(files, id)?.coverageGoals ?? {};
 }
 
 /** Observes the goals that all algorithms share: messages, timers, rules and restarts. */
-const everything: Lookout = (_run, saw) => {
-  const roles = new Roles();
+const observeCommonGoals: CoverageObserver = (_run, markReached) => {
+  const roles = new RoleTracker();
   return (step, facts) => {
     const { kind, timer } = step.event;
-    if (kind === 'deliver' && step.message !== null) saw(`handled:${step.message.type}`);
-    if (kind === 'timer' && timer !== null) saw(`rings:${timer.name}`);
-    for (const effect of step.effects) if (effect.do === 'rule') saw(`rule:${effect.id}`);
+    if (kind === 'deliver' && step.message !== null) markReached(`handled:${step.message.type}`);
+    if (kind === 'timer' && timer !== null) markReached(`rings:${timer.name}`);
+    for (const effect of step.effects) if (effect.do === 'rule') markReached(`rule:${effect.id}`);
     for (const fact of facts) {
-      const lost = roles.note(fact);
-      if (lost !== null) saw(`restart:${lost}`);
+      const crashedRole = roles.note(fact);
+      if (crashedRole !== null) markReached(`restart:${crashedRole}`);
     }
   };
 };
 
-export function sightsOf(algorithm: Algorithm): readonly Sight[] {
-  const { own = [], elsewhere } = sightsFor(algorithm);
+export function listCoverageGoals(algorithm: Algorithm): readonly CoverageGoal[] {
+  const { own = [], elsewhere } = getAlgorithmCoverage(algorithm);
   // The order of the roles affects only the order of the report's rows.
-  const variants = variantsOf(algorithm);
+  const variants = listVariants(algorithm);
   const all = (names: (variant: Algorithm) => readonly string[]): readonly string[] => [
     ...new Set(variants.flatMap(names)),
   ];
-  const roles = all(({ face }) =>
-    Object.keys(face.roles).filter((role) => face.roles[role]?.isOptional !== true),
+  const roles = all(({ presentation }) =>
+    Object.keys(presentation.roles).filter((role) => presentation.roles[role]?.isOptional !== true),
   );
   return [
     ...all(({ rules }) => rules.map(({ id }) => id)).map((id) =>
-      sight(`rule:${id}`, `Rule ${id} is applied`, {
+      createCoverageGoal(`rule:${id}`, `Rule ${id} is applied`, {
         where: elsewhere?.[`rule:${id}`] ?? 'swarm',
       }),
     ),
-    ...all(wireNames).map((type) =>
-      sight(`handled:${type}`, `${type} is handled`, {
+    ...all(getMessageWireNames).map((type) =>
+      createCoverageGoal(`handled:${type}`, `${type} is handled`, {
         where: elsewhere?.[`handled:${type}`] ?? 'swarm',
       }),
     ),
-    ...all(timerNames).map((name) => sight(`rings:${name}`, `Timer ${name} fires`)),
+    ...all(getTimerNames).map((name) => createCoverageGoal(`rings:${name}`, `Timer ${name} fires`)),
     ...roles.map((role) =>
-      sight(`restart:${role}`, `A node in the ${role} role crashes and restarts`, {
+      createCoverageGoal(`restart:${role}`, `A node in the ${role} role crashes and restarts`, {
         where: elsewhere?.[`restart:${role}`] ?? 'crashes',
       }),
     ),
@@ -66,6 +66,6 @@ export function sightsOf(algorithm: Algorithm): readonly Sight[] {
   ];
 }
 
-export function lookoutsOf(algorithm: Algorithm): readonly Lookout[] {
-  return [everything, ...(sightsFor(algorithm).lookouts ?? [])];
+export function listCoverageObservers(algorithm: Algorithm): readonly CoverageObserver[] {
+  return [observeCommonGoals, ...(getAlgorithmCoverage(algorithm).lookouts ?? [])];
 }

@@ -3,7 +3,7 @@
  * algorithm, and a coverage goal states what fuzzing must reach at least once.
  */
 import type { Fact, Step } from '../../engine/protocol';
-import type { RunFacts } from '../../properties/types';
+import type { RunInfo } from '../../properties/types';
 import type { Scenario } from '../../scenario/types';
 import type { ObservedRun } from '../observed';
 
@@ -11,7 +11,7 @@ import type { ObservedRun } from '../observed';
  * A fault and its expected effect, which must appear in the faulty runs and never in the control
  * runs.
  */
-export interface Cell {
+export interface FaultExperiment {
   readonly id: string;
   readonly algorithm: string;
   /** A description of what happens in the faulty runs. */
@@ -28,7 +28,7 @@ export interface Cell {
 }
 
 /** A situation that must occur, so that a passing swarm is known to have exercised it. */
-export interface Sight {
+export interface CoverageGoal {
   readonly id: string;
   readonly what: string;
   /** The minimum fraction of seeds that must reach the goal. 0 means at least one seed. */
@@ -41,28 +41,28 @@ export interface Sight {
 }
 
 /** Inspects every step of a run and reports the IDs of the coverage goals that it reaches. */
-export type Lookout = (
-  run: RunFacts,
-  saw: (id: string) => void,
+export type CoverageObserver = (
+  run: RunInfo,
+  markReached: (id: string) => void,
 ) => (step: Step, facts: readonly Fact[]) => void;
 
 /** An algorithm's additions to the coverage goals that all algorithms share. */
-export interface Sights {
-  readonly own?: readonly Sight[];
+export interface AlgorithmCoverage {
+  readonly own?: readonly CoverageGoal[];
   /** The observers that detect the goals in `own`. */
-  readonly lookouts?: readonly Lookout[];
+  readonly lookouts?: readonly CoverageObserver[];
   /** Overrides `where` for shared goals that random trials rarely reach, by goal ID. */
-  readonly elsewhere?: { readonly [id: string]: Sight['where'] };
+  readonly elsewhere?: { readonly [id: string]: CoverageGoal['where'] };
 }
 
 /**
  * `weak`: the effect appeared too rarely. `leaks`: it appeared without the fault, or another
  * property was violated. `vacuous`: the goal was not reached.
  */
-export type RowVerdict = 'ok' | 'weak' | 'leaks' | 'vacuous';
+export type CoverageVerdict = 'ok' | 'weak' | 'leaks' | 'vacuous';
 
 /** The result of one fault experiment or coverage goal. */
-export interface Row {
+export interface CoverageRow {
   readonly id: string;
   readonly kind: 'REACH' | 'TEACH';
   readonly what: string;
@@ -74,7 +74,7 @@ export interface Row {
   readonly with: number;
   readonly without: number | null;
   readonly seeds: number;
-  readonly verdict: RowVerdict;
+  readonly verdict: CoverageVerdict;
   /** Explains a failure, with the seeds involved. Empty if the verdict is `ok`. */
   readonly why: string;
 }

@@ -1,7 +1,7 @@
 /** Shorthands for the lists of mutants. */
 import type { Mutant, WorkloadMutant } from './types';
-import { changedPart, changedVariants } from './wrap';
-import type { Change } from './wrap';
+import { mutateElectionLayer, mutateVariants } from './wrap';
+import type { LayerMutation } from './wrap';
 
 interface MutantOptions {
   /** Prepended to every ID. */
@@ -16,14 +16,14 @@ export function createMutantFactory(of: string, options: MutantOptions = {}) {
     id: string,
     breaks: string,
     noticedBy: readonly string[],
-    change: Change,
+    change: LayerMutation,
     variants = options.variants,
   ): Mutant => ({
     id: `${options.prefix ?? ''}${id}`,
     of,
     breaks,
     noticedBy,
-    exhibit: variants === undefined ? changedPart(change) : changedVariants(variants, change),
+    exhibit: variants === undefined ? mutateElectionLayer(change) : mutateVariants(variants, change),
   });
 }
 

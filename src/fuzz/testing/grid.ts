@@ -4,10 +4,10 @@
  * almost never collide.
  */
 import type { Command } from '../../scenario/types';
-import type { Trial } from '../schedule';
+import type { FuzzTrial } from '../schedule';
 
 /** Moves the faults to multiples of `gridMs`. The recovery phase is unchanged. */
-export function onGrid(trial: Trial, gridMs: number): Trial {
+export function alignTrialToGrid(trial: FuzzTrial, gridMs: number): FuzzTrial {
   const { scenario, calmUs } = trial;
   const commands = (scenario.commands ?? []).map((command): Command => {
     const atMs = Number(command.atMs);

@@ -29,13 +29,13 @@ export const FAILED_SEEDS: readonly FailedSeed[] = [
   },
 ];
 
-export interface Regression {
+export interface RegressionLink {
   readonly algorithm: string;
   readonly was: string;
   readonly link: string;
 }
 
-export const REGRESSIONS: readonly Regression[] = [
+export const REGRESSION_LINKS: readonly RegressionLink[] = [
   {
     algorithm: 'bully',
     was: 'a restarted node handled what a hold had kept back before it had restarted',

@@ -1,5 +1,5 @@
 /** English texts for the "What happens next?" panel. Loaded with that panel. */
-export const choosingTexts = {
+export const pendingEventTexts = {
   'choosing.title': 'What happens next?',
   'choosing.details': 'Back to details',
   'choosing.held':

@@ -2,11 +2,11 @@
  * English texts for the condition editor, loaded with it. Option labels come from the tables that
  * define the conditions.
  */
-import { RUN_FIGURES } from '../../session/figures';
-import { INSTANTS } from '../../session/instants';
-import { LASTING } from '../../session/lasting';
+import { RUN_METRICS } from '../../session/figures';
+import { EVENT_CONDITIONS } from '../../session/instants';
+import { LASTING_STATES } from '../../session/lasting';
 
-interface Words {
+interface ConditionLabels {
   readonly any: string;
   readonly does?: string;
   readonly all?: readonly [string, string];
@@ -16,7 +16,7 @@ interface Words {
  * Builds two labels per condition: one that follows a node name, and an `.all` form for when no
  * node is named. The `goal.who` label is the subject of the `.all` form.
  */
-const said = (kind: string, table: { readonly [name: string]: Words }) =>
+const buildConditionTexts = (kind: string, table: { readonly [name: string]: ConditionLabels }) =>
   Object.fromEntries(
     Object.entries(table).flatMap(([name, { any, does = any, all = ['', does] }]) => [
       [`goal.${kind}.${name}`, does],
@@ -25,14 +25,14 @@ const said = (kind: string, table: { readonly [name: string]: Words }) =>
     ]),
   );
 
-const figures = Object.fromEntries(
-  Object.entries(RUN_FIGURES).map(([name, { amount }]) => [`goal.figure.${name}`, amount]),
+const metricTexts = Object.fromEntries(
+  Object.entries(RUN_METRICS).map(([name, { amount }]) => [`goal.figure.${name}`, amount]),
 );
 
 export const conditionTexts: { readonly [key: string]: string } = {
-  ...said('event', INSTANTS),
-  ...said('state', LASTING),
-  ...figures,
+  ...buildConditionTexts('event', EVENT_CONDITIONS),
+  ...buildConditionTexts('state', LASTING_STATES),
+  ...metricTexts,
 
   'goal.choose': 'Choose a condition…',
   'goal.what': 'Condition type',

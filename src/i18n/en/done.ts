@@ -1,8 +1,8 @@
 /** English texts for the "Your actions" panel. Loaded with that panel. */
-import type { Deed } from '../../scenario/types';
+import type { CommandAction } from '../../scenario/types';
 
 /** An imperative label for each command. The panel shows it after the command's time. */
-const deeds: Readonly<Record<Deed['do'], string>> = {
+const commandLabels: Readonly<Record<CommandAction['do'], string>> = {
   crash: 'Crash {{nodes}}',
   restart: 'Restart {{nodes}}',
   pause: 'Pause {{nodes}}',
@@ -28,8 +28,8 @@ const deeds: Readonly<Record<Deed['do'], string>> = {
   unhold: 'Release held events',
 };
 
-export const doneTexts: { readonly [key: string]: string } = {
-  ...Object.fromEntries(Object.entries(deeds).map(([deed, words]) => [`did.${deed}`, words])),
+export const actionHistoryTexts: { readonly [key: string]: string } = {
+  ...Object.fromEntries(Object.entries(commandLabels).map(([command, label]) => [`did.${command}`, label])),
 
   'whom.leader': 'the leader',
   'whom.store-leader': 'the service’s leader',

@@ -1,7 +1,7 @@
 /**
  * English texts for a run embedded in another site, and for the form that generates the embed code.
  */
-export const frameTexts = {
+export const embedTexts = {
   'frame.whole': 'Open in Conclave',
   'frame.wholeTip': 'Open this run in a new tab at the current event, where you can edit it',
   'frame.back': 'Previous key event',

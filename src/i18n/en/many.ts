@@ -1,5 +1,5 @@
 /** English texts for the "Run many times" dialog and its results. Loaded with that dialog. */
-export const manyTexts = {
+export const batchRunTexts = {
   'many.title': 'Run many times',
   'many.intro':
     'Repeat the current run with many different seeds, so that message delays and timeouts vary from run to run.',

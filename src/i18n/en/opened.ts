@@ -2,7 +2,7 @@
  * English texts for notifications about a run that was just opened or is too large for a URL.
  * Loaded with the link codec.
  */
-export const openedTexts = {
+export const linkNoticeTexts = {
   'opened.reproduced': 'The run was reproduced exactly, up to event {{event}}.',
   'opened.reproducedElsewhere':
     'This link was created by a different version of Conclave. The run was reproduced exactly, up to event {{event}}.',

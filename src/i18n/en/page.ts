@@ -2,13 +2,13 @@
  * English texts needed for the first render. Keys are flat, and the prefix before the dot names the
  * UI area.
  */
-import { SIGNS } from '../../narration/beat';
+import { EVENT_SYMBOL_STYLES } from '../../narration/beat';
 
-const signs = Object.fromEntries(
-  Object.entries(SIGNS).map(([sign, { name }]) => [`strip.${sign}`, name]),
+const markerNames = Object.fromEntries(
+  Object.entries(EVENT_SYMBOL_STYLES).map(([symbol, { name }]) => [`strip.${symbol}`, name]),
 );
 
-export const page = {
+export const pageTexts = {
   'app.name': 'Conclave',
   'app.panels': 'Details',
   'app.time': 'Playback and tools',
@@ -98,7 +98,7 @@ export const page = {
   'strip.gap': 'No leader for {{span}}',
   'strip.mark_one': '{{kind}}',
   'strip.mark_other': '{{count}} × {{kind}}',
-  ...signs,
+  ...markerNames,
 
   'invite.lesson': 'Start here',
   'invite.lessonOn': 'Continue lesson: {{at}} of {{of}}',

@@ -1,5 +1,5 @@
 /** English labels shown under icons on phones. Each must fit the width of its button. */
-export const shortWords = {
+export const iconLabelTexts = {
   'word.more': 'More',
   'word.beatBack': 'Back',
   'word.eventBack': 'Step −',

@@ -1,5 +1,5 @@
 /** English texts for the cluster view. */
-export const stage = {
+export const stageTexts = {
   'stage.name': 'Cluster view',
   'stage.keys':
     'Use the arrow keys to move between nodes. Enter opens a node’s actions, Z zooms in, L lists its links, E lists messages in flight, and Escape closes the menu.',

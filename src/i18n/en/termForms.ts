@@ -2,7 +2,7 @@
  * The English phrases that link to each glossary term, separated by `|`. A term with an empty
  * string is listed but never linked.
  */
-export const termForms: { readonly [id: string]: string } = {
+export const glossaryPhrases: { readonly [id: string]: string } = {
   answerWindow: 'answer timeout|answer window|OK timeout',
   availability: 'availability',
   ballot: 'ballot|ballots',

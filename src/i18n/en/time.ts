@@ -1,23 +1,23 @@
 /**
  * English texts for "Go to", breakpoints, the loop and the leader bar legend. Loaded on first use.
  */
-import { SIGN_MEANINGS } from '../../narration/signMeanings';
-import { INSTANTS } from '../../session/instants';
+import { EVENT_SYMBOL_LEGEND } from '../../narration/signMeanings';
+import { EVENT_CONDITIONS } from '../../session/instants';
 
 /**
  * Labels for breakpoint conditions. The `stops.does` form follows a node name in the condition
  * list.
  */
-const stops = Object.fromEntries(
-  Object.entries(INSTANTS).flatMap(([when, { any, does = '', at = `{{node}} ${does}` }]) => [
+const breakpointTexts = Object.fromEntries(
+  Object.entries(EVENT_CONDITIONS).flatMap(([when, { any, does = '', at = `{{node}} ${does}` }]) => [
     [`stop.${when}`, any],
     [`stop.${when}.at`, at],
     [`stops.does.${when}`, does],
   ]),
 );
 
-const signs = Object.fromEntries(
-  Object.entries(SIGN_MEANINGS).map(([sign, means]) => [`stripKey.${sign}`, means]),
+const markerDescriptions = Object.fromEntries(
+  Object.entries(EVENT_SYMBOL_LEGEND).map(([symbol, description]) => [`stripKey.${symbol}`, description]),
 );
 
 export const timeTexts = {
@@ -44,7 +44,7 @@ export const timeTexts = {
   'stops.help':
     'Playback pauses right after the matching event, at any speed. Share links do not include breakpoints.',
 
-  ...stops,
+  ...breakpointTexts,
 
   'loop.title': 'Loop',
   'loop.clear': 'Clear loop',
@@ -64,7 +64,7 @@ export const timeTexts = {
   'stripKey.believes': 'node that wrongly believes it is the leader',
   'stripKey.believed': 'node that crashed while it believed it was the leader',
   'stripKey.below': 'Below the bar',
-  ...signs,
+  ...markerDescriptions,
   'stripKey.count': 'number of overlapping markers',
   'stripKey.window': 'range shown in the timeline (drag its top edge)',
   'stripKey.loop': 'playback loop',

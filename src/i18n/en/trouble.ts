@@ -2,7 +2,7 @@
  * English texts for the error page shown when a link or file cannot be opened. Loaded with that
  * page.
  */
-export const troubleTexts = {
+export const loadErrorTexts = {
   'trouble.link': 'This link cannot be opened',
   'trouble.file': 'This file cannot be opened',
   'trouble.where': 'Location',

@@ -1,5 +1,5 @@
 /** English texts for the lesson editor. Loaded with the editor. */
-export const writingTexts = {
+export const lessonEditorTexts = {
   'writing.name': 'Lesson title',
   'writing.noTitle': 'Untitled lesson',
   'writing.second': '{{title}} (second version)',

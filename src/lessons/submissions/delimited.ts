@@ -1,8 +1,8 @@
 /** Decides whether a text is a delimited table (CSV, TSV or Markdown), and splits it into cells. */
 import { dsvFormat } from 'd3';
-import { findHeader } from './header';
-import { hasLink, hasWords } from './links';
-import type { Rows } from './types';
+import { findHeaderRow } from './header';
+import { containsShareLink, hasAlphanumeric } from './links';
+import type { TableRows } from './types';
 
 const DELIMITERS = ['\t', ';', ',', '|'];
 /** Matches the `sep=;` line with which Excel declares the delimiter. */
@@ -19,7 +19,7 @@ const ANSWER_CELL = /^(?:[^\s,;|"]+$|<[a-z]+[ >])|\n/i;
  */
 const WRAPPED_LINK = /#s=[\w-]+\n[\w-]{40,}\n/;
 
-function parseRows(text: string, delimiter: string): Rows {
+function parseRows(text: string, delimiter: string): TableRows {
   const separator = `[${delimiter.replace(/[\\\]^]/, '\\$&')}\\n]`;
   const quoted = new RegExp(
     `(^|${separator}) *"(?:([^"]*(?:""[^"]*)*") *(?=${separator}|$))?`,
@@ -37,17 +37,17 @@ function parseRows(text: string, delimiter: string): Rows {
 /**
  * Scores how much the rows resemble a table of answers. Returns 0 if they are more likely prose.
  */
-function scoreRows(rows: Rows, delimiter: string, text: string): number {
-  const answered = rows.filter((row) => row.some(hasLink));
+function scoreRows(rows: TableRows, delimiter: string, text: string): number {
+  const answered = rows.filter((row) => row.some(containsShareLink));
   if (answered.length === 0) return 0;
   const share = (test: (row: readonly string[]) => boolean): number =>
     answered.filter(test).length / answered.length;
-  const header = rows[findHeader(rows)];
+  const header = rows[findHeaderRow(rows)];
   const width = (header ?? answered[0] ?? []).length;
   const split = share((row) => row.length > 1);
   const aligned = share((row) => row.length === width);
-  const clean = share((row) => row.every((cell) => !hasLink(cell) || ANSWER_CELL.test(cell)));
-  const named = share((row) => row.some((cell) => hasWords(cell) && !hasLink(cell)));
+  const clean = share((row) => row.every((cell) => !containsShareLink(cell) || ANSWER_CELL.test(cell)));
+  const named = share((row) => row.some((cell) => hasAlphanumeric(cell) && !containsShareLink(cell)));
   // Prose has a space after each comma, while spreadsheet exports do not.
   const isRegular =
     answered.length > 1 &&
@@ -62,11 +62,11 @@ function scoreRows(rows: Rows, delimiter: string, text: string): number {
 }
 
 /** Splits `text` into rows of cells. Returns null if it is not a table. */
-export function parseDelimited(text: string): Rows | null {
+export function parseDelimitedTable(text: string): TableRows | null {
   const [sepLine = '', declared] = SEP_LINE.exec(text) ?? [];
   const body = text.slice(sepLine.length);
   if (WRAPPED_LINK.test(body.replace(/"[^"]*"/g, ''))) return null;
-  let best: { readonly rows: Rows | null; readonly score: number } = { rows: null, score: 0 };
+  let best: { readonly rows: TableRows | null; readonly score: number } = { rows: null, score: 0 };
   for (const delimiter of new Set([declared ?? '\t', ...DELIMITERS])) {
     if (!body.includes(delimiter)) continue;
     const rows = parseRows(body, delimiter);

@@ -1,8 +1,8 @@
 /** Decodes files of answers. Links are ASCII, so a wrongly guessed encoding can misspell a name but not change a grade. */
-import { textIn } from '../../scenario/bytes';
-import { problemAt, refuseAt } from '../../scenario/problems';
+import { decodeTextFile } from '../../scenario/bytes';
+import { createProblem, failWithProblem } from '../../scenario/problems';
 import type { Result } from '../../scenario/types';
-import { ANSWERS_BYTES_MAX } from '../limits';
+import { MAX_ANSWERS_FILE_BYTES } from '../limits';
 
 /** Available in browsers and in Node, but this module is compiled without the types of either. */
 declare const TextDecoder: new (charset: string) => {
@@ -51,17 +51,17 @@ export function decodeCharset(bytes: Uint8Array, charset: string): string {
 
 /** Decodes a file of answers to text. Adds a note if the encoding had to be guessed. */
 export function decodeAnswersFile(bytes: Uint8Array): Result<string> {
-  if (bytes.length > ANSWERS_BYTES_MAX) {
-    const problem = `The file is larger than ${ANSWERS_BYTES_MAX / 1024 / 1024} MiB.`;
-    return refuseAt('', problem, 'Split it into smaller files.');
+  if (bytes.length > MAX_ANSWERS_FILE_BYTES) {
+    const problem = `The file is larger than ${MAX_ANSWERS_FILE_BYTES / 1024 / 1024} MiB.`;
+    return failWithProblem('', problem, 'Split it into smaller files.');
   }
-  const text = textIn(bytes);
+  const text = decodeTextFile(bytes);
   if (text.ok) return text;
   if (bytes.includes(0)) {
     const hint = 'Save spreadsheets as CSV and emails as .eml or mbox. Extract ZIP archives first.';
-    return refuseAt('', 'The file contains NUL bytes, so it is not a text file.', hint);
+    return failWithProblem('', 'The file contains NUL bytes, so it is not a text file.', hint);
   }
   const problem = 'The file is not UTF-8, so it was read as Windows-1252.';
   const hint = 'If names look wrong, save it as UTF-8.';
-  return { ok: true, value: decodeByLine(bytes), notes: [problemAt('', problem, hint)] };
+  return { ok: true, value: decodeByLine(bytes), notes: [createProblem('', problem, hint)] };
 }

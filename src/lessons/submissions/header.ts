@@ -1,6 +1,6 @@
 /** Finds the header row of a table of answers, and the columns that name the student. */
-import { hasLink, hasWords } from './links';
-import type { Rows } from './types';
+import { containsShareLink, hasAlphanumeric } from './links';
+import type { TableRows } from './types';
 
 /** Lowercases a label and removes accents, spaces and punctuation: `Prénom` becomes `prenom`. */
 const normalize = (label: string): string =>
@@ -38,21 +38,21 @@ export function isColumnLabel(text: string): boolean {
  * Returns the index of the header row, or -1. Title rows may precede it, and students without a
  * link may follow it.
  */
-export function findHeader(rows: Rows): number {
-  const answered = rows.filter((row) => row.some(hasLink));
+export function findHeaderRow(rows: TableRows): number {
+  const answered = rows.filter((row) => row.some(containsShareLink));
   const [first = []] = answered;
   // A header in an unknown language is still recognizable as plain words above a column of IDs or
   // email addresses.
-  const isCode = (cell = ''): boolean => /[\d@]/.test(cell) && !hasLink(cell);
+  const isCode = (cell = ''): boolean => /[\d@]/.test(cell) && !containsShareLink(cell);
   const isCodeColumn = first.map((_, x) => answered.every((row) => isCode(row[x])));
-  const linkColumn = first.findIndex(hasLink);
+  const linkColumn = first.findIndex(containsShareLink);
   let best = { index: -1, score: 1 };
   for (const [index, row] of rows.slice(0, Math.max(0, rows.indexOf(first))).entries()) {
-    if (row.filter(hasWords).length < 2 || row.some((cell) => cell.includes('://'))) continue;
+    if (row.filter(hasAlphanumeric).length < 2 || row.some((cell) => cell.includes('://'))) continue;
     const labelsCodes =
-      hasWords(row[linkColumn] ?? '') &&
+      hasAlphanumeric(row[linkColumn] ?? '') &&
       isCodeColumn.includes(true) &&
-      row.every((cell, x) => !isCodeColumn[x] || (hasWords(cell) && !isCode(cell)));
+      row.every((cell, x) => !isCodeColumn[x] || (hasAlphanumeric(cell) && !isCode(cell)));
     const score = row.filter(isColumnLabel).length + (labelsCodes ? 1 : 0);
     if (score >= best.score) best = { index, score };
   }

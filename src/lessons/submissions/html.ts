@@ -1,9 +1,9 @@
 /** Converts HTML to plain text and tables. Share links in `href` attributes become part of the text. */
 import { Parser } from 'htmlparser2';
-import { hasLink, hasWords, restoreRewrittenLinks } from './links';
-import type { Rows } from './types';
+import { containsShareLink, hasAlphanumeric, restoreRewrittenLinks } from './links';
+import type { TableRows } from './types';
 
-export type HtmlBlock = string | Rows;
+export type HtmlBlock = string | TableRows;
 
 const BLOCK_TAGS = /^(?:p|div|li|dt|dd|h[1-6]|ul|ol|pre|blockquote|section|article|caption|hr)$/;
 const HIDDEN_TAGS = /^(?:script|style|title)$/;
@@ -40,7 +40,7 @@ const parseSpan = (value = ''): number =>
  * Assigns each cell to its column. A cell that spans rows, such as a name next to two answers, is
  * repeated in each row.
  */
-function layOut(table: readonly Cell[][]): Rows {
+function layOut(table: readonly Cell[][]): TableRows {
   const rows = table.map((): (string | undefined)[] => []);
   for (const [y, cells] of table.entries()) {
     let x = 0;
@@ -62,7 +62,7 @@ function layOut(table: readonly Cell[][]): Rows {
 function convertTable(table: readonly Cell[][]): HtmlBlock[] {
   const isOuter = table.flat().some(({ blocks }) => blocks.some(Array.isArray));
   const rows = isOuter ? [] : layOut(table);
-  if (rows.some((row) => row.some(hasLink) && row.filter(hasWords).length > 1)) return [rows];
+  if (rows.some((row) => row.some(containsShareLink) && row.filter(hasAlphanumeric).length > 1)) return [rows];
   return table.flatMap((cells) => [...cells.flatMap(({ blocks }) => [...blocks, ' ']), '\n']);
 }
 
@@ -84,7 +84,7 @@ export function parseHtml(html: string, keepsLineBreaks: boolean): HtmlBlock[] {
   const closeAnchor = (): void => {
     if (anchor === null) return;
     // An anchor's visible text often repeats the URL, possibly shortened.
-    const isUrl = hasLink(anchor.text) || anchor.text.includes('://');
+    const isUrl = containsShareLink(anchor.text) || anchor.text.includes('://');
     append(` ${anchor.href} ${isUrl ? '' : `(${anchor.text})`} `);
     anchor = null;
   };
@@ -101,8 +101,8 @@ export function parseHtml(html: string, keepsLineBreaks: boolean): HtmlBlock[] {
         cells.push(row === undefined ? (cells.at(-1) ?? root) : blocks);
       } else if (name === 'br' || BLOCK_TAGS.test(name)) append('\n');
       const url = restoreRewrittenLinks(href || value);
-      if (hasLink(url) && name === 'a') anchor = { href: url, text: '' };
-      else if (hasLink(url)) append(` ${url} `);
+      if (containsShareLink(url) && name === 'a') anchor = { href: url, text: '' };
+      else if (containsShareLink(url)) append(` ${url} `);
       isHidden ||= HIDDEN_TAGS.test(name);
       isPreformatted ||= name === 'pre';
     },

@@ -3,8 +3,8 @@
  * after the link, or on an adjacent line.
  */
 import { isColumnLabel } from './header';
-import { collapseSpaces, findLinks, hasWords } from './links';
-import type { Scan, Submissions } from './types';
+import { collapseSpaces, findSubmittedLinks, hasAlphanumeric } from './links';
+import type { LinkScan, Submissions } from './types';
 
 /** Matches a possible name: up to eight words, without sentence or URL punctuation. */
 const NAME = /^(?:[\p{L}\p{M}\p{N}.,'’()<>@_-]{1,40}(?: |$)){1,8}$/u;
@@ -21,11 +21,11 @@ function parseName(line = ''): string {
   const name = collapseSpaces(line.replace(CHAT_TIME, ''))
     .replace(/^[ >*•#"'.,;:|)\]–—-]+|[ *"',;:|<([–—-]+$/g, '')
     .replace(/^\((.*)\)$/, '$1');
-  return NAME.test(name) && hasWords(name) && !isColumnLabel(name) ? name : '';
+  return NAME.test(name) && hasAlphanumeric(name) && !isColumnLabel(name) ? name : '';
 }
 
-export function* readLines(text: string, found: Submissions): Scan<void> {
-  const links = yield* findLinks(text);
+export function* readPlainTextSubmissions(text: string, found: Submissions): LinkScan<void> {
+  const links = yield* findSubmittedLinks(text);
   // `gaps[i]` holds the lines between links i - 1 and i. Its first entry is the rest of the
   // previous link's line, and its last entry is the start of link i's line.
   const gaps = [...links, null].map((link, i) =>
@@ -33,7 +33,7 @@ export function* readLines(text: string, found: Submissions): Scan<void> {
       .concat(text.slice(links[i - 1]?.to ?? 0, link?.from), link === null ? '\n' : '')
       .split('\n'),
   );
-  const hasText = (gap: readonly string[] = []): boolean => gap.some(hasWords);
+  const hasText = (gap: readonly string[] = []): boolean => gap.some(hasAlphanumeric);
   const namesFollow = !hasText(gaps[0]) && hasText(gaps.at(-1));
   // In a list of `Name: link` lines, any other `Name:` line is a student without a link.
   const isList =
@@ -41,7 +41,7 @@ export function* readLines(text: string, found: Submissions): Scan<void> {
     gaps.slice(0, -1).every((gap) => gap.length === 1 || gap.at(-1)?.includes(':'));
   // A paragraph above a list that has no blank lines of its own is a title.
   const isCompact =
-    gaps.length > 2 && gaps.slice(1, -1).every((gap) => gap.slice(1).every(hasWords));
+    gaps.length > 2 && gaps.slice(1, -1).every((gap) => gap.slice(1).every(hasAlphanumeric));
   const titleEnd = isCompact ? (gaps[0] ?? []).lastIndexOf('') : 0;
   const hosts = new Set(links.map(({ from, to }) => URL_HOST.exec(text.slice(from, to))?.[1]));
 
@@ -52,18 +52,18 @@ export function* readLines(text: string, found: Submissions): Scan<void> {
     return name;
   };
   const takeHeading = (gap: string[], isFirst: boolean): string => {
-    const index = gap.slice(0, -1).findLastIndex(hasWords);
+    const index = gap.slice(0, -1).findLastIndex(hasAlphanumeric);
     const signsPreviousLink = !isFirst && index === 1 && gap.length > 3;
     if (signsPreviousLink) return '';
     // In "Ada / Here is my answer: / link", the name is the first line of the paragraph.
     const isSentence = parseName(gap[index]) === '' || / \p{Ll}+ \p{Ll}/u.test(gap[index] ?? '');
-    const blank = gap.slice(0, Math.max(0, index)).findLastIndex((line) => !hasWords(line));
+    const blank = gap.slice(0, Math.max(0, index)).findLastIndex((line) => !hasAlphanumeric(line));
     const startsParagraph = isSentence && (blank > 0 || isFirst);
     return (startsParagraph && takeName(gap, blank + 1)) || takeName(gap, index);
   };
   const reportUnused = (gap: string[]): void => {
     for (const [index, line] of gap.entries()) {
-      if (index === 0 || index === gap.length - 1 || !hasWords(line)) continue;
+      if (index === 0 || index === gap.length - 1 || !hasAlphanumeric(line)) continue;
       const url = URL_HOST.exec(line);
       const isCutOff = url !== null && hosts.has(url[1]);
       const isTitle = gap === gaps[0] && index < titleEnd;
@@ -86,7 +86,7 @@ export function* readLines(text: string, found: Submissions): Scan<void> {
       isHeading = note !== '';
     }
     if (note === '' && after.length > 1) note = parseName(after[0]);
-    if (note === '' && namesFollow) note = takeName(after, after.findIndex(hasWords));
+    if (note === '' && namesFollow) note = takeName(after, after.findIndex(hasAlphanumeric));
     reportUnused(before);
     found.submissions.push({ note, fragment: link.fragment });
     previous = { note, isHeading };

@@ -1,7 +1,7 @@
 /** Finds share links in submitted text, including links that an email gateway has rewritten. */
 import type { PastedLink } from '../../scenario/pasted';
-import { linksIn } from '../../scenario/pasted';
-import type { Scan } from './types';
+import { findPastedLinks } from '../../scenario/pasted';
+import type { LinkScan } from './types';
 
 /** A line break that an email client may insert anywhere in a URL. */
 const WRAP = String.raw`(?:=?\n[> ]*)?`;
@@ -45,9 +45,9 @@ export function restoreRewrittenLinks(input: string): string {
 }
 
 /** A fast check that does not decompress the link. */
-export const hasLink = (text: string): boolean => /(?:#|%(?:25)*23|&#35;|&#x23;)s[=%&]/i.test(text);
+export const containsShareLink = (text: string): boolean => /(?:#|%(?:25)*23|&#35;|&#x23;)s[=%&]/i.test(text);
 
-export const hasWords = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
+export const hasAlphanumeric = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
 
 export const collapseSpaces = (text: string): string => text.replace(/[\p{Cc}\s]+/gu, ' ').trim();
 
@@ -58,9 +58,9 @@ const BETWEEN_COPIES = /^(?:[^\p{L}\p{N}\n]*| *\n[ >]*[<[(])$/u;
  * Finds the share links in `text`. A link repeated on a separate line counts again, because two
  * students can submit the same run.
  */
-export function* findLinks(text: string): Scan<PastedLink[]> {
+export function* findSubmittedLinks(text: string): LinkScan<PastedLink[]> {
   const links: PastedLink[] = [];
-  for (const link of linksIn(text)) {
+  for (const link of findPastedLinks(text)) {
     const last = links.at(-1);
     if (last?.fragment === link.fragment && BETWEEN_COPIES.test(text.slice(last.to, link.from))) {
       links[links.length - 1] = { ...last, to: link.to };

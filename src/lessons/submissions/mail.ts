@@ -1,10 +1,10 @@
 /** Reads emails: an mbox, .eml files one after another, or messages copied from an email client. */
 import type { PastedLink } from '../../scenario/pasted';
 import { containsHtml, convertHtmlToText } from './html';
-import { collapseSpaces, findLinks, hasLink, restoreRewrittenLinks } from './links';
+import { collapseSpaces, findSubmittedLinks, containsShareLink, restoreRewrittenLinks } from './links';
 import type { MimePart } from './mime';
-import { decodeBody, decodeHeader, getTypeParameter, parseHeaders, parsePart } from './mime';
-import type { Scan, Submissions } from './types';
+import { decodeMimeBody, decodeMimeHeader, getContentTypeParameter, parseMimeHeaders, parseMimePart } from './mime';
+import type { LinkScan, Submissions } from './types';
 
 const HEADER_LINE = /^[A-Za-z][\w-]* ?:(?!\/\/)/;
 const MBOX_LINE = /^From \S+ .*\d\d:\d\d/;
@@ -14,7 +14,7 @@ const SUBJECT = ['subject', 'betreff', 'objet', 'asunto', 'onderwerp', 'oggetto'
 const NESTING_MAX = 10;
 
 const getHeader = (headers: MimePart['headers'], names: readonly string[]): string =>
-  decodeHeader(names.map((name) => headers.get(name)).find(Boolean) ?? '');
+  decodeMimeHeader(names.map((name) => headers.get(name)).find(Boolean) ?? '');
 
 /** Returns the index of the first line after the header block that begins at `start`. */
 function findHeadersEnd(lines: readonly string[], start: number): number {
@@ -26,7 +26,7 @@ function findHeadersEnd(lines: readonly string[], start: number): number {
     const isFolded = end > start && /^[ \t]+\S/.test(line);
     // Pasted emails may have no blank lines, so a link or a second sender also ends the headers.
     if (name === '' && !isFolded) break;
-    if (hasLink(line) && !SUBJECT.includes(name)) break;
+    if (containsShareLink(line) && !SUBJECT.includes(name)) break;
     if (hasSender && FROM.includes(name)) break;
     hasSender ||= FROM.includes(name);
   }
@@ -34,14 +34,14 @@ function findHeadersEnd(lines: readonly string[], start: number): number {
 }
 
 /** Splits a text at each block of headers that names a sender. */
-export function splitMails(text: string): { preamble: string; mails: MimePart[] } {
+export function splitEmails(text: string): { preamble: string; mails: MimePart[] } {
   const lines = text.split('\n');
   const preamble: string[] = [];
   const mails: { headers: MimePart['headers']; body: string[] }[] = [];
   for (let at = 0; at < lines.length;) {
     const start = MBOX_LINE.test(lines[at] ?? '') ? at + 1 : at;
     const end = findHeadersEnd(lines, start);
-    const headers = parseHeaders(lines.slice(start, end).join('\n'));
+    const headers = parseMimeHeaders(lines.slice(start, end).join('\n'));
     const isMail =
       headers.has('from') || (getHeader(headers, FROM) && getHeader(headers, SUBJECT)) !== '';
     if (!isMail) {
@@ -50,7 +50,7 @@ export function splitMails(text: string): { preamble: string; mails: MimePart[] 
       continue;
     }
     // Headers inside a multipart body belong to a quoted or attached message.
-    const boundary = getTypeParameter(headers, 'boundary');
+    const boundary = getContentTypeParameter(headers, 'boundary');
     const closing = boundary === '' ? -1 : lines.indexOf(`--${boundary}--`, end);
     at = Math.max(end, closing);
     mails.push({ headers, body: lines.slice(end, at) });
@@ -80,24 +80,24 @@ const countIntact = (links: readonly PastedLink[]): number =>
  * Finds the links in a MIME part and its subparts. Attached emails have their own sender and are
  * added to `attached` instead.
  */
-function* findPartLinks(part: MimePart, attached: MimePart[], depth: number): Scan<PastedLink[]> {
+function* findPartLinks(part: MimePart, attached: MimePart[], depth: number): LinkScan<PastedLink[]> {
   const type = part.headers.get('content-type')?.toLowerCase() ?? '';
   if (/^(?:image|audio|video)\//.test(type)) return [];
   if (type.startsWith('message/rfc822')) {
-    attached.push(parsePart(decodeBody(part).trimStart()));
+    attached.push(parseMimePart(decodeMimeBody(part).trimStart()));
     return [];
   }
-  const boundary = getTypeParameter(part.headers, 'boundary');
+  const boundary = getContentTypeParameter(part.headers, 'boundary');
   const sections = boundary === '' ? [] : `\n${part.body}`.split(`\n--${boundary}`).slice(1);
   if (sections.length === 0 || depth === NESTING_MAX) {
-    const body = decodeBody(part);
+    const body = decodeMimeBody(part);
     const isHtml = type.startsWith('text/html');
     const text = isHtml || containsHtml(body) ? convertHtmlToText(body, !isHtml) : body;
-    return yield* findLinks(restoreRewrittenLinks(text));
+    return yield* findSubmittedLinks(restoreRewrittenLinks(text));
   }
   let links: PastedLink[] = [];
   for (const section of sections) {
-    const subpart = parsePart(section.slice(section.indexOf('\n') + 1));
+    const subpart = parseMimePart(section.slice(section.indexOf('\n') + 1));
     const more = yield* findPartLinks(subpart, attached, depth + 1);
     if (!type.startsWith('multipart/alternative')) links = links.concat(more);
     else if (links.length === 0 || countIntact(more) > countIntact(links)) links = more;
@@ -105,11 +105,11 @@ function* findPartLinks(part: MimePart, attached: MimePart[], depth: number): Sc
   return links;
 }
 
-export function* readMail(mail: MimePart, found: Submissions, depth = 0): Scan<void> {
+export function* readEmailSubmissions(mail: MimePart, found: Submissions, depth = 0): LinkScan<void> {
   const { name, address } = parseSender(getHeader(mail.headers, FROM));
   const subject = getHeader(mail.headers, SUBJECT);
   const attached: MimePart[] = [];
-  const all = [...(yield* findPartLinks(mail, attached, 0)), ...(yield* findLinks(subject))];
+  const all = [...(yield* findPartLinks(mail, attached, 0)), ...(yield* findSubmittedLinks(subject))];
   // A repeated link counts again only under another label, as in a list that one student sends for a group.
   const seen = new Set<string>();
   const links = all.filter(({ fragment, note }) => {
@@ -117,7 +117,7 @@ export function* readMail(mail: MimePart, found: Submissions, depth = 0): Scan<v
     seen.add(fragment).add(`${fragment} ${note}`);
     return !isRepeat;
   });
-  const columns = { Email: address, Subject: hasLink(subject) ? '' : collapseSpaces(subject) };
+  const columns = { Email: address, Subject: containsShareLink(subject) ? '' : collapseSpaces(subject) };
   for (const { fragment, note } of links) {
     const label = links.length > 1 && note !== '' && { Label: note };
     found.submissions.push({ note: name, fragment, columns: { ...columns, ...label } });
@@ -126,5 +126,5 @@ export function* readMail(mail: MimePart, found: Submissions, depth = 0): Scan<v
   if (links.length + forwarded.length === 0) {
     found.submissions.push({ note: name, fragment: '', columns });
   }
-  for (const inner of forwarded) yield* readMail(inner, found, depth + 1);
+  for (const inner of forwarded) yield* readEmailSubmissions(inner, found, depth + 1);
 }

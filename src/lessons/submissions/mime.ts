@@ -10,18 +10,18 @@ export interface MimePart {
   readonly body: string;
 }
 
-export function parseHeaders(block: string): MimePart['headers'] {
+export function parseMimeHeaders(block: string): MimePart['headers'] {
   const lines = block.replace(/\n[ \t]+/g, ' ').matchAll(/^([\w-]+) ?:(.*)$/gm);
   return new Map([...lines].map(([, name = '', value = '']) => [name.toLowerCase(), value.trim()]));
 }
 
-export function parsePart(text: string): MimePart {
+export function parseMimePart(text: string): MimePart {
   const end = `\n${text}\n\n`.indexOf('\n\n');
-  return { headers: parseHeaders(text.slice(0, end)), body: text.slice(end + 1) };
+  return { headers: parseMimeHeaders(text.slice(0, end)), body: text.slice(end + 1) };
 }
 
 /** Returns an empty string if the parameter is absent. */
-export function getTypeParameter(headers: MimePart['headers'], name: string): string {
+export function getContentTypeParameter(headers: MimePart['headers'], name: string): string {
   const pattern = new RegExp(`;\\s*${name}=(?:"([^"]*)"|([^;\\s]*))`, 'i');
   const [, quoted, bare] = pattern.exec(headers.get('content-type') ?? '') ?? [];
   return quoted ?? bare ?? '';
@@ -48,15 +48,15 @@ function decodeQuotedPrintable(text: string, charset: string): string {
   });
 }
 
-export function decodeBody({ headers, body }: MimePart): string {
-  const charset = getTypeParameter(headers, 'charset');
+export function decodeMimeBody({ headers, body }: MimePart): string {
+  const charset = getContentTypeParameter(headers, 'charset');
   const encoding = headers.get('content-transfer-encoding')?.toLowerCase();
   if (encoding === 'base64') return decodeBase64(body, charset).replace(/\r\n?/g, '\n');
   return encoding === 'quoted-printable' ? decodeQuotedPrintable(body, charset) : body;
 }
 
 /** Decodes RFC 2047 encoded words such as `=?UTF-8?Q?Zo=C3=AB?=`. */
-export function decodeHeader(value: string): string {
+export function decodeMimeHeader(value: string): string {
   return value
     .replace(/\?=\s+=\?/g, '?==?')
     .replace(

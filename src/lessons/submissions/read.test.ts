@@ -1,13 +1,13 @@
 /** Tests that every input format attributes each link to the right student and drops no student. */
 import { describe, expect, it } from 'vitest';
-import { pack } from '../../scenario/link';
+import { packScenarioFragment } from '../../scenario/link';
 import { decodeAnswersFile } from './encoding';
 import { readSubmissions } from './read';
 import type { Submissions } from './types';
 
 const HOST = 'https://example.org/conclave/';
 const FRAGMENTS = [1, 2].map((seed) =>
-  pack(JSON.stringify({ seed, numbers: Array.from({ length: 80 }, (_, i) => (i * i * 37) % 991) })),
+  packScenarioFragment(JSON.stringify({ seed, numbers: Array.from({ length: 80 }, (_, i) => (i * i * 37) % 991) })),
 );
 const [A = '', B = ''] = FRAGMENTS.map((fragment) => HOST + fragment);
 

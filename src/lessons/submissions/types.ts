@@ -19,6 +19,6 @@ export interface Submissions {
 /**
  * A generator that pauses after each link and yields its fragment, so that the UI stays responsive.
  */
-export type Scan<T> = Generator<string, T>;
+export type LinkScan<T> = Generator<string, T>;
 
-export type Rows = readonly (readonly string[])[];
+export type TableRows = readonly (readonly string[])[];

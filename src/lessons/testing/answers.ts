@@ -3,32 +3,32 @@
  * quality with their expected grades.
  */
 import { encodeLink } from '../../scenario/link';
-import { loadDocument } from '../../scenario/load';
+import { loadScenarioDocument } from '../../scenario/load';
 import type { Command, LinkContent } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
 import type { LoadedLesson, LoadedScene } from '../read';
-import { rehearse } from '../rehearsal';
-import { played } from '../report';
+import { startSceneDryRun } from '../rehearsal';
+import { playSceneWithCommands } from '../report';
 import type { Lesson } from '../types';
 
 /** Plays a task to the end of its scene with `commands` as user actions. */
-function runWith(scene: LoadedScene, commands: readonly Command[]): LinkContent {
+function playTask(scene: LoadedScene, commands: readonly Command[]): LinkContent {
   // Skip property checks: browser tests cannot load them, and no goal here needs one.
-  const fresh = (): Session => createSession(scene.scenario, scene.algorithm, undefined, () => []);
-  const rehearsal = rehearse(scene, fresh());
-  while (rehearsal.from === null && !rehearsal.goOn());
-  if (rehearsal.from === null) throw new Error(`${scene.scene.title} never opens`);
-  return played(scene, rehearsal.from, commands, fresh()).toLink();
+  const createFreshSession = (): Session => createSession(scene.scenario, scene.algorithm, undefined, () => []);
+  const dryRun = startSceneDryRun(scene, createFreshSession());
+  while (dryRun.from === null && !dryRun.advance());
+  if (dryRun.from === null) throw new Error(`${scene.scene.title} never opens`);
+  return playSceneWithCommands(scene, dryRun.from, commands, createFreshSession()).toLink();
 }
 
 /** Caches runs so that identical answers are simulated only once. */
-const runs = new Map<string, LinkContent>();
+const runCache = new Map<string, LinkContent>();
 
 /**
  * Returns the answer link of a learner who issued `commands`. Omit `by` for an anonymous answer.
  */
-export function answerTo(
+export function createAnswerLink(
   { lesson }: LoadedLesson,
   scene: LoadedScene,
   commands: readonly Command[],
@@ -36,8 +36,8 @@ export function answerTo(
 ): string {
   const { title } = scene.scene;
   const key = JSON.stringify([scene.scenario, title, commands]);
-  const run = runs.get(key) ?? runWith(scene, commands);
-  runs.set(key, run);
+  const run = runCache.get(key) ?? playTask(scene, commands);
+  runCache.set(key, run);
   const answer = { task: title, lesson: lesson.title, ...(by !== undefined && { by }) };
   const link = encodeLink({ ...run, answer });
   if (!link.ok) throw new Error(JSON.stringify(link.problems));
@@ -48,7 +48,7 @@ export function answerTo(
  * A lesson with two tasks that start from the same run. The second has a state condition as its
  * goal.
  */
-export const CLASS_LESSON = {
+export const GRADING_TEST_LESSON = {
   v: 1,
   title: 'A class of its own',
   scenes: [
@@ -72,23 +72,23 @@ export const CLASS_LESSON = {
 } as const satisfies Lesson;
 
 const CRASH: Command = { atMs: 500, do: 'crash', node: 'leader' };
-const TEAR: Command = { atMs: 500, do: 'partition', groups: [['n5'], ['rest']] };
-const SLEEP: Command = { atMs: 400, do: 'pause', node: 'n1', forMs: 1 };
+const PARTITION: Command = { atMs: 500, do: 'partition', groups: [['n5'], ['rest']] };
+const PAUSE: Command = { atMs: 400, do: 'pause', node: 'n1', forMs: 1 };
 
-export interface Expected {
+export interface ExpectedGrade {
   readonly by: string;
   readonly task: string | null;
   readonly solved: boolean;
   readonly acts: number | null;
 }
 
-export interface Pile {
+export interface ClassSubmissions {
   readonly text: string;
-  readonly expected: readonly Expected[];
+  readonly expected: readonly ExpectedGrade[];
 }
 
 /** Inserts `between` after every `every` characters, as email clients do when wrapping lines. */
-function wrapped(text: string, every: number, between: string): string {
+function wrapLines(text: string, every: number, between: string): string {
   return text.match(new RegExp(`[^]{1,${every}}`, 'g'))?.join(between) ?? '';
 }
 
@@ -96,42 +96,42 @@ function wrapped(text: string, every: number, between: string): string {
  * Creates 60 submissions: correct, incorrect, over the action limit, corrupted, line-wrapped, for
  * another lesson, and without a link.
  */
-export async function classPile(address = 'http://127.0.0.1:4400/'): Promise<Pile> {
-  const lesson = await loaded(CLASS_LESSON);
-  const other = await loaded({
-    ...CLASS_LESSON,
-    scenes: [{ ...CLASS_LESSON.scenes[0], scenario: { v: 2, algorithm: 'raft', nodes: 3 } }],
+export async function createClassSubmissions(baseUrl = 'http://127.0.0.1:4400/'): Promise<ClassSubmissions> {
+  const lesson = await loadLesson(GRADING_TEST_LESSON);
+  const other = await loadLesson({
+    ...GRADING_TEST_LESSON,
+    scenes: [{ ...GRADING_TEST_LESSON.scenes[0], scenario: { v: 2, algorithm: 'raft', nodes: 3 } }],
   });
-  const [crash, two] = lesson.scenes as [LoadedScene, LoadedScene];
-  const [foreign] = other.scenes as [LoadedScene];
-  const kinds: readonly ((by: string) => readonly [text: string, Expected | null])[] = [
+  const [crashScene, splitBrainScene] = lesson.scenes as [LoadedScene, LoadedScene];
+  const [otherScene] = other.scenes as [LoadedScene];
+  const kinds: readonly ((by: string) => readonly [text: string, ExpectedGrade | null])[] = [
     (by) => [
-      `${by}: ${address}${answerTo(lesson, crash, [CRASH], by)}`,
+      `${by}: ${baseUrl}${createAnswerLink(lesson, crashScene, [CRASH], by)}`,
       { by, task: 'Crash it', solved: true, acts: 1 },
     ],
     (by) => [
-      `> ${wrapped(address + answerTo(lesson, two, [TEAR], by), 72, '\n> ')}\n> Yours, ${by}`,
+      `> ${wrapLines(baseUrl + createAnswerLink(lesson, splitBrainScene, [PARTITION], by), 72, '\n> ')}\n> Yours, ${by}`,
       { by, task: 'Two at once', solved: true, acts: 1 },
     ],
     (by) => [
-      `[my answer](${address}${answerTo(lesson, two, [CRASH], by)}).`,
+      `[my answer](${baseUrl}${createAnswerLink(lesson, splitBrainScene, [CRASH], by)}).`,
       { by, task: 'Two at once', solved: false, acts: 1 },
     ],
     (by) => [
-      wrapped(`${address}${answerTo(lesson, two, [SLEEP, TEAR], by)}`, 75, '=\r\n'),
+      wrapLines(`${baseUrl}${createAnswerLink(lesson, splitBrainScene, [PAUSE, PARTITION], by)}`, 75, '=\r\n'),
       { by, task: 'Two at once', solved: false, acts: 2 },
     ],
     (by) => [
-      `${by}: ${address}${answerTo(lesson, crash, [CRASH], by).slice(0, -40)}.`,
+      `${by}: ${baseUrl}${createAnswerLink(lesson, crashScene, [CRASH], by).slice(0, -40)}.`,
       { by: '', task: null, solved: false, acts: null },
     ],
     (by) => [
-      `"${by}","${address}${answerTo(other, foreign, [CRASH], by)}"`,
+      `"${by}","${baseUrl}${createAnswerLink(other, otherScene, [CRASH], by)}"`,
       { by, task: null, solved: false, acts: null },
     ],
     (by) => [`${by}: I could not do it.`, null],
     (by) => [
-      `<${address}${answerTo(lesson, crash, [], by)}&amp;utm_source=mail>`,
+      `<${baseUrl}${createAnswerLink(lesson, crashScene, [], by)}&amp;utm_source=mail>`,
       { by, task: 'Crash it', solved: false, acts: 0 },
     ],
   ];
@@ -143,10 +143,10 @@ export async function classPile(address = 'http://127.0.0.1:4400/'): Promise<Pil
 }
 
 /** Loads a lesson without the scenario library, which browser tests cannot import. */
-async function loaded(lesson: Lesson): Promise<LoadedLesson> {
+async function loadLesson(lesson: Lesson): Promise<LoadedLesson> {
   const scenes: LoadedScene[] = [];
   for (const scene of lesson.scenes) {
-    const run = await loadDocument(scene.scenario, 'link');
+    const run = await loadScenarioDocument(scene.scenario, 'link');
     if (!run.ok) throw new Error(JSON.stringify(run.problems));
     const { scenario, algorithm } = run.value;
     scenes.push({ scene, scenario, algorithm });

@@ -4,7 +4,7 @@
  */
 import type { LoadedLesson } from '../read';
 import { readSolutions } from '../solutions';
-import type { Solutions } from '../solutions';
+import type { TaskSolutions } from '../solutions';
 
 const files = import.meta.glob<object>(
   ['./solutions/course/*.json', '../../algorithms/*/tests/lessonSolutions.json'],
@@ -22,11 +22,11 @@ const loadersById = new Map(
  * Loads the solutions for a catalog lesson ID. Returns an empty map if the lesson has no solutions
  * file.
  */
-export async function solutionsOf(id: string, lesson: LoadedLesson): Promise<Solutions> {
+export async function loadBuiltInSolutions(id: string, lesson: LoadedLesson): Promise<TaskSolutions> {
   const load = loadersById.get(id);
   const solutions = readSolutions(load === undefined ? {} : await load(), lesson);
   if (!solutions.ok) throw new Error(`${id}: ${JSON.stringify(solutions.problems)}`);
   return solutions.value;
 }
 
-export const solvedIds: readonly string[] = [...loadersById.keys()];
+export const LESSON_IDS_WITH_SOLUTIONS: readonly string[] = [...loadersById.keys()];

@@ -1,21 +1,21 @@
 /**
  * Test checks for the generic sentences that describe single events when the presentation has none.
  */
-import type { Claim, Court } from './claim';
-import { believes, nodeIn, writes } from './claim';
+import type { CaptionClaim, ClaimContext } from './claim';
+import { believesItIsLeader, getNodeSnapshot, hasPendingDiskWrite } from './claim';
 
 const N = String.raw`([ncs]\d+)`;
 /** A message name, with its key field if it has one: ELECTION(17). */
 const M = String.raw`[^ (]+(?:\([^)]*\))?`;
-const rx = (source: string): RegExp => new RegExp(source, 'g');
+const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const from = ({ step }: Court, id: string | undefined): boolean => step?.from === id;
-const kind = ({ step }: Court, what: string): boolean => step?.event.kind === what;
-const all = (court: Court): readonly string[] =>
-  (court.step?.effects ?? []).flatMap((effect) => (effect.do === 'send' ? [effect.to] : []));
+const isFrom = ({ step }: ClaimContext, id: string | undefined): boolean => step?.from === id;
+const isEventKind = ({ step }: ClaimContext, what: string): boolean => step?.event.kind === what;
+const getAllRecipients = (context: ClaimContext): readonly string[] =>
+  (context.step?.effects ?? []).flatMap((effect) => (effect.do === 'send' ? [effect.to] : []));
 
 /** Maps caption wording to the message outcome that it asserts. */
-const FATES: { readonly [words: string]: string } = {
+const FATE_BY_WORDING: { readonly [words: string]: string } = {
   'is lost': 'lost',
   'does not reach': 'cut',
   'is discarded': 'crashed',
@@ -24,95 +24,95 @@ const FATES: { readonly [words: string]: string } = {
 };
 
 /** `getMessageFate` returns the outcome of the step's message according to the trace. */
-export function stepClaims(fateOf: (court: Court) => string): readonly Claim[] {
+export function createGenericStepClaims(getMessageFate: (context: ClaimContext) => string): readonly CaptionClaim[] {
   return [
     {
-      words: rx(`message from ${N} (?:to [ncs]\\d+ )?(${Object.keys(FATES).join('|')})`),
-      holds: (court, sender, fate = '') => from(court, sender) && fateOf(court) === FATES[fate],
+      words: globalRegex(`message from ${N} (?:to [ncs]\\d+ )?(${Object.keys(FATE_BY_WORDING).join('|')})`),
+      holds: (context, sender, fate = '') => isFrom(context, sender) && getMessageFate(context) === FATE_BY_WORDING[fate],
     },
     {
-      words: rx(`^${N} is down and never handles its own`),
+      words: globalRegex(`^${N} is down and never handles its own`),
       holds: ({ now, step }, node = '') =>
-        step?.event.kind === 'drop' && step.event.message === null && !nodeIn(now, node).up,
+        step?.event.kind === 'drop' && step.event.message === null && !getNodeSnapshot(now, node).up,
     },
     {
-      words: rx(`^${N}'s ${M} message to itself is dropped`),
+      words: globalRegex(`^${N}'s ${M} message to itself is dropped`),
       holds: ({ now, step }, node = '') =>
-        step?.event.kind === 'drop' && step.event.message === null && nodeIn(now, node).up,
+        step?.event.kind === 'drop' && step.event.message === null && getNodeSnapshot(now, node).up,
     },
     {
-      words: rx(`is queued because ${N} is (down|paused|writing|handling)`),
+      words: globalRegex(`is queued because ${N} is (down|paused|writing|handling)`),
       holds: ({ now, step }, node = '', why = '') => {
-        const seen = nodeIn(now, node);
+        const nodeState = getNodeSnapshot(now, node);
         const isWriting = (step?.world.node(node).writingUntilUs ?? null) !== null;
-        if (why.endsWith('down')) return !seen.up;
-        if (why.endsWith('paused')) return seen.up && seen.paused;
-        return seen.up && !seen.paused && isWriting === why.endsWith('writing');
+        if (why.endsWith('down')) return !nodeState.up;
+        if (why.endsWith('paused')) return nodeState.up && nodeState.paused;
+        return nodeState.up && !nodeState.paused && isWriting === why.endsWith('writing');
       },
     },
     {
-      words: rx(`^${N} receives ${M} from ${N}`),
-      holds: (court, node, sender) =>
-        kind(court, 'deliver') && from(court, sender) && court.step?.node === node,
+      words: globalRegex(`^${N} receives ${M} from ${N}`),
+      holds: (context, node, sender) =>
+        isEventKind(context, 'deliver') && isFrom(context, sender) && context.step?.node === node,
     },
     {
-      words: rx(`^(?:When its .* expires, ${N}|${N}'s .* expires)`),
-      holds: (court, a = '', b = '') => kind(court, 'timer') && court.step?.node === (a || b),
+      words: globalRegex(`^(?:When its .* expires, ${N}|${N}'s .* expires)`),
+      holds: (context, a = '', b = '') => isEventKind(context, 'timer') && context.step?.node === (a || b),
     },
     {
-      words: rx('^[ncs]\\d+ receives its own '),
-      holds: (court) => kind(court, 'deliver') && court.step?.event.message === null,
+      words: globalRegex('^[ncs]\\d+ receives its own '),
+      holds: (context) => isEventKind(context, 'deliver') && context.step?.event.message === null,
     },
     {
-      words: rx("^(?:When its|[ncs]\\d+'s) disk write completes"),
-      holds: (court) => kind(court, 'written'),
+      words: globalRegex("^(?:When its|[ncs]\\d+'s) disk write completes"),
+      holds: (context) => isEventKind(context, 'written'),
     },
     {
-      words: rx('^[ncs]\\d+ receives a client request'),
-      holds: (court) => kind(court, 'request'),
+      words: globalRegex('^[ncs]\\d+ receives a client request'),
+      holds: (context) => isEventKind(context, 'request'),
     },
     {
-      words: rx('^[ncs]\\d+ receives a manual command'),
-      holds: (court) => kind(court, 'act'),
+      words: globalRegex('^[ncs]\\d+ receives a manual command'),
+      holds: (context) => isEventKind(context, 'act'),
     },
     {
-      words: rx('^[ncs]\\d+ starts'),
-      holds: (court) => kind(court, 'start') || kind(court, 'restart'),
+      words: globalRegex('^[ncs]\\d+ starts'),
+      holds: (context) => isEventKind(context, 'start') || isEventKind(context, 'restart'),
     },
     {
-      words: rx('^[ncs]\\d+ restarts with'),
-      holds: (court) => kind(court, 'restart'),
+      words: globalRegex('^[ncs]\\d+ restarts with'),
+      holds: (context) => isEventKind(context, 'restart'),
     },
     {
-      words: rx(`becomes the leader(?: for \\w+ (\\d+))?(?: and|\\.)`),
-      holds: ({ step, now }, term) => believes(now, step?.node ?? '', term),
+      words: globalRegex(`becomes the leader(?: for \\w+ (\\d+))?(?: and|\\.)`),
+      holds: ({ step, now }, term) => believesItIsLeader(now, step?.node ?? '', term),
     },
     {
-      words: rx(`(?:and|,) follows ${N}(?: in \\w+ (\\d+))?`),
+      words: globalRegex(`(?:and|,) follows ${N}(?: in \\w+ (\\d+))?`),
       holds: ({ step, now }, leader = '', term = '') => {
-        const seen = nodeIn(now, step?.node ?? '');
-        return seen.leader === leader && (term === '' || seen.attempt === Number(term));
+        const nodeState = getNodeSnapshot(now, step?.node ?? '');
+        return nodeState.leader === leader && (term === '' || nodeState.attempt === Number(term));
       },
     },
     {
-      words: rx('no longer has a leader'),
-      holds: ({ step, now }) => nodeIn(now, step?.node ?? '').leader === null,
+      words: globalRegex('no longer has a leader'),
+      holds: ({ step, now }) => getNodeSnapshot(now, step?.node ?? '').leader === null,
     },
     {
-      words: rx(`sends ${M} to ${N}`),
-      holds: (court, to) => all(court).every((one) => one === to) && all(court).length > 0,
+      words: globalRegex(`sends ${M} to ${N}`),
+      holds: (context, to) => getAllRecipients(context).every((one) => one === to) && getAllRecipients(context).length > 0,
     },
     {
-      words: rx(`sends ${M} to (\\d+) nodes`),
-      holds: (court, count) => new Set(all(court)).size === Number(count),
+      words: globalRegex(`sends ${M} to (\\d+) nodes`),
+      holds: (context, count) => new Set(getAllRecipients(context)).size === Number(count),
     },
     {
-      words: rx('sends (\\d+) messages'),
-      holds: (court, count) => all(court).length === Number(count),
+      words: globalRegex('sends (\\d+) messages'),
+      holds: (context, count) => getAllRecipients(context).length === Number(count),
     },
-    { words: rx('starts writing to disk'), holds: (court) => writes(court) },
+    { words: globalRegex('starts writing to disk'), holds: (context) => hasPendingDiskWrite(context) },
     {
-      words: rx('^Nothing changes'),
+      words: globalRegex('^Nothing changes'),
       holds: ({ was, now }) => was.nodes === now.nodes || was.seats.length === now.seats.length,
     },
   ];

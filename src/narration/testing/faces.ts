@@ -2,30 +2,30 @@
  * Test helper that loads the checks for each algorithm's own captions: one `claims.ts` per
  * algorithm, or one per variant if the variants are separate protocols.
  */
-import type { Claim } from './claim';
+import type { CaptionClaim } from './claim';
 
-interface Claims {
-  readonly claims: readonly Claim[];
+interface ClaimsModule {
+  readonly claims: readonly CaptionClaim[];
   /** True if the claims also cover the sentences of an embedded protocol layer. */
   readonly ofParts?: boolean;
 }
 
-const files = import.meta.glob<Claims>('../../algorithms/*/tests/captions/**/claims.ts', {
+const files = import.meta.glob<ClaimsModule>('../../algorithms/*/tests/captions/**/claims.ts', {
   eager: true,
 });
 
 const getFolder = (id: string): string => `../../algorithms/${id}/tests/captions`;
 
-export function claimsOf(id: string, form: string): readonly Claim[] {
-  const file = files[`${getFolder(id)}/${form}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
+export function getAlgorithmClaims(id: string, variant: string): readonly CaptionClaim[] {
+  const file = files[`${getFolder(id)}/${variant}/claims.ts`] ?? files[`${getFolder(id)}/claims.ts`];
   return file?.claims ?? [];
 }
 
 /** Counts the algorithm's separate protocols, which is its number of claim files. */
-export function variantsOf(id: string): number {
+export function countProtocolVariants(id: string): number {
   return Object.keys(files).filter((file) => file.startsWith(`${getFolder(id)}/`)).length;
 }
 
-export function speaksForParts(id: string): boolean {
+export function claimsCoverEmbeddedLayers(id: string): boolean {
   return files[`${getFolder(id)}/claims.ts`]?.ofParts === true;
 }

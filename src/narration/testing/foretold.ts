@@ -3,50 +3,50 @@
  * checks them against the rest of the run unless a command intervenes.
  */
 import type { Micros, NodeId } from '../../engine/protocol';
-import type { Witness } from './witness';
+import type { IndependentRunRecord } from './witness';
 
-interface Promise {
+interface Prediction {
   readonly text: string;
   /** Number of events processed when the prediction was made. */
   readonly events: number;
   readonly untilUs: Micros;
   /** The one node that may still become the leader, or an empty string if none may. */
-  readonly but: NodeId;
+  readonly exemptNode: NodeId;
 }
 
 const SPAN = String.raw`for another (\d+(?:\.\d+)?) (ms|s)`;
-const KEPT = new RegExp(
+const BLOCKS_OTHERS_PATTERN = new RegExp(
   String.raw`(?:(n\d+)'s|(n\d+) is down, and its) \w+ blocks all other candidates ${SPAN}`,
 );
-const CLOSED = new RegExp(
+const BLOCKS_ALL_PATTERN = new RegExp(
   String.raw`(?:old \w+ blocks all candidates|the \w+ is unavailable|After a restart, .* cannot vote)()() ${SPAN}`,
 );
 
-export class Foretold {
-  private readonly promises: Promise[] = [];
+export class PredictionChecker {
+  private readonly predictions: Prediction[] = [];
 
   /** `slackUs` is how much a caption's duration may have been rounded up. */
   constructor(private readonly slackUs: Micros) {}
 
   /** Records the prediction in a caption shown at time `us`, if it makes one. */
-  hear(text: string, us: Micros, events: number): void {
-    const [, up = '', down = '', span, unit] = KEPT.exec(text) ?? CLOSED.exec(text) ?? [];
+  recordPrediction(text: string, us: Micros, events: number): void {
+    const [, up = '', down = '', span, unit] = BLOCKS_OTHERS_PATTERN.exec(text) ?? BLOCKS_ALL_PATTERN.exec(text) ?? [];
     if (span === undefined) return;
     const leftUs = Number(span) * (unit === 's' ? 1_000_000 : 1000) - this.slackUs;
-    this.promises.push({ text, events, untilUs: us + leftUs, but: up || down });
+    this.predictions.push({ text, events, untilUs: us + leftUs, exemptNode: up || down });
   }
 
   /**
    * Returns an error for each prediction that turned out false. `isCommand` identifies the events
    * of commands.
    */
-  broken({ after }: Witness, isDeed: (event: number) => boolean): readonly string[] {
-    return this.promises.flatMap(({ text, events, untilUs, but }) => {
+  findFailures({ after }: IndependentRunRecord, isCommand: (event: number) => boolean): readonly string[] {
+    return this.predictions.flatMap(({ text, events, untilUs, exemptNode }) => {
       for (let at = events + 1; at < after.length; at++) {
-        const then = after[at];
-        if (then === undefined || then.us >= untilUs || isDeed(at - 1)) return [];
-        const other = then.seats.find(({ node }) => node !== but);
-        if (other !== undefined) return [`${other.node} leads at ${then.us}, but: ${text}`];
+        const snapshot = after[at];
+        if (snapshot === undefined || snapshot.us >= untilUs || isCommand(at - 1)) return [];
+        const other = snapshot.seats.find(({ node }) => node !== exemptNode);
+        if (other !== undefined) return [`${other.node} leads at ${snapshot.us}, but: ${text}`];
       }
       return [];
     });

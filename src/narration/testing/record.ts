@@ -2,55 +2,55 @@
  * Test helper that runs a scenario on the kernel and exposes the recording as a `RunView` with a
  * movable playhead. `world` always reflects the frontier, not the playhead.
  */
-import { variantFor } from '../../engine/variants';
+import { selectVariant } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';
 import type {
   Algorithm,
   AnyMessage,
   Fact,
-  Flight,
-  Pending,
+  InFlightMessage,
+  PendingEvent,
   Step,
   Micros,
 } from '../../engine/protocol';
 import { Trace } from '../../engine/trace';
-import type { Finding } from '../../properties/types';
-import { assemble } from '../../scenario/assemble';
+import type { PropertyResult } from '../../properties/types';
+import { buildRunSpec } from '../../scenario/assemble';
 import type { Scenario } from '../../scenario/types';
-import type { CommandRecord, Election, Reign, RunView, SelfBelief } from '../../session/types';
+import type { CommandRecord, Election, LeadershipPeriod, RunView, LeadershipClaim } from '../../session/types';
 
-type Open<T> = { -readonly [K in keyof T]: T[K] };
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /**
  * A run recorded for tests. `runUntil` computes more of it, and `onStepRecorded` is called after
  * every step while the world is current.
  */
-export class Recording implements RunView {
+export class RecordedRun implements RunView {
   readonly algorithm: Algorithm;
   readonly params: object;
   readonly trace: Trace;
   readonly facts: Fact[] = [];
-  readonly reigns: Open<Reign>[] = [];
-  readonly elections: Open<Election>[] = [];
-  readonly selfBeliefs: readonly SelfBelief[] = [];
+  readonly reigns: Mutable<LeadershipPeriod>[] = [];
+  readonly elections: Mutable<Election>[] = [];
+  readonly selfBeliefs: readonly LeadershipClaim[] = [];
   readonly steps: Step[] = [];
   readonly messages = new Map<number, AnyMessage>();
   readonly kernel: Kernel;
   readonly delayUs: { min: Micros; mean: Micros; max: Micros };
   revision = 0;
-  broken: Finding[] = [];
+  broken: PropertyResult[] = [];
   /** Number of individual message lookups, each of which would need a replay in a real session. */
   replays = 0;
-  private headUs: Micros | null = null;
+  private playheadUs: Micros | null = null;
   private factsSeen = 0;
 
   constructor(
     readonly scenario: Scenario,
-    whole: Algorithm,
-    see: ((step: Step, run: RunView) => void) | null = null,
+    baseAlgorithm: Algorithm,
+    onStepRecorded: ((step: Step, run: RunView) => void) | null = null,
   ) {
-    const spec = assemble(scenario, whole);
-    this.algorithm = variantFor(whole, scenario.params);
+    const spec = buildRunSpec(scenario, baseAlgorithm);
+    this.algorithm = selectVariant(baseAlgorithm, scenario.params);
     this.params = spec.params;
     this.kernel = new Kernel(spec);
     this.trace = new Trace(spec.actors.map(({ id }) => id));
@@ -60,7 +60,7 @@ export class Recording implements RunView {
       const { loUs: min, hiUs: max } = delay;
       this.delayUs = { min, mean: (min + max) / 2, max };
     } else this.delayUs = { min: delay.minUs, mean: delay.p50Us, max: delay.p99Us * 2 };
-    this.elections.push(opened(0, 0, null));
+    this.elections.push(createElection(0, 0, null));
     this.kernel.observe({
       trace: this.trace,
       facts: this.facts,
@@ -71,13 +71,13 @@ export class Recording implements RunView {
         }
         this.steps.push(step);
         this.record();
-        see?.(step, this);
+        onStepRecorded?.(step, this);
       },
     });
   }
 
   /** Runs until time `us`, or until no events remain. */
-  goOn(us: Micros): this {
+  runUntil(us: Micros): this {
     for (
       let next = this.kernel.nextUs();
       next !== null && next <= us;
@@ -89,20 +89,20 @@ export class Recording implements RunView {
   }
 
   /** Moves the playhead to `us`, or to the frontier if `us` is null. */
-  headTo(us: Micros | null): this {
-    this.headUs = us;
+  setPlayhead(us: Micros | null): this {
+    this.playheadUs = us;
     return this;
   }
 
   advanceTo(us: Micros): boolean {
-    this.goOn(us);
-    this.headUs = us;
+    this.runUntil(us);
+    this.playheadUs = us;
     return true;
   }
 
   get playhead(): { event: number; us: Micros } {
-    if (this.headUs === null) return this.frontier;
-    return { event: this.trace.countAt(this.headUs), us: this.headUs };
+    if (this.playheadUs === null) return this.frontier;
+    return { event: this.trace.countAt(this.playheadUs), us: this.playheadUs };
   }
   get frontier(): { event: number; us: Micros } {
     return { event: this.trace.length, us: this.kernel.us };
@@ -122,15 +122,15 @@ export class Recording implements RunView {
     const end = this.kernel.ended;
     return end === null ? null : { ...end, detail: '' };
   }
-  findings(): readonly Finding[] {
+  findings(): readonly PropertyResult[] {
     return this.broken;
   }
-  flights(): readonly Flight[] {
-    if (this.headUs === null || this.headUs >= this.kernel.us) return this.kernel.flights();
+  flights(): readonly InFlightMessage[] {
+    if (this.playheadUs === null || this.playheadUs >= this.kernel.us) return this.kernel.flights();
     throw new Error('This recording knows its flights at the frontier only');
   }
-  pending(): readonly Pending[] {
-    if (this.headUs === null || this.headUs >= this.kernel.us) return this.kernel.pending();
+  pending(): readonly PendingEvent[] {
+    if (this.playheadUs === null || this.playheadUs >= this.kernel.us) return this.kernel.pending();
     throw new Error('This recording knows what is pending at the frontier only');
   }
   step(event: number): Step {
@@ -155,9 +155,9 @@ export class Recording implements RunView {
       const { event, us } = fact;
       const election = this.elections.at(-1);
       if (fact.fact === 'unseated') {
-        const reign = this.reigns.find((one) => one.leader === fact.node && one.toUs === null);
-        if (reign) Object.assign(reign, { toEvent: event, toUs: us, why: fact.why });
-        if (election?.endUs !== null) this.elections.push(opened(event, us, null));
+        const period = this.reigns.find((one) => one.leader === fact.node && one.toUs === null);
+        if (period) Object.assign(period, { toEvent: event, toUs: us, why: fact.why });
+        if (election?.endUs !== null) this.elections.push(createElection(event, us, null));
       }
       if (fact.fact === 'seated') {
         const open = { toEvent: null, toUs: null, why: null };
@@ -171,12 +171,12 @@ export class Recording implements RunView {
   }
 }
 
-function opened(startEvent: number, startUs: Micros, opener: string | null): Election {
+function createElection(startEvent: number, startUs: Micros, opener: string | null): Election {
   const open = { electedUs: null, endEvent: null, endUs: null, winner: null };
   return { startEvent, startUs, opener, ...open, rounds: 0 };
 }
 
 /** Creates a five-node scenario for the algorithm, with defaults for everything not overridden. */
-export function scenarioOf(algorithm: Algorithm, more: Partial<Scenario> = {}): Scenario {
-  return { v: 2, algorithm: algorithm.id, nodes: 5, seed: '1', untilMs: 5000, ...more };
+export function createTestScenario(algorithm: Algorithm, overrides: Partial<Scenario> = {}): Scenario {
+  return { v: 2, algorithm: algorithm.id, nodes: 5, seed: '1', untilMs: 5000, ...overrides };
 }

@@ -3,21 +3,21 @@
  * are accurate.
  */
 import { expect, it } from 'vitest';
-import type { Entry } from '../../algorithms/registry';
-import { isComplete } from '../../algorithms/testing/complete';
+import type { AlgorithmEntry } from '../../algorithms/registry';
+import { isCompleteAlgorithm } from '../../algorithms/testing/complete';
 import type { Algorithm } from '../../engine/protocol';
-import { variantsOf, speaksForParts } from './faces';
-import type { Spoil } from './trial';
-import { tellTrial } from './trial';
-import { isDeep, isWhole } from '../../lib/testing/amount';
+import { countProtocolVariants, claimsCoverEmbeddedLayers } from './faces';
+import type { CaptionTransform } from './trial';
+import { verifyTrialCaptions } from './trial';
+import { isDeepTestRun, isFullTestRun } from '../../lib/testing/amount';
 
-export const seeds = (runs: number): readonly string[] =>
+export const createTrialSeeds = (runs: number): readonly string[] =>
   Array.from({ length: runs }, (_, index) => `words-${index + 1}`);
 
-export function tellAll(
+export function verifyRandomRuns(
   algorithm: Algorithm,
   runs: number,
-  spoil?: Spoil,
+  transform?: CaptionTransform,
 ): {
   readonly wrong: string[];
   readonly unchecked: Set<string>;
@@ -25,12 +25,12 @@ export function tellAll(
   claims: number;
 } {
   const all = { wrong: [] as string[], unchecked: new Set<string>(), sentences: 0, claims: 0 };
-  for (const seed of seeds(runs)) {
-    const told = tellTrial(algorithm, seed, spoil);
-    all.wrong.push(...told.wrong);
-    for (const one of told.unchecked) all.unchecked.add(one);
-    all.sentences += told.sentences;
-    all.claims += told.claims;
+  for (const seed of createTrialSeeds(runs)) {
+    const verified = verifyTrialCaptions(algorithm, seed, transform);
+    all.wrong.push(...verified.wrong);
+    for (const one of verified.unchecked) all.unchecked.add(one);
+    all.sentences += verified.sentences;
+    all.claims += verified.claims;
   }
   return all;
 }
@@ -39,14 +39,14 @@ export function tellAll(
  * Defines a test that verifies every caption in `runs` random runs of an algorithm. `transform` is
  * applied to each caption first.
  */
-export function itTellsTheTruth(
+export function defineCaptionAccuracyTest(
   name: string,
   runs: number,
   algorithm: Algorithm,
-  read?: Spoil,
+  transform?: CaptionTransform,
 ): void {
   it(`${name}, in ${runs} random runs`, { timeout: 240_000 }, () => {
-    const { wrong, unchecked, sentences, claims } = tellAll(algorithm, runs, read);
+    const { wrong, unchecked, sentences, claims } = verifyRandomRuns(algorithm, runs, transform);
     expect(wrong.slice(0, 20)).toEqual([]);
     expect([...unchecked].slice(0, 20)).toEqual([]);
     expect(sentences).toBeGreaterThan(runs * 200);
@@ -58,31 +58,31 @@ export function itTellsTheTruth(
  * Number of random runs per protocol. Algorithms that embed another protocol get fewer, because
  * their runs are long. CONCLAVE_DEEP=1 (`npm run test:deep`) runs many more.
  */
-const RUNS = isDeep ? 200 : isWhole ? 15 : 3;
-const RUNS_WITH_PARTS = isDeep ? 80 : isWhole ? 12 : 2;
+const RUNS = isDeepTestRun ? 200 : isFullTestRun ? 15 : 3;
+const RUNS_WITH_LAYERS = isDeepTestRun ? 80 : isFullTestRun ? 12 : 2;
 
 /**
  * Removes the sentences of embedded protocol layers, which are verified in their own algorithm's
  * runs.
  */
-function withoutParts(algorithm: Algorithm): Algorithm {
-  const { face } = algorithm;
-  const own = Object.entries(face.sentences).filter(([rule]) => !rule.includes(':'));
-  return { ...algorithm, face: { ...face, sentences: Object.fromEntries(own) } };
+function withoutEmbeddedSentences(algorithm: Algorithm): Algorithm {
+  const { presentation } = algorithm;
+  const own = Object.entries(presentation.sentences).filter(([rule]) => !rule.includes(':'));
+  return { ...algorithm, presentation: { ...presentation, sentences: Object.fromEntries(own) } };
 }
 
 /** Defines a caption accuracy test for each of these registry entries. */
-export async function eachTellsTheTruth(lines: readonly Entry[]): Promise<void> {
-  for (const { id, load } of lines) {
+export async function defineCaptionAccuracyTests(entries: readonly AlgorithmEntry[]): Promise<void> {
+  for (const { id, load } of entries) {
     const { algorithm } = await load();
-    if (variantsOf(id) === 0 && !isComplete(id)) {
+    if (countProtocolVariants(id) === 0 && !isCompleteAlgorithm(id)) {
       // Without claims for its own captions, only the generic ones can be verified.
-      itTellsTheTruth(id, RUNS, { ...algorithm, face: { ...algorithm.face, sentences: {} } });
+      defineCaptionAccuracyTest(id, RUNS, { ...algorithm, presentation: { ...algorithm.presentation, sentences: {} } });
       continue;
     }
-    const hasParts = algorithm.rules.some((rule) => rule.id.includes(':'));
-    const runs = hasParts ? RUNS_WITH_PARTS : RUNS * variantsOf(id);
-    const told = speaksForParts(id) ? algorithm : withoutParts(algorithm);
-    itTellsTheTruth(id, runs, told);
+    const hasLayers = algorithm.rules.some((rule) => rule.id.includes(':'));
+    const runs = hasLayers ? RUNS_WITH_LAYERS : RUNS * countProtocolVariants(id);
+    const verified = claimsCoverEmbeddedLayers(id) ? algorithm : withoutEmbeddedSentences(algorithm);
+    defineCaptionAccuracyTest(id, runs, verified);
   }
 }

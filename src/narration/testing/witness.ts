@@ -2,11 +2,11 @@
  * Test helper that records a run event by event from the world, node states and the trace. It uses
  * no narration code, so captions can be verified against it.
  */
-import type { Fact, NodeId, NodeView, Seat, Step, Micros, WorldView } from '../../engine/protocol';
+import type { Fact, NodeId, NodeView, Leadership, Step, Micros, WorldView } from '../../engine/protocol';
 import type { Trace } from '../../engine/trace';
 
 /** The state of one node between two events. */
-export interface Seen {
+export interface NodeSnapshot {
   readonly up: boolean;
   readonly paused: boolean;
   /** `stuck` means the disk is stalled. `hangs` means the node is also blocked in a write. */
@@ -30,10 +30,10 @@ export interface Seen {
 type Voters = readonly (readonly NodeId[])[] | null;
 
 /** The state of the whole cluster between two events. */
-export interface Snapshot {
+export interface ClusterSnapshot {
   readonly us: Micros;
-  readonly nodes: ReadonlyMap<NodeId, Seen>;
-  readonly seats: readonly Seat[];
+  readonly nodes: ReadonlyMap<NodeId, NodeSnapshot>;
+  readonly seats: readonly Leadership[];
   /** The directed links that are down, written as `n1>n2`. */
   readonly cuts: ReadonlySet<string>;
   /** The voter groups actually in force, or null if every node is a voter. */
@@ -41,26 +41,26 @@ export interface Snapshot {
 }
 
 /** A delivered message, identified by the events that handled it and sent it. */
-export interface Contact {
+export interface DeliveryRecord {
   readonly event: number;
   readonly sentBy: number;
 }
 
 /** The first reply from each voter to one candidate in one term. */
-export type Ballot = Map<NodeId, boolean>;
+export type VoteReplies = Map<NodeId, boolean>;
 
-const NOWHERE: Snapshot = { us: 0, nodes: new Map(), seats: [], cuts: new Set(), voters: null };
+const EMPTY_SNAPSHOT: ClusterSnapshot = { us: 0, nodes: new Map(), seats: [], cuts: new Set(), voters: null };
 
-export class Witness {
+export class IndependentRunRecord {
   /** Cluster snapshots, indexed by the number of events processed. */
-  readonly after: Snapshot[] = [NOWHERE];
+  readonly after: ClusterSnapshot[] = [EMPTY_SNAPSHOT];
   /** All deliveries, keyed by `from>to`. */
-  readonly heard = new Map<string, Contact[]>();
+  readonly deliveries = new Map<string, DeliveryRecord[]>();
   /** The event of each send, keyed by `from>to`. */
   readonly sent = new Map<string, number[]>();
   /** For each node, the events in which it started to believe it is the leader. */
   readonly claimedAt = new Map<NodeId, number[]>();
-  readonly ballots = new Map<string, Ballot>();
+  readonly ballots = new Map<string, VoteReplies>();
   /**
    * How long the timer that fires in this event ran on its node's clock, or null if no timer fires.
    */
@@ -69,7 +69,7 @@ export class Witness {
   clockWasSet = false;
   /** For each node, the last event that set its clock. */
   readonly clockSet = new Map<NodeId, number>();
-  readonly longest = new Map<NodeId, number>();
+  readonly maxLogLength = new Map<NodeId, number>();
   /** Every attempt that was started, with its event, node and number. */
   readonly attempts: { readonly event: number; readonly node: NodeId; readonly key: number }[] = [];
   /** When each timer was last set, keyed by node ID and timer name. */
@@ -77,30 +77,30 @@ export class Witness {
   private facts = 0;
 
   /** Records a step. Must be called immediately after the step, while its world is current. */
-  see(step: Step, trace: Trace, facts: readonly Fact[]): void {
+  recordStep(step: Step, trace: Trace, facts: readonly Fact[]): void {
     const { world, event } = step;
     this.takeFacts(facts);
     this.contacts(step, trace);
     this.timers(step);
     this.votes(step);
-    const before = this.after.at(-1) ?? NOWHERE;
+    const before = this.after.at(-1) ?? EMPTY_SNAPSHOT;
     const nodes = new Map(before.nodes);
     for (const id of world.ids) {
-      const seen = seenOf(world.node(id));
+      const snapshot = captureNode(world.node(id));
       const was = before.nodes.get(id);
-      if (seen.leader === id && (was?.leader !== id || was.attempt !== seen.attempt)) {
+      if (snapshot.leader === id && (was?.leader !== id || was.attempt !== snapshot.attempt)) {
         push(this.claimedAt, id, event.number);
       }
-      if (was === undefined || JSON.stringify(was) !== JSON.stringify(seen)) nodes.set(id, seen);
+      if (was === undefined || JSON.stringify(was) !== JSON.stringify(snapshot)) nodes.set(id, snapshot);
       this.logs(world.node(id));
     }
-    const { seats } = world;
+    const { leaderships } = world;
     this.after.push({
       us: event.us,
       nodes,
-      seats,
-      cuts: cutsOf(world),
-      voters: votersIn(world),
+      seats: leaderships,
+      cuts: getCutLinks(world),
+      voters: getEffectiveVoters(world),
     });
   }
 
@@ -114,7 +114,7 @@ export class Witness {
   private contacts({ event, effects, node }: Step, trace: Trace): void {
     if (event.kind === 'deliver' && event.message !== null) {
       const { from, to, sentBy } = trace.sent(event.message);
-      push(this.heard, `${from}>${to}`, { event: event.number, sentBy });
+      push(this.deliveries, `${from}>${to}`, { event: event.number, sentBy });
     }
     for (const effect of effects) {
       if (effect.do === 'send') push(this.sent, `${node ?? ''}>${effect.to}`, event.number);
@@ -155,12 +155,12 @@ export class Witness {
     const log = (view.state.stable as { log?: { length?: number } }).log;
     if (log === undefined) return;
     const length = Number(log.length ?? 0);
-    this.longest.set(view.id, Math.max(this.longest.get(view.id) ?? 0, length));
+    this.maxLogLength.set(view.id, Math.max(this.maxLogLength.get(view.id) ?? 0, length));
   }
 }
 
 /** The fields of a Raft server's state that the record reads. */
-interface Server {
+interface RaftServerState {
   readonly role: string;
   readonly stable: {
     readonly currentTerm: number;
@@ -176,15 +176,15 @@ interface Server {
  * Returns the voters according to the leader with the newest term or, if there is no leader, the
  * live server with the most up-to-date log.
  */
-function votersIn(world: WorldView): Snapshot['voters'] {
+function getEffectiveVoters(world: WorldView): ClusterSnapshot['voters'] {
   const live = world.candidates.filter((id) => world.node(id).up);
   const servers = live.map((id) => ({
     id,
-    ...(world.node(id).state as unknown as Server),
+    ...(world.node(id).state as unknown as RaftServerState),
   }));
   if (servers.some(({ members }) => members?.voters === undefined)) return null;
   const leaders = servers.filter(({ role }) => role === 'leader');
-  const rank = ({ stable }: Server): readonly [number, number] =>
+  const rank = ({ stable }: RaftServerState): readonly [number, number] =>
     leaders.length > 0
       ? [stable.currentTerm, 0]
       : [stable.log.chunks.at(-1)?.at(-1)?.term ?? 0, stable.log.length];
@@ -192,12 +192,12 @@ function votersIn(world: WorldView): Snapshot['voters'] {
     const [first, second] = [rank(a), rank(b)];
     return second[0] - first[0] || second[1] - first[1];
   });
-  const groups = groupsOf(best?.members);
+  const groups = getVoterGroups(best?.members);
   const isAll = groups?.length === 1 && groups[0]?.length === world.candidates.length;
   return isAll ? null : groups;
 }
 
-function groupsOf(members: Server['members']): Voters {
+function getVoterGroups(members: RaftServerState['members']): Voters {
   if (members?.voters === undefined) return null;
   return members.old === null ? [members.voters] : [members.voters, members.old];
 }
@@ -208,7 +208,7 @@ function push<T>(map: Map<string, T[]>, key: string, value: T): void {
   else list.push(value);
 }
 
-function seenOf({ up, paused, diskStuck, writingUntilUs, role, belief, state }: NodeView): Seen {
+function captureNode({ up, paused, diskStuck, writingUntilUs, role, belief, state }: NodeView): NodeSnapshot {
   const { currentTerm, maxVBal, log, snapshot } = state.stable as {
     currentTerm?: number;
     maxVBal?: number;
@@ -225,13 +225,13 @@ function seenOf({ up, paused, diskStuck, writingUntilUs, role, belief, state }: 
     term: currentTerm ?? null,
     accepted: maxVBal ?? null,
     log: { length: log?.length ?? 0, compacted: snapshot?.index ?? 0 },
-    voters: groupsOf((state as unknown as Partial<Server>).members),
+    voters: getVoterGroups((state as unknown as Partial<RaftServerState>).members),
   };
 }
 
 const noCuts: ReadonlySet<string> = new Set();
 
-function cutsOf(world: WorldView): ReadonlySet<string> {
+function getCutLinks(world: WorldView): ReadonlySet<string> {
   const { ids } = world;
   const cuts = new Set<string>();
   for (const from of ids) {

@@ -2,48 +2,48 @@
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, Context } from '../../engine/protocol';
 import {
-  disguised,
-  everywhere,
-  forgetful,
-  onMessage,
-  onTimer,
-  withPart,
+  overrideContext,
+  wrapHandlerContexts,
+  withoutPersistence,
+  wrapMessageHandler,
+  wrapTimerHandler,
+  withMutatedLayer,
 } from '../../fuzz/mutation/wrap';
-import type { Change } from '../../fuzz/mutation/wrap';
-import { drawTrial } from '../../fuzz/schedule';
+import type { LayerMutation } from '../../fuzz/mutation/wrap';
+import { generateTrial } from '../../fuzz/schedule';
 import { runTrial } from '../../fuzz/trial';
-import { isWhole } from '../../lib/testing/amount';
+import { isFullTestRun } from '../../lib/testing/amount';
 import type { Scenario } from '../../scenario/types';
 import { algorithm as heartbeat } from '../../sdk/testing/heartbeat';
 import { listProperties, listViolations, runScenario } from '../../sdk/testing/runScenario';
 import { algorithm as voting } from '../../sdk/testing/voting';
-import { createAgreement } from './liveness';
+import { createAgreementProperty } from './liveness';
 
 const fuzz = (algorithm: Algorithm, seed: number) =>
-  runTrial(drawTrial(algorithm, String(seed)), algorithm, listProperties(algorithm));
+  runTrial(generateTrial(algorithm, String(seed)), algorithm, listProperties(algorithm));
 
 const listSeeds = (count: number): number[] =>
   Array.from({ length: count }, (_, index) => index + 1);
 
 const ignore = () => () => undefined;
 
-const prefersLowIds: Change = everywhere(['Heartbeat'], (ctx) =>
-  disguised<Context>(ctx, { rank: (id) => 1000 - ctx.rank(id) }),
+const prefersLowIds: LayerMutation = wrapHandlerContexts(['Heartbeat'], (ctx) =>
+  overrideContext<Context>(ctx, { rank: (id) => 1000 - ctx.rank(id) }),
 );
 
 /** Followers time out between two heartbeats. */
-const sendsTooRarely: Change = onTimer(
+const sendsTooRarely: LayerMutation = wrapTimerHandler(
   'heartbeat',
   (handle) => (state, ctx, key) =>
     handle(
       state,
-      disguised<Context>(ctx, { setTimer: (name, us) => ctx.setTimer(name, 5 * us) }),
+      overrideContext<Context>(ctx, { setTimer: (name, us) => ctx.setTimer(name, 5 * us) }),
       key,
     ),
 );
 
 /** A follower votes again in the same term. */
-const votesTwice: Change = onMessage('RequestVote', (handle) => (state, message, ctx) => {
+const votesTwice: LayerMutation = wrapMessageHandler('RequestVote', (handle) => (state, message, ctx) => {
   Object.assign(state.stable, { votedFor: null });
   handle(state, message, ctx);
 });
@@ -52,7 +52,7 @@ describe('the fuzzer', () => {
   it.each([heartbeat, voting])(
     'finds no bug in $id, and meets the assumptions of every property',
     (algorithm) => {
-      const outcomes = listSeeds(isWhole ? 100 : 6).map((seed) => fuzz(algorithm, seed));
+      const outcomes = listSeeds(isFullTestRun ? 100 : 6).map((seed) => fuzz(algorithm, seed));
       expect(
         outcomes
           .filter(({ verdict }) => verdict !== 'fine')
@@ -64,11 +64,11 @@ describe('the fuzzer', () => {
   );
 
   it.each([
-    ['oneLeaderPerTerm', withPart(voting, votesTwice)],
-    ['highestIdWins', withPart(heartbeat, prefersLowIds)],
-    ['eventualLeader', withPart(voting, onMessage('Vote', ignore))],
-    ['agreement', withPart(heartbeat, onMessage('Heartbeat', ignore))],
-    ['stability', withPart(heartbeat, sendsTooRarely)],
+    ['oneLeaderPerTerm', withMutatedLayer(voting, votesTwice)],
+    ['highestIdWins', withMutatedLayer(heartbeat, prefersLowIds)],
+    ['eventualLeader', withMutatedLayer(voting, wrapMessageHandler('Vote', ignore))],
+    ['agreement', withMutatedLayer(heartbeat, wrapMessageHandler('Heartbeat', ignore))],
+    ['stability', withMutatedLayer(heartbeat, sendsTooRarely)],
   ])('finds a mutant that violates %s', (id, mutant) => {
     const isFound = (seed: number) =>
       fuzz(mutant, seed).broken.some((finding) => finding.id === id);
@@ -106,12 +106,12 @@ describe('an unmet assumption', () => {
   it('does not hide a bug after the partition heals', () => {
     const scenario = { commands: [split, { atMs: 6000, do: 'heal' }], untilMs: 11_000 } as const;
     expect(listViolations(runScenario(heartbeat, scenario))).toEqual({});
-    const mutant = withPart(heartbeat, prefersLowIds);
+    const mutant = withMutatedLayer(heartbeat, prefersLowIds);
     expect(listViolations(runScenario(mutant, scenario))).toEqual({ highestIdWins: 'stalled' });
   });
 
   it('excuses any fault if the algorithm does not recover from faults', () => {
-    const mutant = { ...withPart(heartbeat, prefersLowIds), recovers: false } as const;
+    const mutant = { ...withMutatedLayer(heartbeat, prefersLowIds), recovers: false } as const;
     expect(listViolations(runScenario(mutant))).toEqual({ highestIdWins: 'stalled' });
     const commands = [{ atMs: 1000, do: 'crash', node: 'n2' }] as const;
     expect(listViolations(runScenario(mutant, { commands }))).toEqual({ highestIdWins: 'lesson' });
@@ -126,7 +126,7 @@ describe('an unmet assumption', () => {
         { atMs: 1002, do: 'timeout', node: 'n2' },
       ],
     });
-    const diskless = withPart(voting, everywhere(['RequestVote', 'Heartbeat'], forgetful));
+    const diskless = withMutatedLayer(voting, wrapHandlerContexts(['RequestVote', 'Heartbeat'], withoutPersistence));
     expect(listViolations(runScenario(voting, createScenario('crash')))).toEqual({});
     expect(listViolations(runScenario(voting, createScenario('wipe')))).toEqual({
       oneLeaderPerTerm: 'lesson',
@@ -138,7 +138,7 @@ describe('an unmet assumption', () => {
 });
 
 it("discards a violation when the user changes the past", () => {
-  const session = runScenario(withPart(heartbeat, prefersLowIds));
+  const session = runScenario(withMutatedLayer(heartbeat, prefersLowIds));
   expect(listViolations(session)).toEqual({ highestIdWins: 'stalled' });
   session.seekUs(3_000_000);
   session.act({ do: 'crash', node: ['n2', 'n3'] });
@@ -147,7 +147,7 @@ it("discards a violation when the user changes the past", () => {
 });
 
 it('takes the ID, time limit and wording from the options of a factory', () => {
-  const property = createAgreement({
+  const property = createAgreementProperty({
     id: 'H1',
     claim: 'Everyone agrees quickly.',
     timeLimitUs: () => 100_000,

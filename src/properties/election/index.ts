@@ -2,25 +2,25 @@
 import type { Algorithm, ElectionPropertyId } from '../../engine/protocol';
 import type { Property } from '../types';
 import {
-  createAgreement,
-  createEventualLeader,
-  createHighestIdWins,
-  createStability,
+  createAgreementProperty,
+  createEventualLeaderProperty,
+  createHighestIdWinsProperty,
+  createStabilityProperty,
 } from './liveness';
 import type { LivenessOptions } from './liveness';
-import { createOneLeaderPerTerm } from './oneLeaderPerTerm';
+import { createOneLeaderPerTermProperty } from './oneLeaderPerTerm';
 
 const FACTORIES: Record<ElectionPropertyId, (options: LivenessOptions) => Property> = {
-  oneLeaderPerTerm: () => createOneLeaderPerTerm(),
-  highestIdWins: createHighestIdWins,
-  eventualLeader: createEventualLeader,
-  agreement: createAgreement,
-  stability: createStability,
+  oneLeaderPerTerm: () => createOneLeaderPerTermProperty(),
+  highestIdWins: createHighestIdWinsProperty,
+  eventualLeader: createEventualLeaderProperty,
+  agreement: createAgreementProperty,
+  stability: createStabilityProperty,
 };
 
 export function createElectionProperties({
   checks,
-  mandate,
+  leadershipRule,
   quorum,
   recovers,
 }: Algorithm): readonly Property[] {
@@ -28,7 +28,7 @@ export function createElectionProperties({
   const options: LivenessOptions = {
     timeLimitUs: checks.timeLimitUs,
     maxDelayUs: checks.maxDelayUs,
-    needsMajority: mandate === 'majority' || quorum === true,
+    needsMajority: leadershipRule === 'majority' || quorum === true,
     recovers: recovers !== false,
     findUnmetAssumption: ({ duplicated }) =>
       recovers === false && duplicated > 0 ? 'a message was duplicated' : '',

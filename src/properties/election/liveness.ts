@@ -5,63 +5,63 @@
  * hide a later bug.
  */
 import type { Fact, Micros, NodeView, Step, WorldView } from '../../engine/protocol';
-import { cell, remembering } from '../history';
-import type { Breach, Checker, Ledger, Property, RunFacts } from '../types';
+import { createRewindableValue, createStatefulChecker } from '../history';
+import type { Violation, Checker, FaultStats, Property, RunInfo } from '../types';
 import { QuietPeriod } from './quietPeriod';
 import type { LivenessModel } from './quietPeriod';
 
 /** Replaces the ID or the texts of a generic property. */
-export type Wording = Partial<Pick<Property, 'id' | 'claim' | 'assumes' | 'source'>>;
+export type PropertyTextOverrides = Partial<Pick<Property, 'id' | 'claim' | 'assumes' | 'source'>>;
 
-export type Violation = Pick<Breach, 'why' | 'nodes'>;
+export type ViolationDetails = Pick<Violation, 'why' | 'nodes'>;
 
-export interface LivenessOptions extends LivenessModel, Wording {
+export interface LivenessOptions extends LivenessModel, PropertyTextOverrides {
   /** Names a further assumption that the run did not meet; empty if it met them all. */
-  readonly findUnmetAssumption?: (ledger: Ledger, world: WorldView) => string;
+  readonly findUnmetAssumption?: (faultStats: FaultStats, world: WorldView) => string;
   /** Replaces the text that explains a violation. */
-  readonly formatViolation?: (violation: Violation) => string;
+  readonly formatViolation?: (violation: ViolationDetails) => string;
 }
 
 /** Returns a violation if the cluster's state is wrong, otherwise null. `live` is never empty. */
-export type Condition = (live: readonly NodeView[], world: WorldView) => Violation | null;
+export type ClusterCondition = (live: readonly NodeView[], world: WorldView) => ViolationDetails | null;
 
 interface Requirement {
   /** Must be satisfied at all times after the time limit. It is evaluated whenever an event records a fact. */
-  readonly condition?: Condition;
+  readonly condition?: ClusterCondition;
   /** Returns a violation for a fact that must not occur after the time limit. */
-  readonly forbid?: (fact: Fact, live: readonly string[]) => Violation | null;
+  readonly forbid?: (fact: Fact, live: readonly string[]) => ViolationDetails | null;
 }
 
 function createChecker(
-  run: RunFacts,
+  run: RunInfo,
   options: LivenessOptions,
   { condition, forbid }: Requirement,
 ): Checker {
   const period = new QuietPeriod(run.candidates, options);
-  const current = cell<Violation | null>(null);
+  const current = createRewindableValue<ViolationDetails | null>(null);
   /** The latest violation that an event showed, with the assumption that was unmet at the time. */
-  const recorded = cell<{ readonly breach: Breach; readonly unmet: string } | null>(null);
-  const lastEvent = cell(-1);
+  const recorded = createRewindableValue<{ readonly breach: Violation; readonly unmet: string } | null>(null);
+  const lastEvent = createRewindableValue(-1);
 
-  const toBreach = (violation: Violation, event: number, us: Micros): Breach => ({
+  const toViolation = (violation: ViolationDetails, event: number, us: Micros): Violation => ({
     ...violation,
     why: options.formatViolation?.(violation) ?? violation.why,
     event,
     us,
   });
   const check = (
-    violation: Violation | null,
+    violation: ViolationDetails | null,
     { event, params }: Step,
     keepsExpected: boolean,
-  ): Breach | null => {
+  ): Violation | null => {
     if (violation === null || !period.isPastLimit(event.us, params)) return null;
     const unmet = period.findUnmetAssumption(event.us, params);
     if (unmet !== '' && !keepsExpected) return null;
-    recorded.now = { breach: toBreach(violation, event.number, event.us), unmet };
+    recorded.now = { breach: toViolation(violation, event.number, event.us), unmet };
     return unmet === '' ? recorded.now.breach : null;
   };
 
-  return remembering([current, recorded, lastEvent, ...period.memory], {
+  return createStatefulChecker([current, recorded, lastEvent, ...period.memory], {
     see: (step, facts) => {
       // The state before this event may have outlasted the time limit, even if the event repairs it.
       const overdue = check(current.now, step, false);
@@ -77,17 +77,17 @@ function createChecker(
       const forbidden = facts.map((fact) => forbid?.(fact, period.live) ?? null).find(Boolean);
       return check(current.now, step, false) ?? check(forbidden ?? null, step, true);
     },
-    judge: ({ params, us: lastUs }, _ledger, us = lastUs) => {
+    judge: ({ params, us: lastUs }, _faultStats, us = lastUs) => {
       if (current.now === null || !period.isPastLimit(us, params))
         return recorded.now?.breach ?? null;
-      return toBreach(current.now, lastEvent.now, us);
+      return toViolation(current.now, lastEvent.now, us);
     },
-    assumed: (ledger, world, us = world.us) => {
+    assumed: (faultStats, world, us = world.us) => {
       const unmet = recorded.now?.unmet ?? period.findUnmetAssumption(us, world.params);
-      const why = unmet === '' ? (options.findUnmetAssumption?.(ledger, world) ?? '') : unmet;
+      const why = unmet === '' ? (options.findUnmetAssumption?.(faultStats, world) ?? '') : unmet;
       return { held: why === '', why };
     },
-    remark: ({ params, us: lastUs }, _ledger, us = lastUs) =>
+    remark: ({ params, us: lastUs }, _faultStats, us = lastUs) =>
       period.isPastLimit(us, params)
         ? ''
         : `the time limit of ${options.timeLimitUs(params) / 1000} ms has not passed since the start or the last fault`,
@@ -122,17 +122,17 @@ const formatBelief = ({ id, belief: { leader } }: NodeView): string => {
   return leader === id ? `${id} considers itself the leader` : `${id} follows ${leader}`;
 };
 
-export function createEventualLeader(options: LivenessOptions): Property {
-  const condition: Condition = (live, { seats }) =>
-    live.some(({ id }) => seats.some(({ node }) => node === id))
+export function createEventualLeaderProperty(options: LivenessOptions): Property {
+  const condition: ClusterCondition = (live, { leaderships }) =>
+    live.some(({ id }) => leaderships.some(({ node }) => node === id))
       ? null
       : { why: 'no leader was established within the time limit', nodes: live.map(({ id }) => id) };
   const claim = 'Once faults stop, a leader is established within the time limit.';
   return createLivenessProperty({ id: 'eventualLeader', claim, condition }, options);
 }
 
-export function createAgreement(options: LivenessOptions): Property {
-  const condition: Condition = (live) => {
+export function createAgreementProperty(options: LivenessOptions): Property {
+  const condition: ClusterCondition = (live) => {
     const leader = live.find(({ id, belief }) => belief.leader === id);
     const other = live.find(({ belief }) => belief.leader !== leader?.id);
     if (other === undefined) return null;
@@ -151,8 +151,8 @@ export function createAgreement(options: LivenessOptions): Property {
   return createLivenessProperty({ id: 'agreement', claim, condition }, options);
 }
 
-export function createHighestIdWins(options: LivenessOptions): Property {
-  const condition: Condition = (live) => {
+export function createHighestIdWinsProperty(options: LivenessOptions): Property {
+  const condition: ClusterCondition = (live) => {
     const highest = live.reduce((best, node) => (node.priority > best.priority ? node : best));
     const wrong = live.find((node) => (node.belief.leader === node.id) !== (node === highest));
     if (wrong === undefined) return null;
@@ -164,7 +164,7 @@ export function createHighestIdWins(options: LivenessOptions): Property {
   return createLivenessProperty({ id: 'highestIdWins', claim, condition }, options);
 }
 
-export function createStability(options: LivenessOptions): Property {
+export function createStabilityProperty(options: LivenessOptions): Property {
   const forbid: Requirement['forbid'] = (fact, live) =>
     fact.fact === 'belief' && live.includes(fact.node)
       ? { why: `${fact.node} changed its leader or term after the time limit`, nodes: [fact.node] }

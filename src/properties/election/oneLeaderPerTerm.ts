@@ -1,15 +1,15 @@
 /** The generic safety property for algorithms with terms. */
 import type { NodeId } from '../../engine/protocol';
-import { breach, history, remembering } from '../history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../history';
 import type { Property } from '../types';
-import type { Wording } from './liveness';
+import type { PropertyTextOverrides } from './liveness';
 
-export interface OneLeaderPerTermOptions extends Wording, Pick<Property, 'unless'> {
+export interface OneLeaderPerTermOptions extends PropertyTextOverrides, Pick<Property, 'unless'> {
   /** The algorithm's word for a term, such as "ballot". */
   readonly termName?: string;
 }
 
-export function createOneLeaderPerTerm({
+export function createOneLeaderPerTermProperty({
   termName = 'term',
   ...overrides
 }: OneLeaderPerTermOptions = {}): Property {
@@ -22,8 +22,8 @@ export function createOneLeaderPerTerm({
     source: 'Generic election property',
     ...overrides,
     start: () => {
-      const leaders = history<number, NodeId>();
-      return remembering([leaders], {
+      const leaders = createRewindableMap<number, NodeId>();
+      return createStatefulChecker([leaders], {
         see: (step, facts) => {
           for (const fact of facts) {
             if (fact.fact !== 'belief' || fact.leader !== fact.node || fact.attempt === null)
@@ -31,7 +31,7 @@ export function createOneLeaderPerTerm({
             const first = leaders.get(fact.attempt) ?? fact.node;
             if (first !== fact.node) {
               const why = `${first} and ${fact.node} both became the leader in ${termName} ${fact.attempt}`;
-              return breach(step, why, [first, fact.node]);
+              return createViolation(step, why, [first, fact.node]);
             }
             leaders.set(fact.attempt, first);
           }

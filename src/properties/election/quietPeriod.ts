@@ -3,7 +3,7 @@
  * network, so every generic liveness property applies only after such a quiet period.
  */
 import type { Fact, Micros, NodeId, NodeView, Step, WorldView } from '../../engine/protocol';
-import { cell, history } from '../history';
+import { createRewindableValue, createRewindableMap } from '../history';
 import type { Rewindable } from '../history';
 
 /** The timing and fault model of a liveness property. The functions receive the resolved parameters. */
@@ -61,16 +61,16 @@ export class QuietPeriod {
   /**
    * The time at which the last fault was injected or repaired, or else the start of observation.
    */
-  private readonly faultUs = cell<Micros | null>(null);
-  private readonly hasHadFault = cell(false);
+  private readonly faultUs = createRewindableValue<Micros | null>(null);
+  private readonly hasHadFault = createRewindableValue(false);
   /** The last lost or slow message, or slow disk write. */
-  private readonly glitch = cell<{ readonly us: Micros; readonly why: string } | null>(null);
-  private readonly ongoingFault = cell('');
-  private readonly liveIds = cell<readonly NodeId[]>([]);
+  private readonly glitch = createRewindableValue<{ readonly us: Micros; readonly why: string } | null>(null);
+  private readonly ongoingFault = createRewindableValue('');
+  private readonly liveIds = createRewindableValue<readonly NodeId[]>([]);
   /** The send times of the messages in flight between live nodes, by send index. */
-  private readonly inFlight = history<number, Micros>();
+  private readonly inFlight = createRewindableMap<number, Micros>();
   /** The lowest send index in `inFlight`, or the next index if it is empty. */
-  private readonly oldestSend = cell(0);
+  private readonly oldestSend = createRewindableValue(0);
 
   readonly memory: readonly Rewindable[] = [
     this.faultUs,

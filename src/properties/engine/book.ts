@@ -3,12 +3,12 @@
  * that the two can be cross-checked. Only pending sends are kept, because runs can be long.
  */
 import type { NodeId, Step, Micros } from '../../engine/protocol';
-import { history } from '../history';
+import { createRewindableMap } from '../history';
 import type { Rewindable } from '../history';
 import { SendMap } from './sendMap';
 
 /** A message that has been sent but not yet delivered or dropped. */
-export interface Open {
+export interface PendingSend {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly type: string;
@@ -23,14 +23,14 @@ export interface Open {
 }
 
 /** A snapshot of the pending sends. It stays small however long the run is. */
-interface BookMark {
+interface SendLogMark {
   readonly sends: number;
-  readonly open: readonly (readonly [sent: number, open: Open])[];
+  readonly open: readonly (readonly [sent: number, open: PendingSend])[];
 }
 
-export class Book {
+export class SendLog {
   /** Pending sends by index, in ascending order. Marks preserve the order. */
-  private open = new SendMap<Open>();
+  private open = new SendMap<PendingSend>();
   /**
    * No earlier send is pending. Cached, because finding the first key of a map is slow after many
    * deletions.
@@ -38,9 +38,9 @@ export class Book {
   private oldestOpen = 0;
 
   readonly memory: Rewindable = {
-    mark: (): BookMark => ({ sends: this.length, open: this.open.entries() }),
+    mark: (): SendLogMark => ({ sends: this.length, open: this.open.entries() }),
     rewind: (mark) => {
-      const { sends, open } = mark as BookMark;
+      const { sends, open } = mark as SendLogMark;
       this.open = new SendMap(sends, open);
       this.oldestOpen = open[0]?.[0] ?? sends;
     },
@@ -51,7 +51,7 @@ export class Book {
   }
 
   /** Returns undefined unless the send is pending. */
-  get(sent: number): Open | undefined {
+  get(sent: number): PendingSend | undefined {
     return this.open.get(sent);
   }
 
@@ -61,20 +61,20 @@ export class Book {
   }
 
   /** Returns the index of the oldest pending send, or `length` if there is none. */
-  oldest(): number {
+  findOldestPending(): number {
     while (this.hasEnded(this.oldestOpen)) this.oldestOpen += 1;
     return this.oldestOpen;
   }
 
   /** Returns the index of the next pending send after `sent`, or `length` if there is none. */
-  after(sent: number): number {
+  findNextPending(sent: number): number {
     let next = sent + 1;
     while (this.hasEnded(next)) next += 1;
     return next;
   }
 
   /** Returns the pending sends, oldest first. */
-  all(): Iterable<Open> {
+  listPending(): Iterable<PendingSend> {
     return this.open.entries().map(([, open]) => open);
   }
 
@@ -85,7 +85,7 @@ export class Book {
   }
 
   /** Records the step's sends, and the new status of the message that it handled. */
-  enter(step: Step): void {
+  record(step: Step): void {
     const { kind, message } = step.event;
     if (message !== null && message >= 0 && message < this.length) {
       const open = this.open.get(message);
@@ -107,14 +107,14 @@ export class Book {
 }
 
 /** Tracks the messages waiting in inboxes, for checkers that do not need the full send log. */
-export interface Arrivals {
+export interface InboxTracker {
   readonly memory: Rewindable;
   has(sent: number): boolean;
   note(step: Step): void;
 }
 
-export function arrivals(): Arrivals {
-  const waiting = history<number, true>();
+export function createInboxTracker(): InboxTracker {
+  const waiting = createRewindableMap<number, true>();
   return {
     memory: waiting,
     has: (sent) => waiting.get(sent) === true,

@@ -2,10 +2,10 @@
  * E5: a crash discards timers and volatile state. Durable state is restored exactly as written,
  * unless the disk was wiped.
  */
-import type { Fact, NodeId, PartState, Step } from '../../engine/protocol';
-import { breach, history, remembering } from '../history';
-import type { History, Rewindable } from '../history';
-import type { Breach, Property } from '../types';
+import type { Fact, NodeId, LayerState, Step } from '../../engine/protocol';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../history';
+import type { RewindableMap, Rewindable } from '../history';
+import type { Violation, Property } from '../types';
 
 interface Timer {
   readonly name: string;
@@ -18,33 +18,33 @@ interface ArmedTimers {
   readonly timers: readonly Timer[];
 }
 
-interface Memory {
-  readonly armed: History<NodeId, ArmedTimers>;
+interface CheckerState {
+  readonly armed: RewindableMap<NodeId, ArmedTimers>;
   /** Nodes just targeted by a `timeout` command, which may fire a timer that was never set. */
-  readonly named: History<NodeId, number>;
+  readonly named: RewindableMap<NodeId, number>;
   /** Each node's durable state. */
-  readonly durable: History<NodeId, object>;
+  readonly durable: RewindableMap<NodeId, object>;
   /**
    * Each node's serialized volatile state (`initial`) and durable state (`blank`) at its first
    * start.
    */
-  readonly initial: History<NodeId, string>;
-  readonly blank: History<NodeId, string>;
+  readonly initial: RewindableMap<NodeId, string>;
+  readonly blank: RewindableMap<NodeId, string>;
   /** Nodes whose disk was wiped and that have not restarted since. */
   /** The values list the fields that the wipe preserved. */
-  readonly wiped: History<NodeId, readonly string[]>;
+  readonly wiped: RewindableMap<NodeId, readonly string[]>;
 }
 
-type Stepped = Step & { readonly node: NodeId; readonly before: PartState };
+type NodeStep = Step & { readonly node: NodeId; readonly before: LayerState };
 
-function isStep(step: Step): step is Stepped {
+function isNodeStep(step: Step): step is NodeStep {
   return step.node !== null && step.before !== null && step.after !== null;
 }
 
 /** Records whether a timer of the stepping node is armed, and returns whether it was. */
 function setArmed(
-  { armed }: Memory,
-  { node, world }: Stepped,
+  { armed }: CheckerState,
+  { node, world }: NodeStep,
   { name, key }: Timer,
   isArmed: boolean,
 ): boolean {
@@ -59,12 +59,12 @@ function setArmed(
   return wasArmed;
 }
 
-function volatileOf({ stable: _stable, ...rest }: PartState): string {
+function serializeVolatileState({ stable: _stable, ...rest }: LayerState): string {
   return JSON.stringify(rest);
 }
 
 /** A shallow comparison is enough, because unchanged nested values are shared by reference. */
-function sameFields(a: object, b: object): boolean {
+function hasSameFields(a: object, b: object): boolean {
   const left = a as { readonly [name: string]: unknown };
   const right = b as { readonly [name: string]: unknown };
   const names = Object.keys(left);
@@ -74,7 +74,7 @@ function sameFields(a: object, b: object): boolean {
 }
 
 /** A timer may fire only if it was set since the node started, or if a command forced it. */
-function ringsRightly(memory: Memory, step: Stepped): Breach | null {
+function checkTimerWasSet(memory: CheckerState, step: NodeStep): Violation | null {
   const { event, node } = step;
   if (event.kind !== 'timer' || event.timer === null) return null;
   const { name } = event.timer;
@@ -82,14 +82,14 @@ function ringsRightly(memory: Memory, step: Stepped): Breach | null {
   const wasNamed = memory.named.get(node) !== undefined;
   // A timer that was forced while the node was busy, and then held, fires long after the command.
   if (wasArmed || wasNamed || step.byHand) return null;
-  return breach(
+  return createViolation(
     step,
     `timer ${name} fired on ${node}, but it had not been set since the node started`,
     [node],
   );
 }
 
-function noteTimers(memory: Memory, step: Stepped): void {
+function trackTimers(memory: CheckerState, step: NodeStep): void {
   for (const effect of step.effects) {
     if (effect.do === 'setTimer') setArmed(memory, step, effect, true);
     if (effect.do === 'cancelTimer') setArmed(memory, step, effect, false);
@@ -100,7 +100,7 @@ function noteTimers(memory: Memory, step: Stepped): void {
  * Records wipes and forced timeouts. A forced timeout stays valid while the node is busy, and
  * otherwise only at that timestamp.
  */
-function noteCommand(memory: Memory, step: Step, facts: readonly Fact[]): void {
+function trackCommands(memory: CheckerState, step: Step, facts: readonly Fact[]): void {
   for (const fact of facts) {
     if (fact.fact === 'wiped') memory.wiped.set(fact.node, fact.keep);
     // Only the `timeout` command fires timers that were never set.
@@ -109,14 +109,14 @@ function noteCommand(memory: Memory, step: Step, facts: readonly Fact[]): void {
   }
 }
 
-function forgetNames(memory: Memory, step: Stepped): void {
+function expireForcedTimeouts(memory: CheckerState, step: NodeStep): void {
   const named = memory.named.get(step.node);
   if (named === undefined || named === step.event.us) return;
   if (step.world.node(step.node).writingUntilUs === null) memory.named.delete(step.node);
 }
 
 /** Returns the durable fields that a wipe should have reset. */
-function leftOf(stable: object, kept: readonly string[]): readonly (readonly [string, unknown])[] {
+function getWipedEntries(stable: object, kept: readonly string[]): readonly (readonly [string, unknown])[] {
   return Object.entries(stable).filter(([name]) => !kept.includes(name));
 }
 
@@ -124,35 +124,35 @@ function leftOf(stable: object, kept: readonly string[]): readonly (readonly [st
  * Durable state may change only when a write completes, and a restart must begin from that state
  * alone.
  */
-function disk(memory: Memory, step: Stepped): Breach | null {
+function checkDurableState(memory: CheckerState, step: NodeStep): Violation | null {
   const { node, event } = step;
   const known = memory.durable.get(node);
   if (event.kind === 'start') {
-    memory.initial.set(node, volatileOf(step.before));
+    memory.initial.set(node, serializeVolatileState(step.before));
     memory.blank.set(node, JSON.stringify(step.before.stable));
   }
   const kept = memory.wiped.get(node);
   const isWiped = kept !== undefined;
   if (event.kind === 'restart') {
     memory.wiped.delete(node);
-    const left = JSON.stringify(kept === undefined ? null : leftOf(step.before.stable, kept));
+    const left = JSON.stringify(kept === undefined ? null : getWipedEntries(step.before.stable, kept));
     // Null for a node that went down at 0 ms: its first start was never observed.
     const blank: object | null = JSON.parse(memory.blank.get(node) ?? 'null');
-    if (isWiped && blank !== null && left !== JSON.stringify(leftOf(blank, kept))) {
-      return breach(step, `${node} restarted with durable state from before its disk was wiped`, [
+    if (isWiped && blank !== null && left !== JSON.stringify(getWipedEntries(blank, kept))) {
+      return createViolation(step, `${node} restarted with durable state from before its disk was wiped`, [
         node,
       ]);
     }
-    if (!isWiped && known !== undefined && !sameFields(step.before.stable, known)) {
-      return breach(
+    if (!isWiped && known !== undefined && !hasSameFields(step.before.stable, known)) {
+      return createViolation(
         step,
         `${node} restarted with durable state that differs from what it last wrote`,
         [node],
       );
     }
     const initial = memory.initial.get(node);
-    if (initial !== undefined && volatileOf(step.before) !== initial) {
-      return breach(step, `${node} restarted with volatile state from before its crash`, [node]);
+    if (initial !== undefined && serializeVolatileState(step.before) !== initial) {
+      return createViolation(step, `${node} restarted with volatile state from before its crash`, [node]);
     }
   }
   const now = step.world.node(node).durable;
@@ -161,7 +161,7 @@ function disk(memory: Memory, step: Stepped): Breach | null {
       event.kind === 'written' ||
       step.effects.some((effect) => effect.do === 'persist' && effect.writeUs === 0);
     if (!isWrite) {
-      return breach(step, `the durable state of ${node} changed although no write had completed`, [
+      return createViolation(step, `the durable state of ${node} changed although no write had completed`, [
         node,
       ]);
     }
@@ -178,21 +178,21 @@ export const cleanRestart: Property = {
   assumes: '',
   source: 'the engine: crash, restart, persist',
   start: () => {
-    const memory: Memory = {
-      armed: history(),
-      named: history(),
-      durable: history(),
-      initial: history(),
-      blank: history(),
-      wiped: history(),
+    const memory: CheckerState = {
+      armed: createRewindableMap(),
+      named: createRewindableMap(),
+      durable: createRewindableMap(),
+      initial: createRewindableMap(),
+      blank: createRewindableMap(),
+      wiped: createRewindableMap(),
     };
-    return remembering(Object.values(memory) as readonly Rewindable[], {
+    return createStatefulChecker(Object.values(memory) as readonly Rewindable[], {
       see: (step, facts) => {
-        noteCommand(memory, step, facts);
-        if (!isStep(step)) return null;
-        const found = ringsRightly(memory, step) ?? disk(memory, step);
-        noteTimers(memory, step);
-        forgetNames(memory, step);
+        trackCommands(memory, step, facts);
+        if (!isNodeStep(step)) return null;
+        const found = checkTimerWasSet(memory, step) ?? checkDurableState(memory, step);
+        trackTimers(memory, step);
+        expireForcedTimeouts(memory, step);
         return found;
       },
     });

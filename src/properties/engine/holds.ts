@@ -3,47 +3,47 @@
  * at the later of its release time and its due time.
  */
 import type { Fact, NodeId, Step, TimerView, Micros } from '../../engine/protocol';
-import type { HeldKind } from '../../scenario/types';
-import { breach, cell, history, remembering } from '../history';
-import type { Cell, History } from '../history';
-import type { Breach, Property } from '../types';
-import { arrivals } from './book';
+import type { HeldEventKind } from '../../scenario/types';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../history';
+import type { RewindableValue, RewindableMap } from '../history';
+import type { Violation, Property } from '../types';
+import { createInboxTracker } from './book';
 
-interface Memory {
-  readonly kinds: Cell<readonly HeldKind[]>;
-  readonly nodes: Cell<readonly NodeId[]>;
+interface CheckerState {
+  readonly kinds: RewindableValue<readonly HeldEventKind[]>;
+  readonly nodes: RewindableValue<readonly NodeId[]>;
   /** Released events by key, with the time at which each must occur, or -1 if unknown. */
-  readonly free: History<string, Micros>;
+  readonly free: RewindableMap<string, Micros>;
   /**
    * Events that were already due when the hold began. They wait in an inbox, which holds do not
    * affect.
    */
-  readonly older: History<string, true>;
+  readonly older: RewindableMap<string, true>;
   /** Released timers that have not fired yet. */
-  readonly awaited: Cell<readonly Awaited[]>;
+  readonly awaited: RewindableValue<readonly ReleasedTimer[]>;
 }
 
-interface Awaited {
+interface ReleasedTimer {
   readonly node: NodeId;
   readonly name: string;
   readonly key: string;
   readonly us: Micros;
 }
 
-const NOTHING: readonly never[] = [];
+const EMPTY: readonly never[] = [];
 const messageKey = (sent: number): string => `message ${sent}`;
 const timerKey = (node: NodeId, name: string, key: string): string => `${node}/${name}/${key}`;
 const writeKey = (node: NodeId): string => `write ${node}`;
 
-function covers({ kinds, nodes }: Memory, kind: HeldKind, node: NodeId): boolean {
+function isOnHold({ kinds, nodes }: CheckerState, kind: HeldEventKind, node: NodeId): boolean {
   return kinds.now.includes(kind) && nodes.now.includes(node);
 }
 
 /** Describes the step's event if it is of a kind that can be held; otherwise returns null. */
-function happened(
+function getHoldableEvent(
   step: Step,
   hadArrived: boolean,
-): { readonly kind: HeldKind; readonly name: string; readonly what: string } | null {
+): { readonly kind: HeldEventKind; readonly name: string; readonly what: string } | null {
   const { node, event } = step;
   if (node === null) return null;
   const { message, timer } = event;
@@ -61,19 +61,19 @@ function happened(
 }
 
 /** Reports a held event that occurred, or a released event that occurred before it was due. */
-function tooSoon(memory: Memory, step: Step, hadArrived: boolean): Breach | null {
-  const seen = happened(step, hadArrived);
+function checkNotEarly(memory: CheckerState, step: Step, hadArrived: boolean): Violation | null {
+  const holdable = getHoldableEvent(step, hadArrived);
   const { node } = step;
-  if (seen === null || node === null) return null;
-  const { kind, name, what } = seen;
+  if (holdable === null || node === null) return null;
+  const { kind, name, what } = holdable;
   const chosen = memory.free.get(name);
   const mayHappen = step.byHand || chosen !== undefined || memory.older.get(name) === true;
-  if (!mayHappen && covers(memory, kind, node)) {
-    return breach(step, `${what} was processed on ${node} while ${kind} were on hold`, [node]);
+  if (!mayHappen && isOnHold(memory, kind, node)) {
+    return createViolation(step, `${what} was processed on ${node} while ${kind} were on hold`, [node]);
   }
   if (chosen === undefined || step.event.us >= chosen) return null;
   const early = (chosen - step.event.us) / 1000;
-  return breach(
+  return createViolation(
     step,
     `${what} on ${node} was released and processed ${early} ms before it was due`,
     [node],
@@ -83,16 +83,16 @@ function tooSoon(memory: Memory, step: Step, hadArrived: boolean): Breach | null
 /**
  * Reports a released timer that should have fired by now, because its node was free to handle it.
  */
-function tooLate({ awaited }: Memory, step: Step): Breach | null {
+function checkNotLate({ awaited }: CheckerState, step: Step): Violation | null {
   const { us } = step.event;
-  const isOpen = ({ node, name, key, us: dueUs }: Awaited): boolean => {
+  const isOpen = ({ node, name, key, us: dueUs }: ReleasedTimer): boolean => {
     const { up, timers } = step.world.node(node);
-    const isIt = (timer: TimerView): boolean =>
+    const isSameTimer = (timer: TimerView): boolean =>
       timer.name === name && timer.key === key && timer.dueUs <= dueUs;
-    return up && timers.some(isIt);
+    return up && timers.some(isSameTimer);
   };
   const open = awaited.now.filter(isOpen);
-  awaited.now = open.length === 0 ? NOTHING : open;
+  awaited.now = open.length === 0 ? EMPTY : open;
   const late = open.find((one) => {
     // On a busy or paused node the timer waits in the inbox, which another property checks.
     const { paused, writingUntilUs, inbox } = step.world.node(one.node);
@@ -100,92 +100,92 @@ function tooLate({ awaited }: Memory, step: Step): Breach | null {
   });
   if (late === undefined) return null;
   const { node, name } = late;
-  return breach(step, `timer ${name} on ${node} was released but did not fire when it was due`, [
+  return createViolation(step, `timer ${name} on ${node} was released but did not fire when it was due`, [
     node,
   ]);
 }
 
 /** Earlier releases do not apply to timers and writes that this step set, canceled or started. */
-function forget({ free, older, awaited }: Memory, step: Step): void {
+function clearStaleReleases({ free, older, awaited }: CheckerState, step: Step): void {
   const { node, event } = step;
   if (node === null) return;
-  const gone = (name: string): void => {
+  const clear = (name: string): void => {
     free.delete(name);
     older.delete(name);
   };
-  if (event.timer !== null) gone(timerKey(node, event.timer.name, event.timer.key));
-  if (event.kind === 'written') gone(writeKey(node));
+  if (event.timer !== null) clear(timerKey(node, event.timer.name, event.timer.key));
+  if (event.kind === 'written') clear(writeKey(node));
   for (const effect of step.effects) {
-    if (effect.do === 'persist') gone(writeKey(node));
+    if (effect.do === 'persist') clear(writeKey(node));
     if (effect.do !== 'setTimer' && effect.do !== 'cancelTimer') continue;
-    gone(timerKey(node, effect.name, effect.key));
+    clear(timerKey(node, effect.name, effect.key));
     const { name, key } = effect;
-    const isOther = (one: Awaited): boolean =>
+    const isOther = (one: ReleasedTimer): boolean =>
       one.node !== node || one.name !== name || one.key !== key;
     if (!awaited.now.every(isOther)) awaited.now = awaited.now.filter(isOther);
   }
 }
 
-function holdBegins(
-  memory: Memory,
+function recordHold(
+  memory: CheckerState,
   step: Step,
-  kinds: readonly HeldKind[],
+  kinds: readonly HeldEventKind[],
   targets: readonly NodeId[],
 ): void {
   const { older } = memory;
   const { us } = step.event;
-  for (const id of kinds.length === 0 ? NOTHING : targets) {
+  for (const id of kinds.length === 0 ? EMPTY : targets) {
     const { timers, writingUntilUs } = step.world.node(id);
-    if (!covers(memory, 'timers', id)) {
+    if (!isOnHold(memory, 'timers', id)) {
       for (const { name, key, dueUs } of timers) {
         if (dueUs <= us) older.set(timerKey(id, name, key), true);
       }
     }
     const isOverdue = writingUntilUs !== null && writingUntilUs <= us;
-    if (isOverdue && !covers(memory, 'writes', id)) older.set(writeKey(id), true);
+    if (isOverdue && !isOnHold(memory, 'writes', id)) older.set(writeKey(id), true);
   }
   // A new hold replaces the previous one, and again covers events that were released but are not
   // yet due.
-  if (kinds.length > 0) memory.awaited.now = NOTHING;
+  if (kinds.length > 0) memory.awaited.now = EMPTY;
   memory.kinds.now = kinds;
   memory.nodes.now = targets;
 }
 
 /** Refreshes the due times of a node's released timers. */
-function moved({ free, awaited }: Memory, step: Step, node: NodeId): void {
+function updateDueTimes({ free, awaited }: CheckerState, step: Step, node: NodeId): void {
   for (const { name, key, dueUs } of step.world.node(node).timers) {
     const timer = timerKey(node, name, key);
     if (free.get(timer) !== undefined) free.set(timer, dueUs);
   }
-  awaited.now = awaited.now.filter(isElsewhere(node));
+  awaited.now = awaited.now.filter(isOnOtherNode(node));
 }
 
-function choose(memory: Memory, step: Step, fact: Fact & { readonly fact: 'command' }): void {
-  const { deed } = fact;
+function recordRelease(memory: CheckerState, step: Step, fact: Fact & { readonly fact: 'command' }): void {
+  const { deed: action } = fact;
   if (fact.effect === 'missed') return;
   // Forcing a timer or changing a clock changes due times.
-  if (deed.do === 'timeout' || deed.do === 'clock') {
-    for (const node of fact.targets) moved(memory, step, node);
+  if (action.do === 'timeout' || action.do === 'clock') {
+    for (const node of fact.targets) updateDueTimes(memory, step, node);
   }
-  if (deed.do !== 'choose') return;
+  if (action.do !== 'choose') return;
   const { us } = step.event;
   if (fact.message !== undefined) memory.free.set(messageKey(fact.message), -1);
-  if ('message' in deed) return;
+  if ('message' in action) return;
   for (const node of fact.targets) {
     const { timers, writingUntilUs } = step.world.node(node);
-    if ('write' in deed) {
+    if ('write' in action) {
       memory.free.set(writeKey(node), Math.max(us, writingUntilUs ?? us));
       continue;
     }
-    const key = deed.key ?? '';
-    const armed = timers.find((timer) => timer.name === deed.timer && timer.key === key);
+    const key = action.key ?? '';
+    const armed = timers.find((timer) => timer.name === action.timer && timer.key === key);
     const dueUs = Math.max(us, armed?.dueUs ?? us);
-    memory.free.set(timerKey(node, deed.timer, key), dueUs);
-    memory.awaited.now = [...memory.awaited.now, { node, name: deed.timer, key, us: dueUs }];
+    memory.free.set(timerKey(node, action.timer, key), dueUs);
+    memory.awaited.now = [...memory.awaited.now, { node, name: action.timer, key, us: dueUs }];
   }
 }
 
-export const heldBack: Property = {
+export const holdsRespected: Property = {
   id: 'E12',
   kind: 'MUST',
   claim:
@@ -193,36 +193,36 @@ export const heldBack: Property = {
   assumes: '',
   source: 'the engine: hold, choose, unhold',
   start: () => {
-    const memory: Memory = {
-      kinds: cell<readonly HeldKind[]>(NOTHING),
-      nodes: cell<readonly NodeId[]>(NOTHING),
-      free: history(),
-      older: history(),
-      awaited: cell<readonly Awaited[]>(NOTHING),
+    const memory: CheckerState = {
+      kinds: createRewindableValue<readonly HeldEventKind[]>(EMPTY),
+      nodes: createRewindableValue<readonly NodeId[]>(EMPTY),
+      free: createRewindableMap(),
+      older: createRewindableMap(),
+      awaited: createRewindableValue<readonly ReleasedTimer[]>(EMPTY),
     };
-    const waiting = arrivals();
+    const waiting = createInboxTracker();
     /** True once any hold has been active. */
-    const hasHeld = cell(false);
+    const hasHeld = createRewindableValue(false);
     const { kinds, nodes, free, older, awaited } = memory;
-    return remembering([waiting.memory, hasHeld, kinds, nodes, free, older, awaited], {
+    return createStatefulChecker([waiting.memory, hasHeld, kinds, nodes, free, older, awaited], {
       see: (step, facts) => {
         const { message } = step.event;
         const found =
           kinds.now.length === 0
             ? null
-            : tooSoon(memory, step, message !== null && waiting.has(message));
+            : checkNotEarly(memory, step, message !== null && waiting.has(message));
         waiting.note(step);
         if (kinds.now.length > 0) hasHeld.now = true;
         // A released timer may be set again between two holds, so keep clearing after a hold ends.
-        if (hasHeld.now) forget(memory, step);
-        const late = awaited.now.length === 0 ? null : tooLate(memory, step);
+        if (hasHeld.now) clearStaleReleases(memory, step);
+        const late = awaited.now.length === 0 ? null : checkNotLate(memory, step);
         for (const fact of facts) {
           if (fact.fact === 'holding') {
             const command = facts.find((one) => one.fact === 'command');
             const targets = command?.fact === 'command' ? command.targets : step.world.ids;
-            holdBegins(memory, step, fact.kinds, targets);
+            recordHold(memory, step, fact.kinds, targets);
           }
-          if (fact.fact === 'command') choose(memory, step, fact);
+          if (fact.fact === 'command') recordRelease(memory, step, fact);
         }
         return found ?? late;
       },
@@ -231,6 +231,6 @@ export const heldBack: Property = {
 };
 
 /** Creates a filter that drops the released timers of this node. */
-function isElsewhere(node: NodeId): (one: Awaited) => boolean {
+function isOnOtherNode(node: NodeId): (one: ReleasedTimer) => boolean {
   return (one) => one.node !== node;
 }

@@ -3,11 +3,11 @@
  * are FIFO.
  */
 import type { Fact, LinkName, NodeId, Step, Micros } from '../../engine/protocol';
-import { cell, history } from '../history';
+import { createRewindableValue, createRewindableMap } from '../history';
 import type { Rewindable } from '../history';
-import type { RunFacts } from '../types';
+import type { RunInfo } from '../types';
 
-export interface LinkBook {
+export interface LinkRuleTracker {
   readonly memory: readonly Rewindable[];
   see(step: Step, facts: readonly Fact[]): void;
   /** Returns the delay bounds for all messages sent so far. The range only widens. */
@@ -16,19 +16,19 @@ export interface LinkBook {
   keepsOrder(from: NodeId, to: NodeId, sent: number): boolean;
 }
 
-function allLinks(ids: readonly NodeId[]): readonly LinkName[] {
+function listAllLinks(ids: readonly NodeId[]): readonly LinkName[] {
   return ids.flatMap((from) => ids.map((to) => `${from}>${to}`));
 }
 
-export function linkBook(run: RunFacts): LinkBook {
-  const delay = history<'min' | 'max', Micros>();
+export function createLinkRuleTracker(run: RunInfo): LinkRuleTracker {
+  const delay = createRewindableMap<'min' | 'max', Micros>();
   /**
    * For each link, the first send index to which FIFO order applies, or Infinity if the link is not
    * FIFO.
    */
-  const since = history<LinkName, number>();
+  const since = createRewindableMap<LinkName, number>();
   /** True once a command has changed link settings. Most runs never do, and skip the lookups. */
-  const changed = cell(false);
+  const changed = createRewindableValue(false);
 
   const set = (step: Step, { links, rules, delayUs }: Fact & { readonly fact: 'rules' }): void => {
     changed.now = true;
@@ -38,7 +38,7 @@ export function linkBook(run: RunFacts): LinkBook {
     }
     if (rules.fifo === undefined) return;
     const [, first] = step.event.sends;
-    for (const link of links ?? allLinks(step.world.ids)) {
+    for (const link of links ?? listAllLinks(step.world.ids)) {
       since.set(link, rules.fifo ? first : Infinity);
     }
   };

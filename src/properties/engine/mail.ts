@@ -4,23 +4,23 @@
  * checked for messages that the user manipulated.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../engine/protocol';
-import { breach, cell, remembering } from '../history';
-import type { Breach, Property } from '../types';
-import { Book, arrivals } from './book';
-import { linkBook } from './linkRules';
+import { createViolation, createRewindableValue, createStatefulChecker } from '../history';
+import type { Violation, Property } from '../types';
+import { SendLog, createInboxTracker } from './book';
+import { createLinkRuleTracker } from './linkRules';
 
-function ends(step: Step): step is Step & { readonly node: NodeId; readonly from: NodeId } {
+function isNetworkMessageEvent(step: Step): step is Step & { readonly node: NodeId; readonly from: NodeId } {
   const { kind, message } = step.event;
-  const isMail = kind === 'deliver' || kind === 'drop' || kind === 'arrive';
+  const isMessageEvent = kind === 'deliver' || kind === 'drop' || kind === 'arrive';
   // A node's message to itself is simply the next event, and is not in the send log.
-  return isMail && message !== null && message >= 0 && step.node !== null && step.from !== null;
+  return isMessageEvent && message !== null && message >= 0 && step.node !== null && step.from !== null;
 }
 
 /** Explains how the step's message differs from the one that was sent; returns '' if they match. */
-function unlike(book: Book, sent: number, step: Step): string {
-  const open = book.get(sent);
+function explainMismatch(sendLog: SendLog, sent: number, step: Step): string {
+  const open = sendLog.get(sent);
   if (open === undefined) {
-    return `message ${sent} ${book.hasEnded(sent) ? 'was already delivered or dropped' : 'was never sent'}`;
+    return `message ${sent} ${sendLog.hasEnded(sent) ? 'was already delivered or dropped' : 'was never sent'}`;
   }
   if (open.waiting && step.event.kind === 'arrive') return `message ${sent} arrived twice`;
   const isSame =
@@ -30,7 +30,7 @@ function unlike(book: Book, sent: number, step: Step): string {
   return isSame ? '' : `message ${sent} differs from the message that was sent with that number`;
 }
 
-export const oneSend: Property = {
+export const deliveryMatchesSend: Property = {
   id: 'E2',
   kind: 'MUST',
   claim:
@@ -38,15 +38,15 @@ export const oneSend: Property = {
   assumes: '',
   source: 'the engine: links',
   start: (run) => {
-    const book = new Book();
-    const rules = linkBook(run);
-    return remembering([book.memory, ...rules.memory], {
+    const sendLog = new SendLog();
+    const rules = createLinkRuleTracker(run);
+    return createStatefulChecker([sendLog.memory, ...rules.memory], {
       see: (step, facts) => {
         let why = '';
-        if (ends(step)) {
+        if (isNetworkMessageEvent(step)) {
           const sent = step.event.message ?? -1;
-          why = unlike(book, sent, step);
-          const open = book.get(sent);
+          why = explainMismatch(sendLog, sent, step);
+          const open = sendLog.get(sent);
           const tookUs = step.event.us - (open?.sentUs ?? step.event.us);
           // A lost message is dropped partway, and a message that waited in an inbox was checked on
           // arrival.
@@ -57,21 +57,21 @@ export const oneSend: Property = {
             why = `message ${sent} took ${tookUs} µs, but the link delay is ${min} to ${max} µs`;
           }
         }
-        book.enter(step);
+        sendLog.record(step);
         rules.see(step, facts);
-        noteHands(book, facts);
-        return why === '' ? null : breach(step, why, step.node === null ? [] : [step.node]);
+        excuseManipulatedMessages(sendLog, facts);
+        return why === '' ? null : createViolation(step, why, step.node === null ? [] : [step.node]);
       },
     });
   },
 };
 
 /** Exempts messages that a command drops or delays from timing checks. */
-function noteHands(book: Book, facts: readonly Fact[]): void {
+function excuseManipulatedMessages(sendLog: SendLog, facts: readonly Fact[]): void {
   for (const fact of facts) {
     if (fact.fact !== 'command' || fact.message === undefined) continue;
-    const { do: deed } = fact.deed;
-    if (deed === 'drop' || deed === 'delay') book.excuse(fact.message);
+    const { do: commandType } = fact.deed;
+    if (commandType === 'drop' || commandType === 'delay') sendLog.excuse(fact.message);
   }
 }
 
@@ -79,14 +79,14 @@ function noteHands(book: Book, facts: readonly Fact[]): void {
  * Describes a message that should have been delivered or dropped by now; returns '' if there is
  * none.
  */
-function vanished(book: Book, maxUs: Micros, world: WorldView): string {
+function explainOverdueMessage(sendLog: SendLog, maxUs: Micros, world: WorldView): string {
   // Held messages can be arbitrarily late.
   if (world.holding.length > 0 && world.holding.includes('messages')) return '';
-  let sent = book.oldest();
-  let open = book.get(sent);
+  let sent = sendLog.findOldestPending();
+  let open = sendLog.get(sent);
   while (open?.excused === true) {
-    sent = book.after(sent);
-    open = book.get(sent);
+    sent = sendLog.findNextPending(sent);
+    open = sendLog.get(sent);
   }
   if (open === undefined || open.waiting) return '';
   const ageUs = world.us - open.sentUs;
@@ -95,9 +95,9 @@ function vanished(book: Book, maxUs: Micros, world: WorldView): string {
 }
 
 /** Each inbox must contain at least the messages known to be waiting in it. */
-function missing(book: Book, world: WorldView): string {
+function explainInboxShortfall(sendLog: SendLog, world: WorldView): string {
   const waiting = new Map<NodeId, number>();
-  for (const open of book.all()) {
+  for (const open of sendLog.listPending()) {
     if (open.waiting) waiting.set(open.to, (waiting.get(open.to) ?? 0) + 1);
   }
   for (const [node, count] of waiting) {
@@ -109,7 +109,7 @@ function missing(book: Book, world: WorldView): string {
   return '';
 }
 
-export const conservation: Property = {
+export const messageConservation: Property = {
   id: 'E3',
   kind: 'MUST',
   claim:
@@ -117,46 +117,46 @@ export const conservation: Property = {
   assumes: '',
   source: 'the engine: links',
   start: (run) => {
-    const book = new Book();
-    const uncounted = (step: Step): string => {
+    const sendLog = new SendLog();
+    const explainMisnumberedSend = (step: Step): string => {
       const [first, end] = step.event.sends;
-      let next = book.length;
+      let next = sendLog.length;
       for (const effect of step.effects) {
         if (effect.do !== 'send' || effect.sent < 0) continue;
         if (effect.sent !== next)
           return `a sent message was numbered ${effect.sent} instead of ${next}`;
         next += 1;
       }
-      if (first === book.length && end === next) return '';
-      return `the event records sends ${first} to ${end}, but its effects contain sends ${book.length} to ${next}`;
+      if (first === sendLog.length && end === next) return '';
+      return `the event records sends ${first} to ${end}, but its effects contain sends ${sendLog.length} to ${next}`;
     };
-    const rules = linkBook(run);
+    const rules = createLinkRuleTracker(run);
     /**
      * The time at which a hold last ended or changed. The released messages are handled at that
      * timestamp.
      */
-    const releasedUs = cell(-1);
-    const late = (world: WorldView): string =>
-      world.us === releasedUs.now ? '' : vanished(book, rules.delayUs().max, world);
-    return remembering([book.memory, ...rules.memory, releasedUs], {
+    const releasedUs = createRewindableValue(-1);
+    const explainLateMessage = (world: WorldView): string =>
+      world.us === releasedUs.now ? '' : explainOverdueMessage(sendLog, rules.delayUs().max, world);
+    return createStatefulChecker([sendLog.memory, ...rules.memory, releasedUs], {
       see: (step, facts) => {
-        const why = uncounted(step);
-        book.enter(step);
+        const why = explainMisnumberedSend(step);
+        sendLog.record(step);
         rules.see(step, facts);
-        noteHands(book, facts);
+        excuseManipulatedMessages(sendLog, facts);
         for (const { fact } of facts) if (fact === 'holding') releasedUs.now = step.event.us;
-        const found = why || late(step.world);
-        return found === '' ? null : breach(step, found, []);
+        const found = why || explainLateMessage(step.world);
+        return found === '' ? null : createViolation(step, found, []);
       },
-      judge: (world): Breach | null => {
-        const why = late(world) || missing(book, world);
+      judge: (world): Violation | null => {
+        const why = explainLateMessage(world) || explainInboxShortfall(sendLog, world);
         return why === '' ? null : { event: world.events - 1, us: world.us, why, nodes: [] };
       },
     });
   },
 };
 
-export const closedDoors: Property = {
+export const noDeliveryWhenUnreachable: Property = {
   id: 'E4',
   kind: 'MUST',
   claim:
@@ -164,11 +164,11 @@ export const closedDoors: Property = {
   assumes: '',
   source: 'the engine: cut links and crashes are checked when a message arrives',
   start: () => {
-    const waiting = arrivals();
-    return remembering([waiting.memory], {
+    const waiting = createInboxTracker();
+    return createStatefulChecker([waiting.memory], {
       see: (step) => {
         let why = '';
-        if (ends(step) && step.event.kind !== 'drop') {
+        if (isNetworkMessageEvent(step) && step.event.kind !== 'drop') {
           const { node, from, world } = step;
           const hadArrived = waiting.has(step.event.message ?? -1);
           const { up, paused } = world.node(node);
@@ -180,7 +180,7 @@ export const closedDoors: Property = {
             why = `${node} handled a message while it was paused`;
         }
         waiting.note(step);
-        return why === '' ? null : breach(step, why, step.node === null ? [] : [step.node]);
+        return why === '' ? null : createViolation(step, why, step.node === null ? [] : [step.node]);
       },
     });
   },

@@ -1,11 +1,11 @@
 /** E1 and E6: events occur in time order, and FIFO links deliver messages in send order. */
 import type { Step } from '../../engine/protocol';
-import { breach, cell, history, remembering } from '../history';
-import type { Breach, Property } from '../types';
-import { arrivals } from './book';
-import { linkBook } from './linkRules';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../history';
+import type { Violation, Property } from '../types';
+import { createInboxTracker } from './book';
+import { createLinkRuleTracker } from './linkRules';
 
-export const orderedTime: Property = {
+export const monotonicTime: Property = {
   id: 'E1',
   kind: 'MUST',
   claim:
@@ -13,11 +13,11 @@ export const orderedTime: Property = {
   assumes: '',
   source: 'the engine: one queue ordered by time and sequence number',
   start: () => {
-    const lastEvent = cell(-1);
-    const lastSent = cell(-1);
-    const lastUs = cell(0);
-    const waiting = arrivals();
-    return remembering([waiting.memory, lastEvent, lastSent, lastUs], {
+    const lastEvent = createRewindableValue(-1);
+    const lastSent = createRewindableValue(-1);
+    const lastUs = createRewindableValue(0);
+    const waiting = createInboxTracker();
+    return createStatefulChecker([waiting.memory, lastEvent, lastSent, lastUs], {
       see: (step) => {
         const { number, us, kind, message } = step.event;
         const beforeUs = lastUs.now;
@@ -30,14 +30,14 @@ export const orderedTime: Property = {
         lastUs.now = us;
         lastSent.now = isDirect ? message : earlier;
         if (us < beforeUs) {
-          return breach(step, `time moved backward from ${beforeUs} to ${us} µs`, []);
+          return createViolation(step, `time moved backward from ${beforeUs} to ${us} µs`, []);
         }
         if (number !== wanted) {
-          return breach(step, `event ${number} occurred when event ${wanted} was expected`, []);
+          return createViolation(step, `event ${number} occurred when event ${wanted} was expected`, []);
         }
         if (isDirect && message >= 0 && message < earlier) {
           const why = `message ${message} was handled after message ${earlier}, which was due at the same instant but scheduled later`;
-          return breach(step, why, []);
+          return createViolation(step, why, []);
         }
         return null;
       },
@@ -45,7 +45,7 @@ export const orderedTime: Property = {
   },
 };
 
-export const keptOrder: Property = {
+export const fifoOrder: Property = {
   id: 'E6',
   kind: 'MUST',
   claim:
@@ -54,9 +54,9 @@ export const keptOrder: Property = {
   source: 'the engine: FIFO links',
   start: (run) => {
     /** Latest send delivered on each link. */
-    const latest = history<number, number>();
-    const rules = linkBook(run);
-    const outOfOrder = (step: Step): Breach | null => {
+    const latest = createRewindableMap<number, number>();
+    const rules = createLinkRuleTracker(run);
+    const checkOrder = (step: Step): Violation | null => {
       const { kind, message } = step.event;
       const { from, node } = step;
       if (kind !== 'deliver' || message === null || from === null || node === null) return null;
@@ -70,12 +70,12 @@ export const keptOrder: Property = {
         return null;
       }
       const why = `message ${message} was delivered after message ${before} on the link ${from}>${node}`;
-      return breach(step, why, [from, node]);
+      return createViolation(step, why, [from, node]);
     };
-    return remembering([latest, ...rules.memory], {
+    return createStatefulChecker([latest, ...rules.memory], {
       see: (step, facts) => {
         rules.see(step, facts);
-        return outOfOrder(step);
+        return checkOrder(step);
       },
     });
   },

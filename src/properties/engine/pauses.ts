@@ -3,17 +3,17 @@
  * its inbox when it resumes.
  */
 import type { Fact, NodeId, Step } from '../../engine/protocol';
-import { breach, history, remembering } from '../history';
-import type { Breach, Property } from '../types';
-import { resumeOrder } from './resumes';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../history';
+import type { Violation, Property } from '../types';
+import { createResumeOrderChecker } from './resumes';
 
 /** Timers that have become due wait in the inbox like messages. */
-function overdue(step: Step, node: NodeId): number {
+function countOverdueTimers(step: Step, node: NodeId): number {
   const { timers } = step.world.node(node);
   return timers.filter((timer) => timer.dueUs < step.event.us).length;
 }
 
-export const heldBreath: Property = {
+export const pausedNodeIsIdle: Property = {
   id: 'E11',
   kind: 'MUST',
   claim:
@@ -21,68 +21,68 @@ export const heldBreath: Property = {
   assumes: '',
   source: 'the engine: pause and resume',
   start: () => {
-    const order = resumeOrder();
+    const order = createResumeOrderChecker();
     /** The last observed inbox size of each paused node. */
-    const held = history<NodeId, number>();
-    const resumed = (step: Step, fact: Fact & { readonly fact: 'resumed' }): Breach | null => {
+    const inboxSizes = createRewindableMap<NodeId, number>();
+    const checkResume = (step: Step, fact: Fact & { readonly fact: 'resumed' }): Violation | null => {
       const { node } = fact;
       const { inbox } = step.world.node(node);
-      const before = held.get(node) ?? 0;
-      held.delete(node);
+      const before = inboxSizes.get(node) ?? 0;
+      inboxSizes.delete(node);
       if (inbox < before) {
-        return breach(
+        return createViolation(
           step,
           `the inbox of ${node} shrank from ${before} to ${inbox} during its pause`,
           [node],
         );
       }
       // Held timers are overdue too, but do not wait in the inbox.
-      const due = step.world.holding.includes('timers') ? 0 : overdue(step, node);
+      const due = step.world.holding.includes('timers') ? 0 : countOverdueTimers(step, node);
       if (inbox >= due) return null;
-      return breach(
+      return createViolation(
         step,
         `${due} timers expired on ${node} during its pause, but its inbox contains ${inbox}`,
         [node],
       );
     };
     /** A waiting message that the user drops leaves the inbox before its drop event. */
-    const robbed = (step: Step, fact: Fact & { readonly fact: 'command' }): void => {
+    const trackManualDrop = (step: Step, fact: Fact & { readonly fact: 'command' }): void => {
       if (fact.deed.do !== 'drop') return;
       for (const node of fact.targets) {
         const { inbox } = step.world.node(node);
-        if (held.get(node) === inbox + 1) held.set(node, inbox);
+        if (inboxSizes.get(node) === inbox + 1) inboxSizes.set(node, inbox);
       }
     };
-    const looked = (step: Step): Breach | null => {
+    const checkPausedStep = (step: Step): Violation | null => {
       const { node } = step;
-      const before = node === null ? undefined : held.get(node);
+      const before = node === null ? undefined : inboxSizes.get(node);
       if (node === null || before === undefined) return null;
       // A node that is paused at the time it starts still runs its start handler.
       const isStarting = step.event.kind === 'start' || step.event.kind === 'restart';
       if (step.before !== null && !isStarting) {
-        return breach(step, `${node} handled a ${step.event.kind} event while it was paused`, [
+        return createViolation(step, `${node} handled a ${step.event.kind} event while it was paused`, [
           node,
         ]);
       }
       const { inbox } = step.world.node(node);
-      held.set(node, inbox);
+      inboxSizes.set(node, inbox);
       if (inbox >= before) return null;
-      return breach(
+      return createViolation(
         step,
         `the inbox of ${node} shrank from ${before} to ${inbox} while the node was paused`,
         [node],
       );
     };
-    return remembering([held, ...order.memory], {
+    return createStatefulChecker([inboxSizes, ...order.memory], {
       see: (step, facts) => {
-        const found = looked(step) ?? order.see(step, facts);
+        const found = checkPausedStep(step) ?? order.see(step, facts);
         if (found !== null) return found;
         for (const fact of facts) {
-          if (fact.fact === 'paused') held.set(fact.node, step.world.node(fact.node).inbox);
-          if (fact.fact === 'crashed') held.delete(fact.node);
-          if (fact.fact === 'command') robbed(step, fact);
-          const wrong = fact.fact === 'resumed' ? resumed(step, fact) : null;
-          if (wrong !== null) return wrong;
+          if (fact.fact === 'paused') inboxSizes.set(fact.node, step.world.node(fact.node).inbox);
+          if (fact.fact === 'crashed') inboxSizes.delete(fact.node);
+          if (fact.fact === 'command') trackManualDrop(step, fact);
+          const violation = fact.fact === 'resumed' ? checkResume(step, fact) : null;
+          if (violation !== null) return violation;
         }
         return null;
       },

@@ -1,10 +1,10 @@
 /** `SendMap` against a plain `Map` under random operations. */
 import { expect, it } from 'vitest';
-import { Stream } from '../../lib/random';
+import { RandomStream } from '../../lib/random';
 import { SendMap } from './sendMap';
 
 it('behaves like a Map for recent and old sends, also after being rebuilt from its entries', () => {
-  const random = new Stream('sendMap');
+  const random = new RandomStream('sendMap');
   const expected = new Map<number, number>();
   let map = new SendMap<number>();
   for (let round = 0; round < 600; round++) {

@@ -3,17 +3,17 @@
  * color.
  */
 import type { ReactNode } from 'react';
-import type { MarkSign } from '../../scene/leader-bar/stripTypes';
+import type { MarkerGroupIcon } from '../../scene/leader-bar/stripTypes';
 
-export function MarkGlyph({ look, x }: { readonly look: MarkSign['look']; readonly x: number }) {
+export function KeyEventIcon({ look, x }: { readonly look: MarkerGroupIcon['look']; readonly x: number }) {
   const { path, paint } = look;
-  const colour = (name?: string): string => (name === undefined ? 'none' : `var(--${name})`);
+  const toCssColor = (name?: string): string => (name === undefined ? 'none' : `var(--${name})`);
   return (
     <path
       className="mark"
       d={path}
-      fill={colour(paint.fill)}
-      stroke={colour(paint.stroke)}
+      fill={toCssColor(paint.fill)}
+      stroke={toCssColor(paint.stroke)}
       strokeWidth={paint.width ?? 1.6}
       transform={`translate(${x} 0)`}
     />

@@ -4,7 +4,7 @@
  */
 import type { ReactNode } from 'react';
 
-export function Patterns(): ReactNode {
+export function LeaderBarPatterns(): ReactNode {
   return (
     <defs>
       <pattern

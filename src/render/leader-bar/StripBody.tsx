@@ -5,17 +5,17 @@
  */
 import type { ReactNode } from 'react';
 import type { Micros, Phrase } from '../../engine/protocol';
-import { believersOf } from '../../scene/leader-bar/stripBeliefs';
-import type { Shared } from '../../scene/leader-bar/stripTypes';
-import { SIGN_PX } from '../../scene/leader-bar/stripGeometry';
-import type { StripPicture } from '../../scene/leader-bar/stripTypes';
-import { MarkGlyph } from './MarkGlyph';
+import { placeSelfDeclaredLeaderLabels } from '../../scene/leader-bar/stripBeliefs';
+import type { LeaderOverlap } from '../../scene/leader-bar/stripTypes';
+import { MARKER_ICON_WIDTH_PX } from '../../scene/leader-bar/stripGeometry';
+import type { LeaderBarLayout } from '../../scene/leader-bar/stripTypes';
+import { KeyEventIcon } from './MarkGlyph';
 
 /**
  * Vertical positions within the leader bar, in px from the top. Belief lines take two 4 px rows
  * above the band.
  */
-export interface Rows {
+export interface LeaderBarRowLayout {
   readonly band: number;
   readonly bandHeight: number;
   /** Vertical center of the key event markers. */
@@ -25,24 +25,24 @@ export interface Rows {
   readonly height: number;
 }
 
-export const LOW: Rows = { band: 8, bandHeight: 15, marks: 30, axis: 47, height: 48 };
-export const TALL: Rows = { band: 9, bandHeight: 22, marks: 39, axis: 59, height: 60 };
+export const COMPACT_LEADER_BAR_ROWS: LeaderBarRowLayout = { band: 8, bandHeight: 15, marks: 30, axis: 47, height: 48 };
+export const TALL_LEADER_BAR_ROWS: LeaderBarRowLayout = { band: 9, bandHeight: 22, marks: 39, axis: 59, height: 60 };
 
 /** Translation and time formatting functions for the leader bar's text. */
-export interface StripWords {
+export interface LeaderBarFormatters {
   readonly t: (key: string, values?: { readonly [name: string]: string | number }) => string;
   readonly say: (phrase: Phrase) => string;
   readonly instant: (us: Micros) => string;
   readonly axis: (us: Micros) => string;
 }
 
-export interface Drawn {
-  readonly picture: StripPicture;
-  readonly rows: Rows;
-  readonly words: StripWords;
+export interface LeaderBarLayerProps {
+  readonly picture: LeaderBarLayout;
+  readonly rows: LeaderBarRowLayout;
+  readonly words: LeaderBarFormatters;
 }
 
-interface Body extends Drawn {
+interface LeaderBarBodyProps extends LeaderBarLayerProps {
   /** The playhead time. Periods that end at or before it are described in the past tense. */
   readonly atUs: Micros;
   /** The time up to which the duration of an ongoing period is measured. */
@@ -50,30 +50,30 @@ interface Body extends Drawn {
 }
 
 /** Renders leaderless gaps, leadership periods, rapid leader changes and belief lines. */
-export function StripBody({ picture, rows, words, atUs, countedUs }: Body): ReactNode {
+export function LeaderBarBody({ picture, rows, words, atUs, countedUs }: LeaderBarBodyProps): ReactNode {
   const { t } = words;
-  const lasted = ({ fromUs, toUs }: Pick<StripPicture['gaps'][number], 'fromUs' | 'toUs'>) =>
+  const formatDuration = ({ fromUs, toUs }: Pick<LeaderBarLayout['gaps'][number], 'fromUs' | 'toUs'>) =>
     words.instant((toUs ?? countedUs) - fromUs);
   // Picks the past-tense text key for a period that has ended. A leadership period that another one
   // overlaps is drawn in pieces, and no piece is in the past until the whole period is.
-  const then = (toUs: number | null): string => (toUs !== null && toUs <= atUs ? 'Then' : '');
+  const getTenseSuffix = (toUs: number | null): string => (toUs !== null && toUs <= atUs ? 'Then' : '');
   const { band, bandHeight } = rows;
-  const reignTip = ({ node, fromUs, toUs }: StripPicture['bands'][number]): string => {
+  const formatLeadershipTooltip = ({ node, fromUs, toUs }: LeaderBarLayout['bands'][number]): string => {
     const from = words.instant(fromUs);
     return toUs === null
       ? t('strip.reignOn', { node, from })
       : t('strip.reign', { node, from, to: words.instant(toUs) });
   };
-  const sharedWords = ({ nodes, outdated, said, toUs }: Omit<Shared, 'x'>): string => {
+  const formatOverlapLabel = ({ nodes, outdated, said, toUs }: Omit<LeaderOverlap, 'x'>): string => {
     const [node = '', ...old] = nodes.toReversed();
     if (outdated)
-      return said ? t(`strip.leadsOver${then(toUs)}`, { node, old: old.join(', ') }) : node;
-    return said ? t(`strip.lead${then(toUs)}`, { nodes: nodes.join(', ') }) : nodes.join(', ');
+      return said ? t(`strip.leadsOver${getTenseSuffix(toUs)}`, { node, old: old.join(', ') }) : node;
+    return said ? t(`strip.lead${getTenseSuffix(toUs)}`, { nodes: nodes.join(', ') }) : nodes.join(', ');
   };
   return (
     <>
       {picture.gaps.map(({ x, width, said, ...gap }) => (
-        <g key={`gap ${gap.fromUs}`} data-tip={t('strip.gap', { span: lasted(gap) })}>
+        <g key={`gap ${gap.fromUs}`} data-tip={t('strip.gap', { span: formatDuration(gap) })}>
           <rect
             className="strip__gap"
             x={x}
@@ -84,23 +84,23 @@ export function StripBody({ picture, rows, words, atUs, countedUs }: Body): Reac
           />
           {said && (
             <text className="strip__nobody" x={x + 6} y={band + bandHeight / 2 + 4.5}>
-              {t(`strip.nobody${then(gap.toUs)}`)}
+              {t(`strip.nobody${getTenseSuffix(gap.toUs)}`)}
             </text>
           )}
         </g>
       ))}
-      {picture.bands.map((one) => {
-        const { node, attempt, x, width, row, rows: shared, tint, pattern, label, said } = one;
+      {picture.bands.map((leaderBand) => {
+        const { node, attempt, x, width, row, rows: shared, tint, pattern, label, said } = leaderBand;
         const height = bandHeight / shared;
         const box = { x, y: band + row * height, width, height };
         return (
-          <g key={`${node} ${attempt} ${x} ${row}`} data-tip={reignTip(one)}>
+          <g key={`${node} ${attempt} ${x} ${row}`} data-tip={formatLeadershipTooltip(leaderBand)}>
             <rect {...box} className={`strip__reign strip__reign--${tint}`} />
             {pattern > 0 && <rect {...box} fill={`url(#strip-pattern-${pattern})`} />}
             <rect {...box} className="strip__rim" />
             {label !== null && shared === 1 && (
               <text className="strip__name" x={x + 6} y={box.y + height / 2 + 4.5}>
-                {said ? t(`strip.leads${then(one.toUs)}`, { node: label }) : label}
+                {said ? t(`strip.leads${getTenseSuffix(leaderBand.toUs)}`, { node: label }) : label}
               </text>
             )}
           </g>
@@ -113,7 +113,7 @@ export function StripBody({ picture, rows, words, atUs, countedUs }: Body): Reac
           x={x + 8}
           y={band + bandHeight / 2 + 4.5}
         >
-          {sharedWords(shared)}
+          {formatOverlapLabel(shared)}
         </text>
       ))}
       {picture.crowds.map(({ x, width, count }) => (
@@ -138,7 +138,7 @@ export function StripBody({ picture, rows, words, atUs, countedUs }: Body): Reac
   );
 }
 
-export function Marks({ picture, rows, words }: Drawn): ReactNode {
+export function LeaderBarEventMarkers({ picture, rows, words }: LeaderBarLayerProps): ReactNode {
   const { t, say } = words;
   return (
     <>
@@ -154,9 +154,9 @@ export function Marks({ picture, rows, words }: Drawn): ReactNode {
             <rect x={-9} y={-7} width={width} height={15} fill="transparent" />
             {signs.map(({ kind, look, count, dx, counted }) => (
               <g key={kind}>
-                <MarkGlyph look={look} x={dx} />
+                <KeyEventIcon look={look} x={dx} />
                 {counted && (
-                  <text className="strip__count" x={dx + SIGN_PX - 3} y={4.5}>
+                  <text className="strip__count" x={dx + MARKER_ICON_WIDTH_PX - 3} y={4.5}>
                     ×{count}
                   </text>
                 )}
@@ -169,7 +169,7 @@ export function Marks({ picture, rows, words }: Drawn): ReactNode {
   );
 }
 
-export function Axis({ picture, rows, words }: Drawn): ReactNode {
+export function LeaderBarTimeAxis({ picture, rows, words }: LeaderBarLayerProps): ReactNode {
   return (
     <>
       {picture.ticks.map(({ x, us }) => (
@@ -187,7 +187,7 @@ export function Axis({ picture, rows, words }: Drawn): ReactNode {
   );
 }
 
-interface BelieversProps extends Drawn {
+interface SelfDeclaredLeaderLabelsProps extends LeaderBarLayerProps {
   /** X coordinates of the end of the simulated part of the run and of the playhead, in px. */
   readonly knownX: number;
   readonly headX: number;
@@ -197,9 +197,9 @@ interface BelieversProps extends Drawn {
  * Labels nodes that believe they lead but are not the established leader. Each label goes inside
  * the actual leader's band, after its name, if it fits.
  */
-export function Believers({ picture, rows, words, knownX, headX }: BelieversProps): ReactNode {
+export function SelfDeclaredLeaderLabels({ picture, rows, words, knownX, headX }: SelfDeclaredLeaderLabelsProps): ReactNode {
   const middle = rows.band + rows.bandHeight / 2;
-  return believersOf(picture.lines, picture.bands, knownX).map(({ node, x, endX }) => (
+  return placeSelfDeclaredLeaderLabels(picture.lines, picture.bands, knownX).map(({ node, x, endX }) => (
     <text
       key={`${node} ${x}`}
       className="strip__also"

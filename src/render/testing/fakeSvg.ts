@@ -1,10 +1,10 @@
 /** A fake SVG element that counts writes, for tests without a DOM. */
 
 /** Implements only the parts of the element API that the painters use. */
-export class FakeElement {
+export class FakeSvgElement {
   /** Number of writes to all fake elements. Tests reset it to 0. */
   static writes = 0;
-  readonly children: FakeElement[] = [];
+  readonly children: FakeSvgElement[] = [];
   readonly attributes = new Map<string, string>();
   private text = '';
 
@@ -12,16 +12,16 @@ export class FakeElement {
 
   /** A fake document that creates more fake elements. */
   readonly ownerDocument = {
-    createElementNS: (_space: string, tag: string): FakeElement => new FakeElement(tag),
+    createElementNS: (_space: string, tag: string): FakeSvgElement => new FakeSvgElement(tag),
   };
 
   setAttribute(name: string, value: string): void {
-    FakeElement.writes++;
+    FakeSvgElement.writes++;
     this.attributes.set(name, value);
   }
 
-  appendChild(child: FakeElement): void {
-    FakeElement.writes++;
+  appendChild(child: FakeSvgElement): void {
+    FakeSvgElement.writes++;
     // As in the DOM, appending an existing child moves it to the end.
     const at = this.children.indexOf(child);
     if (at >= 0) this.children.splice(at, 1);
@@ -29,7 +29,7 @@ export class FakeElement {
   }
 
   set textContent(value: string) {
-    FakeElement.writes++;
+    FakeSvgElement.writes++;
     this.text = value;
   }
 
@@ -42,7 +42,7 @@ export class FakeElement {
   }
 
   /** Returns this element and all of its descendants. */
-  all(): readonly FakeElement[] {
+  all(): readonly FakeSvgElement[] {
     return [this, ...this.children.flatMap((child) => child.all())];
   }
 }

@@ -2,12 +2,12 @@
  * Timeline styles: dash patterns, icons for how a message ended, and colors by role. Contains only
  * data and lookups.
  */
-import type { ColourRole, MessageShape } from '../../engine/protocol';
-import type { BeatMark, LineEnd } from '../../scene/timeline/types';
-import { dotOutline } from '../dotPaths';
+import type { ColorRole, MessageShape } from '../../engine/protocol';
+import type { TimelineKeyEventMark, MessageLineEnd } from '../../scene/timeline/types';
+import { buildMessageDotPath } from '../dotPaths';
 
 /** The theme tokens that the timeline uses, as CSS values. */
-export interface TimelineColours {
+export interface TimelineColors {
   readonly ground: string;
   readonly ink: string;
   readonly muted: string;
@@ -22,15 +22,15 @@ export interface TimelineColours {
 }
 
 /** Upper limit for half the height of a leadership span. */
-const SPAN_HALF_PX = 5;
+const MAX_SPAN_HALF_HEIGHT_PX = 5;
 
 /** Returns half the height of a node status span for a given row height, in px. */
-export function spanHalf(rowPx: number): number {
-  return Math.max(1.5, Math.min(SPAN_HALF_PX, rowPx * 0.3));
+export function getSpanHalfHeight(rowPx: number): number {
+  return Math.max(1.5, Math.min(MAX_SPAN_HALF_HEIGHT_PX, rowPx * 0.3));
 }
 
 /** Dash patterns that distinguish message shapes in grayscale. */
-export const DASHES: { readonly [S in MessageShape]: readonly number[] } = {
+export const MESSAGE_DASH_PATTERNS: { readonly [S in MessageShape]: readonly number[] } = {
   request: [],
   grant: [],
   refusal: [7, 4],
@@ -40,7 +40,7 @@ export const DASHES: { readonly [S in MessageShape]: readonly number[] } = {
 };
 
 /** Icons for how a message ended, drawn at the origin for travel to the right. */
-export const LINE_END_PATHS: { readonly [E in LineEnd]: string } = {
+export const MESSAGE_END_ICON_PATHS: { readonly [E in MessageLineEnd]: string } = {
   flying: 'M-3 -3 L3 0 L-3 3',
   delivered: 'M-8 -3.5 L0 0 L-8 3.5 Z',
   lost: 'M-6 0 L6 0 M-3 -5 L3 5 M3 -5 L-3 5',
@@ -51,34 +51,34 @@ export const LINE_END_PATHS: { readonly [E in LineEnd]: string } = {
   waiting: 'M-4 -4 L4 -4 L4 4 L-4 4 Z',
 };
 
-export function tone(role: ColourRole, colours: TimelineColours): string {
+export function getMessageColor(role: ColorRole, colors: TimelineColors): string {
   switch (role) {
     case 'ask':
-      return colours.blue;
+      return colors.blue;
     case 'yes':
-      return colours.green;
+      return colors.green;
     case 'no':
-      return colours.alarm;
+      return colors.alarm;
     case 'lead':
-      return colours.ink;
+      return colors.ink;
     case 'quiet':
-      return colours.muted;
+      return colors.muted;
   }
 }
 
 /** Resolves the fill and stroke of a key event icon to theme colors. */
-export function signPaint(
-  { paint: { fill, stroke, width } }: BeatMark['look'],
-  colours: TimelineColours,
+export function getKeyEventIconColors(
+  { paint: { fill, stroke, width } }: TimelineKeyEventMark['look'],
+  colors: TimelineColors,
 ): { stroke?: string; fill?: string; width?: number } {
   return {
-    ...(fill !== undefined && { fill: colours[fill] }),
-    ...(stroke !== undefined && { stroke: colours[stroke] }),
+    ...(fill !== undefined && { fill: colors[fill] }),
+    ...(stroke !== undefined && { stroke: colors[stroke] }),
     ...(width !== undefined && { width }),
   };
 }
 
 /** Returns the outline of a message shape, for the lists beside the timeline. */
-export function shapePath(shape: MessageShape): string {
-  return dotOutline(shape, 0, 0, 0);
+export function getMessageShapePath(shape: MessageShape): string {
+  return buildMessageDotPath(shape, 0, 0, 0);
 }

@@ -5,18 +5,18 @@
 import { constants, deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import type { LinkContent } from '../types';
-import { LINK_PREFIX } from '../link';
-import { linkContents, scenarios } from './scenarios';
+import { SHARE_LINK_PREFIX } from '../link';
+import { arbitraryLinkContent, arbitraryScenario } from './scenarios';
 
 /** A link URL or the contents of a file. */
-export interface Hostile {
+export interface MaliciousInput {
   readonly as: 'link' | 'file';
   readonly text: string;
 }
 
-export interface HostileClass {
+export interface MaliciousInputClass {
   readonly name: string;
-  readonly inputs: fc.Arbitrary<Hostile>;
+  readonly inputs: fc.Arbitrary<MaliciousInput>;
   /**
    * True if every input of the class must be rejected. Otherwise, some inputs may happen to be
    * valid.
@@ -25,38 +25,38 @@ export interface HostileClass {
 }
 
 /** Encodes arbitrary data as a link, bypassing validation. */
-export function linkOfText(text: string | Uint8Array): string {
-  return LINK_PREFIX + deflateRawSync(text).toString('base64url');
+export function encodeUnvalidatedLink(text: string | Uint8Array): string {
+  return SHARE_LINK_PREFIX + deflateRawSync(text).toString('base64url');
 }
 
-const asLink = (text: string): Hostile => ({ as: 'link', text });
-const asFile = (text: string): Hostile => ({ as: 'file', text });
+const asLink = (text: string): MaliciousInput => ({ as: 'link', text });
+const asFile = (text: string): MaliciousInput => ({ as: 'file', text });
 
 /** Chooses whether a JSON text is used as a file or wrapped in an otherwise valid link. */
-const either = fc.boolean();
-function eitherWay(text: string, link: boolean): Hostile {
+const isLinkArbitrary = fc.boolean();
+function asFileOrLink(text: string, link: boolean): MaliciousInput {
   if (!link) return asFile(text);
-  return asLink(linkOfText(`{"scenario":${text},"made":{"engine":1,"algorithm":3}}`));
+  return asLink(encodeUnvalidatedLink(`{"scenario":${text},"made":{"engine":1,"algorithm":3}}`));
 }
 
-const packed = linkContents.map((content: LinkContent) => deflateRawSync(JSON.stringify(content)));
-const links = packed.map((bytes) => LINK_PREFIX + bytes.toString('base64url'));
-const texts = scenarios.map((scenario) => JSON.stringify(scenario));
+const packed = arbitraryLinkContent.map((content: LinkContent) => deflateRawSync(JSON.stringify(content)));
+const links = packed.map((bytes) => SHARE_LINK_PREFIX + bytes.toString('base64url'));
+const texts = arbitraryScenario.map((scenario) => JSON.stringify(scenario));
 
 /** Lists the paths of all values nested in a JSON value. */
-function places(value: unknown, path: readonly string[] = []): string[][] {
+function listPaths(value: unknown, path: readonly string[] = []): string[][] {
   const here = [[...path]];
   if (typeof value !== 'object' || value === null) return here;
-  return here.concat(Object.entries(value).flatMap(([key, item]) => places(item, [...path, key])));
+  return here.concat(Object.entries(value).flatMap(([key, item]) => listPaths(item, [...path, key])));
 }
 
 /** Returns a copy of `value` with `replacement` at `path`. */
-function replaced(value: unknown, path: readonly string[], replacement: unknown): unknown {
+function replaceAtPath(value: unknown, path: readonly string[], replacement: unknown): unknown {
   const [key, ...rest] = path;
   if (key === undefined) return replacement;
   const copy: unknown = Array.isArray(value) ? [...(value as unknown[])] : { ...(value as object) };
   const old: unknown = Reflect.get(copy as object, key);
-  Reflect.set(copy as object, key, replaced(old, rest, replacement));
+  Reflect.set(copy as object, key, replaceAtPath(old, rest, replacement));
   return copy;
 }
 
@@ -64,12 +64,12 @@ function replaced(value: unknown, path: readonly string[], replacement: unknown)
  * Generates scenario JSON in which one value is replaced by raw text, inserted through the `@MARK@`
  * placeholder.
  */
-function spoilt(raw: fc.Arbitrary<string>): fc.Arbitrary<Hostile> {
-  return fc.tuple(scenarios, fc.nat(), raw, either).map(([scenario, at, text, link]) => {
-    const all = places(scenario);
+function withReplacedValue(raw: fc.Arbitrary<string>): fc.Arbitrary<MaliciousInput> {
+  return fc.tuple(arbitraryScenario, fc.nat(), raw, isLinkArbitrary).map(([scenario, at, text, link]) => {
+    const all = listPaths(scenario);
     const path = all[at % all.length] ?? [];
-    const json = JSON.stringify(replaced(scenario, path, '@MARK@')).replace('"@MARK@"', () => text);
-    return eitherWay(json, link);
+    const json = JSON.stringify(replaceAtPath(scenario, path, '@MARK@')).replace('"@MARK@"', () => text);
+    return asFileOrLink(json, link);
   });
 }
 
@@ -118,24 +118,24 @@ const oddTexts = fc.oneof(
 );
 
 const forbidden = fc
-  .tuple(fc.constantFrom('__proto__', 'constructor', 'prototype', '__pro\\u0074o__'), either)
+  .tuple(fc.constantFrom('__proto__', 'constructor', 'prototype', '__pro\\u0074o__'), isLinkArbitrary)
   .chain(([key, link]) =>
-    fc.tuple(scenarios, fc.nat()).map(([scenario, at]) => {
-      const objects = places(scenario).filter((path) => !Array.isArray(pick(scenario, path)));
+    fc.tuple(arbitraryScenario, fc.nat()).map(([scenario, at]) => {
+      const objects = listPaths(scenario).filter((path) => !Array.isArray(getAtPath(scenario, path)));
       const path = objects[at % objects.length] ?? [];
-      const inside = replaced(scenario, path, '@MARK@');
+      const inside = replaceAtPath(scenario, path, '@MARK@');
       const text = JSON.stringify(inside).replace('"@MARK@"', () => `{"${key}":{"polluted":1}}`);
-      return eitherWay(text, link);
+      return asFileOrLink(text, link);
     }),
   );
 
-function pick(value: unknown, path: readonly string[]): unknown {
+function getAtPath(value: unknown, path: readonly string[]): unknown {
   return path.reduce<unknown>((at, key) => Reflect.get(at as object, key) as unknown, value);
 }
 
-const doubled = fc
-  .tuple(texts, fc.constantFrom('v', 'nodes', 'algorithm'), either)
-  .map(([text, key, link]) => eitherWay(`${text.slice(0, -1)},"${key}":1}`, link));
+const duplicateKeys = fc
+  .tuple(texts, fc.constantFrom('v', 'nodes', 'algorithm'), isLinkArbitrary)
+  .map(([text, key, link]) => asFileOrLink(`${text.slice(0, -1)},"${key}":1}`, link));
 
 const impossible = fc
   .tuple(
@@ -167,17 +167,17 @@ const impossible = fc
       { params: { waitMs: [2, 1] } },
       { params: { variant: 'none' } },
     ),
-    either,
+    isLinkArbitrary,
   )
   .map(([part, link]) =>
-    eitherWay(JSON.stringify({ v: 2, algorithm: 'toy', nodes: 3, ...part }), link),
+    asFileOrLink(JSON.stringify({ v: 2, algorithm: 'toy', nodes: 3, ...part }), link),
   );
 
-const cutTexts = fc
-  .tuple(texts, fc.nat(), fc.nat({ max: 3 }), fc.string({ maxLength: 3 }), either)
+const splicedTexts = fc
+  .tuple(texts, fc.nat(), fc.nat({ max: 3 }), fc.string({ maxLength: 3 }), isLinkArbitrary)
   .map(([text, at, gone, put, link]) => {
     const from = at % text.length;
-    return eitherWay(text.slice(0, from) + put + text.slice(from + gone), link);
+    return asFileOrLink(text.slice(0, from) + put + text.slice(from + gone), link);
   });
 
 /** One MiB of spaces, compressed with a full flush so that copies can be concatenated. */
@@ -190,25 +190,25 @@ const END = deflateRawSync(Buffer.alloc(0));
  * Returns a small deflate stream that expands to `mebibytes` MiB of spaces, without allocating that
  * much memory.
  */
-export function bomb(mebibytes: number): Uint8Array {
+export function createDeflateBomb(mebibytes: number): Uint8Array {
   return Buffer.concat([...Array.from({ length: mebibytes }, () => MEBIBYTE), END]);
 }
 
 const bombs = fc
   .integer({ min: 1, max: 24 })
-  .map((mebibytes) => asLink(LINK_PREFIX + Buffer.from(bomb(mebibytes)).toString('base64url')));
+  .map((mebibytes) => asLink(SHARE_LINK_PREFIX + Buffer.from(createDeflateBomb(mebibytes)).toString('base64url')));
 
-export const HOSTILE: readonly HostileClass[] = [
+export const MALICIOUS_INPUT_CLASSES: readonly MaliciousInputClass[] = [
   {
     name: 'random bytes as a link',
     inputs: fc
       .uint8Array({ minLength: 1, maxLength: 400 })
-      .map((bytes) => asLink(LINK_PREFIX + Buffer.from(bytes).toString('base64url'))),
+      .map((bytes) => asLink(SHARE_LINK_PREFIX + Buffer.from(bytes).toString('base64url'))),
     refused: true,
   },
   {
     name: 'random bytes, packed',
-    inputs: fc.uint8Array({ maxLength: 400 }).map((bytes) => asLink(linkOfText(bytes))),
+    inputs: fc.uint8Array({ maxLength: 400 }).map((bytes) => asLink(encodeUnvalidatedLink(bytes))),
     refused: true,
   },
   {
@@ -219,10 +219,10 @@ export const HOSTILE: readonly HostileClass[] = [
   {
     name: 'one bit turned',
     inputs: fc.tuple(packed, fc.nat()).map(([bytes, at]) => {
-      const turned = Uint8Array.from(bytes);
-      const bit = at % (turned.length * 8);
-      turned[bit >> 3] = (turned[bit >> 3] ?? 0) ^ (1 << (bit & 7));
-      return asLink(LINK_PREFIX + Buffer.from(turned).toString('base64url'));
+      const flipped = Uint8Array.from(bytes);
+      const bit = at % (flipped.length * 8);
+      flipped[bit >> 3] = (flipped[bit >> 3] ?? 0) ^ (1 << (bit & 7));
+      return asLink(SHARE_LINK_PREFIX + Buffer.from(flipped).toString('base64url'));
     }),
     refused: false,
   },
@@ -231,7 +231,7 @@ export const HOSTILE: readonly HostileClass[] = [
     inputs: fc
       .tuple(links, fc.nat(), fc.constantFrom('+', '/', '=', ' ', '%', '.', 'é', '\u0000', '"'))
       .map(([link, at, letter]) => {
-        const place = LINK_PREFIX.length + (at % (link.length - LINK_PREFIX.length - 1));
+        const place = SHARE_LINK_PREFIX.length + (at % (link.length - SHARE_LINK_PREFIX.length - 1));
         return asLink(link.slice(0, place) + letter + link.slice(place + 1));
       }),
     refused: true,
@@ -240,10 +240,10 @@ export const HOSTILE: readonly HostileClass[] = [
   {
     name: 'deep nesting',
     inputs: fc
-      .tuple(fc.constantFrom(17, 100, 10_000, 1_000_000), fc.constantFrom('[', '{"a":'), either)
+      .tuple(fc.constantFrom(17, 100, 10_000, 1_000_000), fc.constantFrom('[', '{"a":'), isLinkArbitrary)
       .map(([depth, open, link]) =>
         link
-          ? asLink(linkOfText(`{"scenario":${open.repeat(Math.min(depth, 40_000))}`))
+          ? asLink(encodeUnvalidatedLink(`{"scenario":${open.repeat(Math.min(depth, 40_000))}`))
           : asFile(open.repeat(depth).slice(0, 2_000_000)),
       ),
     refused: true,
@@ -260,23 +260,23 @@ export const HOSTILE: readonly HostileClass[] = [
       ),
     refused: true,
   },
-  { name: 'wrong types', inputs: spoilt(wrongTypes), refused: false },
-  { name: 'odd numbers', inputs: spoilt(oddNumbers), refused: false },
-  { name: 'odd texts', inputs: spoilt(oddTexts), refused: false },
+  { name: 'wrong types', inputs: withReplacedValue(wrongTypes), refused: false },
+  { name: 'odd numbers', inputs: withReplacedValue(oddNumbers), refused: false },
+  { name: 'odd texts', inputs: withReplacedValue(oddTexts), refused: false },
   { name: 'keys into prototypes', inputs: forbidden, refused: true },
-  { name: 'keys given twice', inputs: doubled, refused: true },
+  { name: 'keys given twice', inputs: duplicateKeys, refused: true },
   {
     name: 'unknown versions',
     inputs: fc
-      .tuple(texts, fc.constantFrom('0', '3', '999', '-1', '1.5', '"1"', 'null', '[1]'), either)
-      .map(([text, v, link]) => eitherWay(text.replace('"v":2', `"v":${v}`), link)),
+      .tuple(texts, fc.constantFrom('0', '3', '999', '-1', '1.5', '"1"', 'null', '[1]'), isLinkArbitrary)
+      .map(([text, v, link]) => asFileOrLink(text.replace('"v":2', `"v":${v}`), link)),
     refused: true,
   },
   { name: 'impossible scenarios', inputs: impossible, refused: false },
-  { name: 'text cut and pasted wrongly', inputs: cutTexts, refused: false },
+  { name: 'text cut and pasted wrongly', inputs: splicedTexts, refused: false },
   {
     name: 'any JSON',
-    inputs: fc.tuple(fc.json(), either).map(([text, link]) => eitherWay(text, link)),
+    inputs: fc.tuple(fc.json(), isLinkArbitrary).map(([text, link]) => asFileOrLink(text, link)),
     refused: true,
   },
   { name: 'any text', inputs: fc.string({ unit: 'binary' }).map(asFile), refused: true },

@@ -5,34 +5,34 @@
  */
 import fc from 'fast-check';
 import type { Command, LinkContent, Scenario } from '../types';
-import { CLOCK_PPM_MAX, TIME_MS_MAX } from '../limits';
+import { MAX_CLOCK_DRIFT_PPM, MAX_TIME_MS } from '../limits';
 
 /**
  * Returns the number of runs for a property test: `defaultRuns`, or more if the deep tests set the
  * CONCLAVE_DEEP_RUNS environment variable.
  */
-export function runsOf(usual: number): number {
+export function getPropertyTestRuns(defaultRuns: number): number {
   const deep = Number(process.env['CONCLAVE_DEEP_RUNS'] ?? '0');
-  return Math.max(usual, Number.isInteger(deep) ? deep : 0);
+  return Math.max(defaultRuns, Number.isInteger(deep) ? deep : 0);
 }
 
 /** The timeout is generous so that tests pass on busy machines. */
-export function timeoutOf(runs: number): number {
+export function getPropertyTestTimeoutMs(runs: number): number {
   return Math.max(60_000, runs * 20);
 }
 
-const us = (min: number, max: number = TIME_MS_MAX * 1000) =>
+const us = (min: number, max: number = MAX_TIME_MS * 1000) =>
   fc
     .oneof(
       fc.integer({ min: Math.max(min, -100_000), max: Math.min(max, 100_000) }),
       fc.integer({ min, max }),
     )
-    .map((whole) => whole / 1000);
+    .map((microseconds) => microseconds / 1000);
 const time = us(0);
 const timeNotZero = us(1);
 const ratio = fc.double({ min: 0, max: 1, noNaN: true }).map((value) => value + 0);
 
-function rangeOf(value: fc.Arbitrary<number>): fc.Arbitrary<number | [number, number]> {
+function arbitraryRange(value: fc.Arbitrary<number>): fc.Arbitrary<number | [number, number]> {
   const pair = fc.tuple(value, value).map(([a, b]): [number, number] => (a <= b ? [a, b] : [b, a]));
   return fc.oneof(value, pair);
 }
@@ -47,7 +47,7 @@ function some<T extends object>(shape: { [K in keyof T]: fc.Arbitrary<T[K]> }) {
   return fc.record(shape, { requiredKeys: [], noNullPrototype: true }) as fc.Arbitrary<Partial<T>>;
 }
 
-const curve = fc
+const delayDistribution = fc
   .tuple(
     fc.constantFrom('normal' as const, 'longTail' as const),
     us(1, 1e6),
@@ -60,14 +60,14 @@ const curve = fc
   });
 
 const rules = {
-  delayMs: fc.oneof(rangeOf(timeNotZero), curve),
+  delayMs: fc.oneof(arbitraryRange(timeNotZero), delayDistribution),
   loss: ratio,
   duplicate: ratio,
   fifo: fc.boolean(),
 };
 
 /** Generates an object whose keys are a subset of `names`, in the same order. */
-function named<T>(names: readonly string[], value: fc.Arbitrary<T>) {
+function arbitraryRecord<T>(names: readonly string[], value: fc.Arbitrary<T>) {
   return fc
     .tuple(
       fc.subarray([...names], { maxLength: Math.min(4, names.length) }),
@@ -78,22 +78,22 @@ function named<T>(names: readonly string[], value: fc.Arbitrary<T>) {
     );
 }
 
-function targetsOf(ids: readonly string[]) {
+function arbitraryTargets(ids: readonly string[]) {
   const target = fc.constantFrom(...ids, 'leader', 'follower', 'any', 'crashed', 'rest');
   return fc.oneof(target, fc.array(target, { minLength: 1, maxLength: 3 }));
 }
 
-type Deeds = fc.Arbitrary<object>[];
+type ActionArbitraries = fc.Arbitrary<object>[];
 
 const optionalKey = some({ key: label });
 
 /** Generates crash, pause, clock, link and block commands. */
-function faultsOf(ids: readonly string[]): Deeds {
-  const targets = targetsOf(ids);
+function arbitraryFaults(ids: readonly string[]): ActionArbitraries {
+  const targets = arbitraryTargets(ids);
   const end = fc.tuple(targets, targets).filter(([from, to]) => from !== to);
   const types = fc.subarray(['Hello', 'Bye', 'inner/Hello'], { minLength: 1 });
-  const ppm = fc.integer({ min: -CLOCK_PPM_MAX, max: CLOCK_PPM_MAX });
-  const jumpMs = us(-TIME_MS_MAX * 1000).map((ms) => (ms === 0 ? 0 : ms));
+  const ppm = fc.integer({ min: -MAX_CLOCK_DRIFT_PPM, max: MAX_CLOCK_DRIFT_PPM });
+  const jumpMs = us(-MAX_TIME_MS * 1000).map((ms) => (ms === 0 ? 0 : ms));
   return [
     fc.record({ do: fc.constantFrom('crash', 'restart', 'wipe', 'resume'), node: targets }),
     fc
@@ -125,7 +125,7 @@ function faultsOf(ids: readonly string[]): Deeds {
 }
 
 /** Generates the name of a message between two of the nodes, with an optional type. */
-function messageOf(ids: readonly string[]) {
+function arbitraryMessage(ids: readonly string[]) {
   return fc
     .tuple(
       fc.subarray([...ids], { minLength: 2, maxLength: 2 }),
@@ -134,8 +134,8 @@ function messageOf(ids: readonly string[]) {
       fc.constantFrom('', 'b'),
       some({ type: fc.constantFrom('Hello', 'Bye', 'inner/Bye') }),
     )
-    .map(([[a = '', b = ''], turned, number, copy, type]) => ({
-      message: `${turned ? b : a}>${turned ? a : b}#${number}${copy}`,
+    .map(([[a = '', b = ''], isReversed, number, copy, type]) => ({
+      message: `${isReversed ? b : a}>${isReversed ? a : b}#${number}${copy}`,
       ...type,
     }));
 }
@@ -144,14 +144,14 @@ function messageOf(ids: readonly string[]) {
  * Generates commands that act on a single message or timer, send a request to a node, or change
  * settings.
  */
-function requestsOf(ids: readonly string[]): Deeds {
-  const targets = targetsOf(ids);
-  const message = messageOf(ids);
+function arbitraryRequests(ids: readonly string[]): ActionArbitraries {
+  const targets = arbitraryTargets(ids);
+  const message = arbitraryMessage(ids);
   const end = fc.tuple(targets, targets).filter(([from, to]) => from !== to);
   const set = (key: string, value: fc.Arbitrary<unknown>) =>
     value.map((what) => ({ do: 'set', [key]: what }));
   const someRules = some(rules).filter((some) => Object.keys(some).length > 0);
-  const live = some({ tries: fc.nat({ max: 1000 }), waitMs: rangeOf(timeNotZero) }).filter(
+  const live = some({ tries: fc.nat({ max: 1000 }), waitMs: arbitraryRange(timeNotZero) }).filter(
     (some) => Object.keys(some).length > 0,
   );
   const args = fc.oneof(
@@ -190,12 +190,12 @@ function requestsOf(ids: readonly string[]): Deeds {
 }
 
 /** Generates the manual scheduling commands: `hold`, `choose` and `unhold`. */
-function holdsOf(ids: readonly string[]): Deeds {
-  const targets = targetsOf(ids);
+function arbitraryHolds(ids: readonly string[]): ActionArbitraries {
+  const targets = arbitraryTargets(ids);
   const kinds = fc.subarray(['messages', 'timers', 'writes'], { minLength: 1 });
   return [
     some({ kinds, nodes: targets }).map((rest) => ({ do: 'hold', ...rest })),
-    messageOf(ids).map((one) => ({ do: 'choose', ...one })),
+    arbitraryMessage(ids).map((one) => ({ do: 'choose', ...one })),
     fc
       .tuple(targets, optionalKey)
       .map(([node, rest]) => ({ do: 'choose', node, timer: 'wake', ...rest })),
@@ -204,15 +204,15 @@ function holdsOf(ids: readonly string[]): Deeds {
   ];
 }
 
-function commandOf(ids: readonly string[]): fc.Arbitrary<Command> {
-  const base = { atMs: rangeOf(time) };
+function arbitraryCommand(ids: readonly string[]): fc.Arbitrary<Command> {
+  const base = { atMs: arbitraryRange(time) };
   const more = some({
     after: fc.integer({ min: 0, max: 50 }),
     origin: fc.constant('hand' as const),
   });
-  const deed = fc.oneof(...faultsOf(ids), ...requestsOf(ids), ...holdsOf(ids));
+  const commandAction = fc.oneof(...arbitraryFaults(ids), ...arbitraryRequests(ids), ...arbitraryHolds(ids));
   return fc
-    .tuple(fc.record(base), more, deed)
+    .tuple(fc.record(base), more, commandAction)
     .map(([when, extra, what]) => ({ ...when, ...extra, ...what }) as Command);
 }
 
@@ -223,7 +223,7 @@ const params = some({
   tickMs: fc.oneof(fc.constant(null), us(1000, 100_000)),
   tries: fc.nat({ max: 1000 }),
   variant: fc.constantFrom('first', 'second'),
-  waitMs: rangeOf(timeNotZero),
+  waitMs: arbitraryRange(timeNotZero),
   winner: fc.constantFrom('max', 'min'),
 });
 
@@ -244,7 +244,7 @@ const nodes: fc.Arbitrary<Scenario['nodes']> = fc.oneof(
   ),
 );
 
-function scenarioOf(list: Scenario['nodes']): fc.Arbitrary<Scenario> {
+function arbitraryScenarioWithNodes(list: Scenario['nodes']): fc.Arbitrary<Scenario> {
   const ids =
     typeof list === 'number'
       ? Array.from({ length: list }, (_, index) => `n${index + 1}`)
@@ -255,14 +255,14 @@ function scenarioOf(list: Scenario['nodes']): fc.Arbitrary<Scenario> {
   const id = fc.constantFrom(...ids);
   const clock = some({
     ppm: fc.integer({ min: -500_000, max: 500_000 }),
-    offsetMs: fc.integer({ min: -1e9, max: 1e9 }).map((whole) => whole / 1000),
+    offsetMs: fc.integer({ min: -1e9, max: 1e9 }).map((microseconds) => microseconds / 1000),
   });
   // Each node's log is a prefix of one shared history, followed by entries that only that node has.
   const history = fc
     .array(fc.integer({ min: 1, max: 9 }), { maxLength: 6 })
     .map((list) => list.sort((a, b) => a - b));
   const known = fc.record({ upTo: fc.nat({ max: 6 }), alone: fc.nat({ max: 2 }) });
-  const logs = fc.tuple(history, named(ids, known)).map(([terms, nodes]) =>
+  const logs = fc.tuple(history, arbitraryRecord(ids, known)).map(([terms, nodes]) =>
     Object.fromEntries(
       Object.entries(nodes).map(([node, { upTo, alone }], place) => {
         const own = Array.from({ length: alone }, () => 10 + place);
@@ -277,18 +277,18 @@ function scenarioOf(list: Scenario['nodes']): fc.Arbitrary<Scenario> {
     params,
     network: some({
       ...rules,
-      links: named(links, some(rules)),
+      links: arbitraryRecord(links, some(rules)),
       crashedInbox: fc.constantFrom('lost', 'kept'),
     }),
-    disk: some({ writeMs: rangeOf(time) }),
-    clocks: named(ids, clock),
+    disk: some({ writeMs: arbitraryRange(time) }),
+    clocks: arbitraryRecord(ids, clock),
     initial: some({
       timers: fc.constantFrom('fresh', 'random'),
       leader: id,
       logs,
     }),
     commands: fc
-      .array(commandOf(ids), { maxLength: 12 })
+      .array(arbitraryCommand(ids), { maxLength: 12 })
       .map((commands) =>
         commands.map((command, index) =>
           index % 3 === 0 ? { ...command, id: `c${index}` } : command,
@@ -313,7 +313,7 @@ function scenarioOf(list: Scenario['nodes']): fc.Arbitrary<Scenario> {
       pace: fc.oneof(fc.constant('auto'), fc.double({ min: 0.001, max: 1e6, noNaN: true })),
       messages: fc.constantFrom('focus', 'all'),
       select: id,
-      seats: named(ids, fc.tuple(ratio, ratio)),
+      seats: arbitraryRecord(ids, fc.tuple(ratio, ratio)),
     }),
   });
   return rest.map(
@@ -322,12 +322,12 @@ function scenarioOf(list: Scenario['nodes']): fc.Arbitrary<Scenario> {
 }
 
 /** Generates any valid scenario for the `toy` algorithm. */
-export const scenarios: fc.Arbitrary<Scenario> = nodes.chain(scenarioOf);
+export const arbitraryScenario: fc.Arbitrary<Scenario> = nodes.chain(arbitraryScenarioWithNodes);
 
 /** Generates valid share link contents. */
-export const linkContents: fc.Arbitrary<LinkContent> = fc
+export const arbitraryLinkContent: fc.Arbitrary<LinkContent> = fc
   .tuple(
-    scenarios,
+    arbitraryScenario,
     fc.option(
       fc.record({
         event: fc.nat({ max: 5_000_000 }),

@@ -2,9 +2,9 @@
  * Two stub algorithms for validation tests: one with parameters of many shapes, and one with no
  * optional features. They are never run.
  */
-import type { Algorithm, Face, Part } from '../../engine/protocol';
+import type { Algorithm, Presentation, ProtocolLayer } from '../../engine/protocol';
 
-const face: Face = {
+const presentation: Presentation = {
   roles: {},
   messages: {},
   routine: () => false,
@@ -13,39 +13,39 @@ const face: Face = {
   badge: () => null,
   sentences: {},
   variables: () => [],
-  ornaments: () => [],
+  decorations: () => [],
   about: { assumes: [], differs: [] },
   layout: 'circle',
   texts: { en: {} },
 };
 
-const nothing = (): void => {};
+const noop = (): void => {};
 
-const idle: Part = {
+const minimalLayer: ProtocolLayer = {
   messages: { Hello: { from: 'id' }, Bye: {} },
   timers: ['wake'],
   suspect: 'wake',
   init: () => ({ stable: {} }),
   copyState: (state) => ({ ...state }),
-  onStart: nothing,
-  onRestart: nothing,
-  on: { Hello: nothing, Bye: nothing },
-  timeouts: { wake: nothing },
+  onStart: noop,
+  onRestart: noop,
+  on: { Hello: noop, Bye: noop },
+  timeouts: { wake: noop },
 };
 
-const able: Part = {
-  ...idle,
-  onSeat: nothing,
-  onRequest: nothing,
-  actions: { resign: nothing, transfer: nothing },
+const fullLayer: ProtocolLayer = {
+  ...minimalLayer,
+  onInitialState: noop,
+  onRequest: noop,
+  actions: { resign: noop, transfer: noop },
 };
 
 /** A stub that supports every scenario feature. */
-export const toy: Algorithm = {
+export const fullStubAlgorithm: Algorithm = {
   id: 'toy',
   version: 3,
   idea: 'A toy.',
-  mandate: 'majority',
+  leadershipRule: 'majority',
   variantNames: ['first', 'second'],
   params: [
     {
@@ -89,19 +89,19 @@ export const toy: Algorithm = {
       help: 'h',
     },
   ],
-  kinds: { replica: { parts: { toy: able, inner: idle }, order: ['toy', 'inner'] } },
+  kinds: { replica: { parts: { toy: fullLayer, inner: minimalLayer }, order: ['toy', 'inner'] } },
   candidates: 'replica',
   resolveParams: (params) => ({ ...params }),
   authority: () => null,
   rules: [],
-  face,
+  presentation,
 };
 
 /** A stub with no parameters and no support for an initial state or client requests. */
-export const bare: Algorithm = {
-  ...toy,
+export const minimalStubAlgorithm: Algorithm = {
+  ...fullStubAlgorithm,
   id: 'bare',
   variantNames: [],
   params: [],
-  kinds: { replica: { parts: { bare: idle }, order: ['bare'] } },
+  kinds: { replica: { parts: { bare: minimalLayer }, order: ['bare'] } },
 };

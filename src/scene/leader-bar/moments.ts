@@ -1,32 +1,32 @@
 /** Converts each key event of a run into a marker for the leader bar. */
-import { BEATS, staysMarked } from '../../narration/beat';
-import type { Beat } from '../../narration/beat';
-import { beatsOf } from '../../narration/beats';
+import { KEY_EVENT_KINDS, isSymbolAlwaysShown } from '../../narration/beat';
+import type { KeyEvent } from '../../narration/beat';
+import { getKeyEvents } from '../../narration/beats';
 import type { RunView } from '../../session/types';
-import type { Moment } from './stripTypes';
+import type { KeyEventMarker } from './stripTypes';
 
-const known = new WeakMap<readonly Beat[], readonly Moment[]>();
+const markersByList = new WeakMap<readonly KeyEvent[], readonly KeyEventMarker[]>();
 
 /** Key events are immutable, so a growing run needs markers only for its new events. */
-const ofBeat = new WeakMap<Beat, Moment>();
+const markerByEvent = new WeakMap<KeyEvent, KeyEventMarker>();
 
 /**
  * Returns the markers for the run so far. The array keeps its identity until a key event is added.
  */
-export function moments(run: RunView): readonly Moment[] {
-  const beats = beatsOf(run).all;
-  let marks = known.get(beats);
-  if (marks === undefined) known.set(beats, (marks = beats.map(momentOf)));
+export function getKeyEventMarkers(run: RunView): readonly KeyEventMarker[] {
+  const keyEvents = getKeyEvents(run).all;
+  let marks = markersByList.get(keyEvents);
+  if (marks === undefined) markersByList.set(keyEvents, (marks = keyEvents.map(toMarker)));
   return marks;
 }
 
-function momentOf(beat: Beat): Moment {
-  let moment = ofBeat.get(beat);
-  if (moment === undefined) {
-    const { us, until, phrase } = beat;
-    const { sign } = BEATS[beat.kind];
-    moment = { kind: sign, us, event: until, always: staysMarked(beat), phrase };
-    ofBeat.set(beat, moment);
+function toMarker(keyEvent: KeyEvent): KeyEventMarker {
+  let marker = markerByEvent.get(keyEvent);
+  if (marker === undefined) {
+    const { us, until, phrase } = keyEvent;
+    const { sign } = KEY_EVENT_KINDS[keyEvent.kind];
+    marker = { kind: sign, us, event: until, always: isSymbolAlwaysShown(keyEvent), phrase };
+    markerByEvent.set(keyEvent, marker);
   }
-  return moment;
+  return marker;
 }

@@ -1,11 +1,11 @@
 /** Types for the leader bar's input and its computed layout. Positions are in px. */
 import type { Fact, NodeId, Phrase, Micros } from '../../engine/protocol';
-import type { Sign, SignLook } from '../../narration/beat';
-import type { Reign, SelfBelief } from '../../session/types';
+import type { EventSymbol, EventSymbolStyle } from '../../narration/beat';
+import type { LeadershipPeriod, LeadershipClaim } from '../../session/types';
 
 /** A key event to mark on the leader bar. */
-export interface Moment {
-  readonly kind: Sign;
+export interface KeyEventMarker {
+  readonly kind: EventSymbol;
   readonly us: Micros;
   /** The seek target: the number of events handled once the key event has happened. */
   readonly event: number;
@@ -14,18 +14,18 @@ export interface Moment {
   readonly phrase: Phrase;
 }
 
-export interface StripInput {
-  readonly reigns: readonly Reign[];
-  readonly selfBeliefs: readonly SelfBelief[];
+export interface LeaderBarInput {
+  readonly reigns: readonly LeadershipPeriod[];
+  readonly selfBeliefs: readonly LeadershipClaim[];
   /** Used to find the crashes and restarts of nodes that believed they were the leader. */
   readonly facts: readonly Fact[];
-  readonly moments: readonly Moment[];
+  readonly moments: readonly KeyEventMarker[];
   readonly spanUs: Micros;
   /** The end of the simulated part of the run. A name is shown only if it fits before this time. */
   readonly frontierUs: Micros;
   readonly widthPx: number;
   /** Returns whether overlapping leaders can each make decisions. If omitted, they can. */
-  readonly canBothLead?: (reigns: readonly Reign[]) => boolean;
+  readonly canBothLead?: (reigns: readonly LeadershipPeriod[]) => boolean;
   /** Node IDs in list order, which determines each leader's color and pattern. */
   readonly nodes: readonly NodeId[];
 }
@@ -34,7 +34,7 @@ export interface StripInput {
  * A piece of a leadership period. If `rows` is above 1, several periods overlap and share the bar's
  * height.
  */
-export interface Band {
+export interface LeadershipBand {
   readonly node: NodeId;
   readonly attempt: number;
   readonly x: number;
@@ -58,7 +58,7 @@ export interface Band {
  * A period with several simultaneous leaders. It gets one label, because the individual bands are
  * too short for names.
  */
-export interface Shared {
+export interface LeaderOverlap {
   /** The leaders, with the most recent last. */
   readonly nodes: readonly NodeId[];
   /** True if only the last leader can make decisions, and the others are stale. */
@@ -72,7 +72,7 @@ export interface Shared {
 }
 
 /** A period without an established leader. */
-export interface Gap {
+export interface LeaderlessGap {
   readonly x: number;
   readonly width: number;
   /** Start and end of the leaderless period. `toUs` is null while it is ongoing. */
@@ -83,7 +83,7 @@ export interface Gap {
 }
 
 /** A region of the bar where leaders change too quickly to be drawn individually. */
-export interface Crowd {
+export interface LeaderChurnRegion {
   readonly x: number;
   readonly width: number;
   /** Number of leadership periods that start in the region. */
@@ -91,7 +91,7 @@ export interface Crowd {
 }
 
 /** A period in which a node believes it leads but is not the established leader. */
-export interface BeliefLine {
+export interface SelfDeclaredLeaderLine {
   readonly node: NodeId;
   readonly x: number;
   readonly width: number;
@@ -103,9 +103,9 @@ export interface BeliefLine {
 }
 
 /** One icon in a marker group, with the number of key events it represents. */
-export interface MarkSign {
-  readonly kind: Sign;
-  readonly look: SignLook;
+export interface MarkerGroupIcon {
+  readonly kind: EventSymbol;
+  readonly look: EventSymbolStyle;
   readonly count: number;
   /** Offset from the center of the group's first icon, in px. */
   readonly dx: number;
@@ -113,28 +113,28 @@ export interface MarkSign {
   readonly counted: boolean;
 }
 
-export interface Mark {
+export interface KeyEventMarkerGroup {
   readonly x: number;
   /** One icon per severe kind, most severe first, then one for all other kinds. */
-  readonly signs: readonly MarkSign[];
+  readonly signs: readonly MarkerGroupIcon[];
   /** The key events in this group, in order. */
-  readonly moments: readonly Moment[];
+  readonly moments: readonly KeyEventMarker[];
 }
 
-export interface Tick {
+export interface TimeAxisTick {
   readonly x: number;
   readonly us: Micros;
 }
 
-export interface StripPicture {
-  readonly bands: readonly Band[];
-  readonly shared: readonly Shared[];
-  readonly gaps: readonly Gap[];
-  readonly crowds: readonly Crowd[];
-  readonly lines: readonly BeliefLine[];
-  readonly marks: readonly Mark[];
-  readonly ticks: readonly Tick[];
+export interface LeaderBarLayout {
+  readonly bands: readonly LeadershipBand[];
+  readonly shared: readonly LeaderOverlap[];
+  readonly gaps: readonly LeaderlessGap[];
+  readonly crowds: readonly LeaderChurnRegion[];
+  readonly lines: readonly SelfDeclaredLeaderLine[];
+  readonly marks: readonly KeyEventMarkerGroup[];
+  readonly ticks: readonly TimeAxisTick[];
 }
 
 /** Converts a time to an x coordinate in px. */
-export type Scale = (us: Micros) => number;
+export type TimeToPixelScale = (us: Micros) => number;

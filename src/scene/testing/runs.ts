@@ -2,22 +2,22 @@
  * Test fixtures for the scene, render and stage code: sessions of real algorithms, and view
  * options.
  */
-import { loadWithWorkload } from '../../scenario/withWorkload';
+import { loadAlgorithmWithWorkload } from '../../scenario/withWorkload';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { Session } from '../../session/types';
-import type { SceneView } from '../types';
+import type { SceneViewOptions } from '../types';
 
 /** Creates a session without property checkers. Defaults to Raft with five nodes. */
-export async function sessionOf(scenario: Partial<Scenario> = {}): Promise<Session> {
-  const whole: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', ...scenario };
-  const algorithm = await loadWithWorkload(whole.algorithm, whole.workload?.kind);
-  if (algorithm === null) throw new Error(`no algorithm ${whole.algorithm}`);
-  return createSession(whole, algorithm, undefined, () => []);
+export async function createTestSession(scenario: Partial<Scenario> = {}): Promise<Session> {
+  const fullScenario: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', ...scenario };
+  const algorithm = await loadAlgorithmWithWorkload(fullScenario.algorithm, fullScenario.workload?.kind);
+  if (algorithm === null) throw new Error(`no algorithm ${fullScenario.algorithm}`);
+  return createSession(fullScenario, algorithm, undefined, () => []);
 }
 
 /** Creates view options that default to Focus mode, no selection and a desktop-sized stage. */
-export function viewOf(more: Partial<SceneView> = {}): SceneView {
+export function createTestViewOptions(overrides: Partial<SceneViewOptions> = {}): SceneViewOptions {
   return {
     width: 1280,
     height: 530,
@@ -31,7 +31,7 @@ export function viewOf(more: Partial<SceneView> = {}): SceneView {
     glide: null,
     stroke: null,
     words: (key) => key.slice(key.indexOf('.') + 1),
-    ...more,
+    ...overrides,
   };
 }
 
@@ -39,7 +39,7 @@ export function viewOf(more: Partial<SceneView> = {}): SceneView {
  * A scenario in which the leader crashes at 1 s, and the network is partitioned at 2 s and healed
  * at 3 s.
  */
-export const EVENTFUL: Partial<Scenario> = {
+export const CRASH_AND_PARTITION_SCENARIO: Partial<Scenario> = {
   network: { loss: 0.05 },
   commands: [
     { atMs: 1000, do: 'crash', node: 'leader' },

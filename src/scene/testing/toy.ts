@@ -7,28 +7,28 @@ import type {
   Algorithm,
   AnyMessage,
   Context,
-  Face,
+  Presentation,
   NodeId,
-  Ornament,
-  Part,
-  PartState,
+  Decoration,
+  ProtocolLayer,
+  LayerState,
   Micros,
   WorldView,
 } from '../../engine/protocol';
 import { createSession } from '../../session/createSession';
 import type { RunView, Session } from '../../session/types';
-import { seenAs } from './seenAs';
+import { overrideProperties } from './seenAs';
 
-export const STORES: readonly NodeId[] = ['n1', 'n2', 'n3'];
-export const CLIENTS: readonly NodeId[] = ['n4', 'n5'];
-export const BANK: NodeId = 'n6';
+export const TOY_STORE_IDS: readonly NodeId[] = ['n1', 'n2', 'n3'];
+export const TOY_CLIENT_IDS: readonly NodeId[] = ['n4', 'n5'];
+export const TOY_BANK_ID: NodeId = 'n6';
 /**
  * The lease duration according to a store, and the longer duration that the leader wrongly assumes.
  */
-export const KEPT_US = 500_000;
-export const BELIEVED_US = 700_000;
+export const STORE_LEASE_US = 500_000;
+export const HOLDER_LEASE_US = 700_000;
 
-interface ToyState extends PartState {
+interface ToyState extends LayerState {
   stable: { log: readonly number[] };
   role: 'idle' | 'asking' | 'queued' | 'leader';
   votes: { readonly [store: string]: boolean };
@@ -49,7 +49,7 @@ type ToyMessages = {
 type ToyTimer = 'ask' | 'answer' | 'work';
 type Ctx = Context<ToyMessages, ToyTimer>;
 
-function numberOf(ctx: Ctx): number {
+function getTicketNumber(ctx: Ctx): number {
   return ctx.rank(ctx.self) * 10;
 }
 
@@ -57,8 +57,8 @@ function onAsk(s: ToyState, ctx: Ctx): void {
   ctx.rule('T1');
   s.role = 'asking';
   ctx.becomes('asking', 'asks');
-  ctx.attempt(numberOf(ctx));
-  for (const store of STORES) ctx.send(store, { type: 'ASK', number: numberOf(ctx) });
+  ctx.attempt(getTicketNumber(ctx));
+  for (const store of TOY_STORE_IDS) ctx.send(store, { type: 'ASK', number: getTicketNumber(ctx) });
   ctx.setTimer('answer', 60_000);
 }
 
@@ -81,13 +81,13 @@ function onVote(
   const won = Object.values(s.votes).filter((yes) => yes).length;
   if (won < 2 || s.role === 'leader') return;
   s.role = 'leader';
-  s.leaseUntilUs = ctx.now + BELIEVED_US;
+  s.leaseUntilUs = ctx.now + HOLDER_LEASE_US;
   ctx.rule('T2');
   ctx.becomes('leader', 'wins');
-  ctx.believes(ctx.self, numberOf(ctx));
+  ctx.believes(ctx.self, getTicketNumber(ctx));
 }
 
-const toy: Part<ToyState, ToyMessages, ToyTimer> = {
+const toy: ProtocolLayer<ToyState, ToyMessages, ToyTimer> = {
   messages: {
     ASK: { number: 'int' },
     VOTE: { granted: 'bool', place: 'int', ahead: 'id' },
@@ -110,7 +110,7 @@ const toy: Part<ToyState, ToyMessages, ToyTimer> = {
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
   onStart: (_, ctx) => {
     ctx.becomes('idle', 'starts');
-    if (CLIENTS.includes(ctx.self)) ctx.setTimer('ask', ctx.rank(ctx.self) * 20_000);
+    if (TOY_CLIENT_IDS.includes(ctx.self)) ctx.setTimer('ask', ctx.rank(ctx.self) * 20_000);
   },
   onRestart: (_, ctx) => ctx.becomes('idle', 'starts'),
   on: {
@@ -119,7 +119,7 @@ const toy: Part<ToyState, ToyMessages, ToyTimer> = {
       const ahead = s.queue.at(-1) ?? null;
       s.queue = [...s.queue, ctx.from];
       s.stable.log = [...s.stable.log, number];
-      if (first) s.leaseUntilUs = ctx.now + KEPT_US;
+      if (first) s.leaseUntilUs = ctx.now + STORE_LEASE_US;
       ctx.reply({ type: 'VOTE', granted: first, place: s.queue.length, ahead });
     },
     VOTE: (s, message, ctx) => onVote(s, ctx.from, message, ctx),
@@ -137,19 +137,19 @@ const toy: Part<ToyState, ToyMessages, ToyTimer> = {
     ask: onAsk,
     answer: () => undefined,
     work: (s, ctx) => {
-      const token = s.role === 'leader' ? numberOf(ctx) : 1;
-      ctx.send(BANK, { type: 'CHARGE', token });
+      const token = s.role === 'leader' ? getTicketNumber(ctx) : 1;
+      ctx.send(TOY_BANK_ID, { type: 'CHARGE', token });
       if (s.role === 'leader') ctx.setTimer('work', 100_000);
     },
   },
 };
 
-function clientWears(s: ToyState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getClientDecorations(s: ToyState, world: WorldView, node: NodeId): readonly Decoration[] {
   if (s.role === 'asking' && node === 'n5') {
     return [{ kind: 'window', timer: 'answer', label: 'wait.answer' }];
   }
   if (s.role === 'asking') {
-    const voters = STORES.map((store) => {
+    const voters = TOY_STORE_IDS.map((store) => {
       const vote = s.votes[store];
       return { node: store, vote: vote === undefined ? 'pending' : vote ? 'yes' : 'no' } as const;
     });
@@ -170,7 +170,7 @@ function clientWears(s: ToyState, world: WorldView, node: NodeId): readonly Orna
   return [
     {
       kind: 'lease',
-      wholeUs: BELIEVED_US,
+      wholeUs: HOLDER_LEASE_US,
       holder: { untilUs: s.leaseUntilUs ?? 0, clock: node },
       service: until === null ? null : { untilUs: until, clock: 'n1' },
       label: 'word.lease',
@@ -179,10 +179,10 @@ function clientWears(s: ToyState, world: WorldView, node: NodeId): readonly Orna
   ];
 }
 
-function ornaments(state: PartState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
   const s = state as ToyState;
-  if (CLIENTS.includes(node)) return clientWears(s, world, node);
-  if (node === BANK) {
+  if (TOY_CLIENT_IDS.includes(node)) return getClientDecorations(s, world, node);
+  if (node === TOY_BANK_ID) {
     return [
       { kind: 'door', number: s.door, ...(s.refused !== null && { refused: s.refused }) },
       { kind: 'count', word: 'word.charged', value: s.charges, alarm: s.charges > 1 },
@@ -194,14 +194,14 @@ function ornaments(state: PartState, world: WorldView, node: NodeId): readonly O
     {
       kind: 'arc',
       until: { untilUs: s.leaseUntilUs, clock: node },
-      wholeUs: KEPT_US,
+      wholeUs: STORE_LEASE_US,
       label: 'word.kept',
       danger: node === 'n3',
     },
   ];
 }
 
-export const face: Face = {
+export const toyPresentation: Presentation = {
   roles: {
     idle: { glyph: 'plain', word: 'role.idle' },
     asking: { glyph: 'hand', word: 'role.asking' },
@@ -218,20 +218,20 @@ export const face: Face = {
       word: 'word.ask',
       initial: 'A',
       shape: 'request',
-      colour: 'ask',
+      color: 'ask',
       carries: (m as AnyMessage & ToyMessages['ASK']).number,
     }),
     VOTE: (m) => ({
       word: 'word.vote',
       initial: 'V',
       shape: m['granted'] === true ? 'grant' : 'refusal',
-      colour: m['granted'] === true ? 'yes' : 'no',
+      color: m['granted'] === true ? 'yes' : 'no',
     }),
     CHARGE: (m) => ({
       word: 'word.charge',
       initial: 'C',
       shape: 'announce',
-      colour: 'lead',
+      color: 'lead',
       carries: (m as AnyMessage & ToyMessages['CHARGE']).token,
     }),
   },
@@ -248,7 +248,7 @@ export const face: Face = {
     T3: (step) => ({ key: 'says.charged', values: { from: step.from ?? '' } }),
   },
   variables: () => [],
-  ornaments,
+  decorations: getDecorations,
   about: { assumes: [], differs: [] },
   layout: 'tiers',
   texts: { en: {} },
@@ -258,10 +258,10 @@ export const toyAlgorithm: Algorithm = {
   id: 'toy',
   version: 1,
   idea: 'A toy.',
-  mandate: 'granted',
+  leadershipRule: 'granted',
   variantNames: [],
   params: [],
-  kinds: { node: { parts: { toy: toy as Part }, order: ['toy'] } },
+  kinds: { node: { parts: { toy: toy as ProtocolLayer }, order: ['toy'] } },
   candidates: 'node',
   resolveParams: () => ({}),
   authority: (world) => {
@@ -270,24 +270,24 @@ export const toyAlgorithm: Algorithm = {
     return leader === undefined ? null : { leader, token: 40 };
   },
   rules: [],
-  face,
+  presentation: toyPresentation,
 };
 
-const KIND_OF: { readonly [id: NodeId]: string } = {
+const KIND_BY_NODE: { readonly [id: NodeId]: string } = {
   n4: 'client',
   n5: 'client',
   n6: 'bank',
 };
 
 /** Returns a view of the run with three node kinds, which scenarios cannot specify yet. */
-export function withKinds(session: Session): RunView {
-  return seenAs<RunView>(session, {
+export function withToyNodeKinds(session: Session): RunView {
+  return overrideProperties<RunView>(session, {
     world: (world: WorldView): WorldView =>
-      seenAs(world, {
+      overrideProperties(world, {
         node: (): WorldView['node'] => (id) =>
-          seenAs(world.node(id), {
-            kind: () => KIND_OF[id] ?? 'store',
-            candidate: () => CLIENTS.includes(id),
+          overrideProperties(world.node(id), {
+            kind: () => KIND_BY_NODE[id] ?? 'store',
+            candidate: () => TOY_CLIENT_IDS.includes(id),
           }),
       }),
   });
@@ -296,7 +296,7 @@ export function withKinds(session: Session): RunView {
 /**
  * Creates a session with three stores, two clients and a bank, and a fixed message delay of 10 ms.
  */
-export function toySession(algorithm: Algorithm = toyAlgorithm, nodes = 6): Session {
+export function createToySession(algorithm: Algorithm = toyAlgorithm, nodes = 6): Session {
   return createSession(
     { v: 2, algorithm: 'toy', nodes, seed: '1', network: { delayMs: 10 } },
     algorithm,

@@ -4,13 +4,13 @@
  * 256, so panning or extending the run never counts a message twice.
  */
 import type { Micros } from '../../engine/protocol';
-import type { TimelineIndex } from './messageIndex';
+import type { TimelineMessageIndex } from './messageIndex';
 
-export const TILE_BINS = 256;
+export const BINS_PER_TILE = 256;
 /** At this many cached tiles, the cache is cleared and the visible tiles are rebuilt. */
-const TILES_MAX = 128;
+const MAX_CACHED_TILES = 128;
 
-export interface Tile {
+export interface HistogramTile {
   readonly binUs: Micros;
   readonly fromUs: Micros;
   /** Counts by lane, then bin: `counts[lane * TILE_BINS + bin]`. */
@@ -20,21 +20,21 @@ export interface Tile {
 }
 
 /** Returns the base-2 exponent of the narrowest bin that is at least `minBinPx` wide. */
-export function levelFor(spanUs: Micros, widthPx: number, leastPx: number): number {
-  const wanted = (spanUs * leastPx) / Math.max(1, widthPx);
+export function getHistogramBinLevel(spanUs: Micros, widthPx: number, minBinPx: number): number {
+  const wanted = (spanUs * minBinPx) / Math.max(1, widthPx);
   let level = 0;
   while (1 << level < wanted && level < 30) level++;
   return level;
 }
 
-export class Bins {
-  private readonly tiles = new Map<string, Tile>();
+export class MessageHistogram {
+  private readonly tiles = new Map<string, HistogramTile>();
   private key = '';
 
-  constructor(private readonly index: TimelineIndex) {}
+  constructor(private readonly index: TimelineMessageIndex) {}
 
   /** Clears the cached counts if the message filter has changed. */
-  under(key: string): void {
+  setFilterKey(key: string): void {
     if (key !== this.key) this.tiles.clear();
     this.key = key;
   }
@@ -43,39 +43,39 @@ export class Bins {
    * Returns the tiles that cover [fromUs, toUs] at a bin level, counting all messages indexed so
    * far.
    */
-  cover(
+  getTiles(
     level: number,
     fromUs: Micros,
     toUs: Micros,
-    shows: (sent: number) => boolean,
-  ): readonly Tile[] {
-    const spanUs = (1 << level) * TILE_BINS;
-    const found: Tile[] = [];
+    isVisible: (sent: number) => boolean,
+  ): readonly HistogramTile[] {
+    const spanUs = (1 << level) * BINS_PER_TILE;
+    const found: HistogramTile[] = [];
     for (let at = Math.max(0, Math.floor(fromUs / spanUs)); at * spanUs <= toUs; at++) {
-      found.push(this.tile(level, at, shows));
+      found.push(this.tile(level, at, isVisible));
     }
     return found;
   }
 
-  private tile(level: number, at: number, shows: (sent: number) => boolean): Tile {
+  private tile(level: number, at: number, isVisible: (sent: number) => boolean): HistogramTile {
     const { index, tiles } = this;
     const name = `${level} ${at}`;
     const binUs = 1 << level;
-    const fromUs = at * binUs * TILE_BINS;
+    const fromUs = at * binUs * BINS_PER_TILE;
     let tile = tiles.get(name);
     if (tile === undefined) {
-      if (tiles.size >= TILES_MAX) tiles.clear();
-      const counts = new Uint32Array(index.run.world.ids.length * TILE_BINS);
-      tile = { binUs, fromUs, counts, next: index.sendsUntil(fromUs - 1) };
+      if (tiles.size >= MAX_CACHED_TILES) tiles.clear();
+      const counts = new Uint32Array(index.run.world.ids.length * BINS_PER_TILE);
+      tile = { binUs, fromUs, counts, next: index.countSendsUntil(fromUs - 1) };
       tiles.set(name, tile);
     }
-    const endUs = fromUs + binUs * TILE_BINS;
+    const endUs = fromUs + binUs * BINS_PER_TILE;
     for (; tile.next < index.sends; tile.next++) {
       const sentUs = index.sentUs[tile.next] as number;
       if (sentUs >= endUs) break;
-      if (!shows(tile.next)) continue;
+      if (!isVisible(tile.next)) continue;
       const bin = Math.floor((sentUs - fromUs) / binUs);
-      const place = (index.from[tile.next] as number) * TILE_BINS + bin;
+      const place = (index.from[tile.next] as number) * BINS_PER_TILE + bin;
       tile.counts[place] = (tile.counts[place] as number) + 1;
     }
     return tile;

@@ -4,25 +4,25 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Session } from '../../session/types';
-import { Cone, isStep } from './cone';
-import { TimelineIndex } from './messageIndex';
-import { EVENTFUL, sessionOf } from '../testing/runs';
+import { CausalCone, isNodeStep } from './cone';
+import { TimelineMessageIndex } from './messageIndex';
+import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/runs';
 
 /** An event's causal history: its vector clock, and the commands that precede it. */
-interface Clock {
+interface VectorClock {
   readonly steps: readonly number[];
   readonly commands: ReadonlySet<number>;
 }
 
 /** Computes the vector clock of every step, merging clocks along messages (Mattern 1989). */
-function clocksOf(session: Session, index: TimelineIndex): Map<number, Clock> {
+function computeVectorClocks(session: Session, index: TimelineMessageIndex): Map<number, VectorClock> {
   const { trace, world } = session;
-  const last = world.ids.map((): Clock => ({
+  const last = world.ids.map((): VectorClock => ({
     steps: world.ids.map(() => -1),
     commands: new Set<number>(),
   }));
-  const clocks = new Map<number, Clock>();
-  const merged = (a: Clock, b: Clock): Clock => ({
+  const clocks = new Map<number, VectorClock>();
+  const merged = (a: VectorClock, b: VectorClock): VectorClock => ({
     steps: a.steps.map((step, lane) => Math.max(step, b.steps[lane] ?? -1)),
     commands: new Set([...a.commands, ...b.commands]),
   });
@@ -30,13 +30,13 @@ function clocksOf(session: Session, index: TimelineIndex): Map<number, Clock> {
     const kind = trace.kind(event);
     if (kind === 'command') {
       for (const lane of index.targetsOf(event)) {
-        const before = last[lane] as Clock;
+        const before = last[lane] as VectorClock;
         last[lane] = { ...before, commands: new Set([...before.commands, event]) };
       }
     }
-    if (!isStep(kind)) continue;
+    if (!isNodeStep(kind)) continue;
     const lane = trace.actorOf(event);
-    let clock = last[lane] as Clock;
+    let clock = last[lane] as VectorClock;
     const message = trace.messageOf(event);
     if (message >= 0) {
       const { sentBy } = trace.sent(message);
@@ -60,54 +60,54 @@ const RUNS = [
 
 describe.each(RUNS)("causal cone in a $algorithm run with seed $seed", (run) => {
   it("matches vector clocks", async () => {
-    const session = await sessionOf({ ...EVENTFUL, ...run });
+    const session = await createTestSession({ ...CRASH_AND_PARTITION_SCENARIO, ...run });
     session.seekUs(3_500_000);
-    const index = new TimelineIndex(session, session.revision);
+    const index = new TimelineMessageIndex(session, session.revision);
     index.extend(Infinity);
-    const clocks = clocksOf(session, index);
+    const clocks = computeVectorClocks(session, index);
     const { trace } = session;
     expect(trace.length).toBeGreaterThan(100);
-    let lit = 0;
+    let relatedCount = 0;
     for (let event = 0; event < trace.length; event += 7) {
-      const cone = new Cone(index, event);
-      cone.reach(0, trace.length);
-      const own = clocks.get(event);
+      const cone = new CausalCone(index, event);
+      cone.extendTo(0, trace.length);
+      const ownClock = clocks.get(event);
       const lane = trace.actorOf(event);
       for (let other = 0; other < trace.length; other++) {
-        if (other === event || own === undefined) continue;
-        const theirs = clocks.get(other);
+        if (other === event || ownClock === undefined) continue;
+        const otherClock = clocks.get(other);
         const isPast =
-          theirs === undefined
-            ? own.commands.has(other)
-            : (own.steps[trace.actorOf(other)] ?? -1) >= other;
-        const isFuture = theirs !== undefined && (theirs.steps[lane] ?? -1) >= event;
+          otherClock === undefined
+            ? ownClock.commands.has(other)
+            : (ownClock.steps[trace.actorOf(other)] ?? -1) >= other;
+        const isFuture = otherClock !== undefined && (otherClock.steps[lane] ?? -1) >= event;
         const kind = trace.kind(other);
         if (kind === 'drop' || kind === 'arrive') continue;
         expect(cone.of(other), `${other} seen from ${event}`).toBe(
           isPast ? 'past' : isFuture ? 'future' : 'none',
         );
-        if (isPast || isFuture) lit++;
+        if (isPast || isFuture) relatedCount++;
       }
     }
-    expect(lit).toBeGreaterThan(300);
+    expect(relatedCount).toBeGreaterThan(300);
   });
 
   it("gives a command no past, and the future of the nodes it affected", async () => {
-    const session = await sessionOf({ ...EVENTFUL, ...run });
+    const session = await createTestSession({ ...CRASH_AND_PARTITION_SCENARIO, ...run });
     session.seekUs(3_500_000);
-    const index = new TimelineIndex(session, session.revision);
+    const index = new TimelineMessageIndex(session, session.revision);
     index.extend(Infinity);
-    const clocks = clocksOf(session, index);
+    const clocks = computeVectorClocks(session, index);
     const { trace } = session;
     for (const { outcome } of session.commands) {
       if (outcome === null) continue;
-      const cone = new Cone(index, outcome.event);
-      cone.reach(0, trace.length);
+      const cone = new CausalCone(index, outcome.event);
+      cone.extendTo(0, trace.length);
       for (let other = 0; other < trace.length; other++) {
         const clock = clocks.get(other);
         if (clock === undefined || other === outcome.event) continue;
-        const wanted = clock.commands.has(outcome.event) ? 'future' : 'none';
-        expect(cone.of(other)).toBe(wanted);
+        const expected = clock.commands.has(outcome.event) ? 'future' : 'none';
+        expect(cone.of(other)).toBe(expected);
       }
     }
   });
@@ -115,9 +115,9 @@ describe.each(RUNS)("causal cone in a $algorithm run with seed $seed", (run) => 
 
 describe("messages in the causal cone", () => {
   it("includes a lost message in its sender's future but propagates nothing through it", async () => {
-    const session = await sessionOf(EVENTFUL);
+    const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     session.seekUs(3_500_000);
-    const index = new TimelineIndex(session, session.revision);
+    const index = new TimelineMessageIndex(session, session.revision);
     index.extend(Infinity);
     const { trace } = session;
     let lost = 0;
@@ -125,12 +125,12 @@ describe("messages in the causal cone", () => {
       const { fate, sentBy, endedBy } = trace.sent(sent);
       if (fate !== 'lost') continue;
       lost++;
-      const fromSending = new Cone(index, sentBy);
-      fromSending.reach(0, trace.length);
-      expect(fromSending.ofSend(sent)).toBe('future');
-      const fromEnd = new Cone(index, endedBy);
-      fromEnd.reach(0, trace.length);
-      expect(fromEnd.ofSend(sent)).toBe('past');
+      const fromSending = new CausalCone(index, sentBy);
+      fromSending.extendTo(0, trace.length);
+      expect(fromSending.getMessageRelation(sent)).toBe('future');
+      const fromEnd = new CausalCone(index, endedBy);
+      fromEnd.extendTo(0, trace.length);
+      expect(fromEnd.getMessageRelation(sent)).toBe('past');
       expect(fromEnd.of(sentBy)).toBe('past');
       for (let other = endedBy + 1; other < trace.length; other++) {
         expect(fromEnd.of(other)).toBe('none');
@@ -140,19 +140,19 @@ describe("messages in the causal cone", () => {
   });
 
   it("gives the same result when extended incrementally", async () => {
-    const session = await sessionOf(EVENTFUL);
+    const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     session.seekUs(2_500_000);
-    const index = new TimelineIndex(session, session.revision);
+    const index = new TimelineMessageIndex(session, session.revision);
     index.extend(Infinity);
     const middle = Math.floor(session.trace.length / 2);
-    const whole = new Cone(index, middle);
-    whole.reach(0, session.trace.length);
-    const near = new Cone(index, middle);
+    const fullCone = new CausalCone(index, middle);
+    fullCone.extendTo(0, session.trace.length);
+    const incrementalCone = new CausalCone(index, middle);
     for (let far = 10; far < session.trace.length; far *= 2) {
-      near.reach(middle - far, middle + far);
+      incrementalCone.extendTo(middle - far, middle + far);
       const from = Math.max(0, middle - far);
       for (let event = from; event < Math.min(session.trace.length, middle + far); event++) {
-        expect(near.of(event)).toBe(whole.of(event));
+        expect(incrementalCone.of(event)).toBe(fullCone.of(event));
       }
     }
   });

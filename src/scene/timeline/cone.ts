@@ -8,21 +8,21 @@
  * step of each node it affected. A dropped message has no future.
  */
 import type { EventKind } from '../../engine/protocol';
-import type { TimelineIndex } from './messageIndex';
+import type { TimelineMessageIndex } from './messageIndex';
 
-export type Lit = 'self' | 'past' | 'future' | 'none';
+export type CausalRelation = 'self' | 'past' | 'future' | 'none';
 
 /** Maximum number of events scanned in each direction. Events beyond that are not highlighted. */
-const REACH_MAX = 400_000;
+const MAX_EVENTS_SCANNED = 400_000;
 
 const NEVER = 0x7fffffff;
 
 /** True for event kinds in which a node runs a handler. */
-export function isStep(kind: EventKind): boolean {
+export function isNodeStep(kind: EventKind): boolean {
   return kind !== 'drop' && kind !== 'arrive' && kind !== 'command';
 }
 
-export class Cone {
+export class CausalCone {
   /** For each node, the last step in the causal past and the first step in the causal future. */
   private readonly latest: Int32Array;
   private readonly first: Int32Array;
@@ -32,7 +32,7 @@ export class Cone {
   private high: number;
 
   constructor(
-    private readonly index: TimelineIndex,
+    private readonly index: TimelineMessageIndex,
     readonly event: number,
   ) {
     const { trace, world } = index.run;
@@ -43,7 +43,7 @@ export class Cone {
     const kind = trace.kind(event);
     if (kind === 'command') {
       for (const lane of index.targetsOf(event)) this.first[lane] = event + 1;
-    } else if (isStep(kind)) {
+    } else if (isNodeStep(kind)) {
       const lane = trace.actorOf(event);
       this.latest[lane] = event;
       this.first[lane] = event;
@@ -58,24 +58,24 @@ export class Cone {
   }
 
   /** Extends the computed range back to event `to` and forward to event `until` (exclusive). */
-  reach(to: number, until: number): void {
-    const back = Math.max(0, to, this.event - REACH_MAX);
-    while (this.low > back) this.lookBack(--this.low);
-    const on = Math.min(this.index.events, until, this.event + REACH_MAX);
-    while (this.high < on) this.lookOn(this.high++);
+  extendTo(to: number, until: number): void {
+    const back = Math.max(0, to, this.event - MAX_EVENTS_SCANNED);
+    while (this.low > back) this.scanBackward(--this.low);
+    const limit = Math.min(this.index.events, until, this.event + MAX_EVENTS_SCANNED);
+    while (this.high < limit) this.scanForward(this.high++);
   }
 
   /**
    * Returns an event's causal relation to the cone's origin, or `none` if it is outside the
    * computed range.
    */
-  of(event: number): Lit {
+  of(event: number): CausalRelation {
     if (event === this.event) return 'self';
     if (event < this.low || event >= this.high) return 'none';
     const { trace } = this.index.run;
     const kind = trace.kind(event);
     if (kind === 'command') return event < this.event && this.isCause(event) ? 'past' : 'none';
-    if (!isStep(kind)) return this.ofSend(trace.messageOf(event));
+    if (!isNodeStep(kind)) return this.getMessageRelation(trace.messageOf(event));
     const lane = trace.actorOf(event);
     if (event < this.event) return event <= (this.latest[lane] as number) ? 'past' : 'none';
     return event >= (this.first[lane] as number) ? 'future' : 'none';
@@ -85,7 +85,7 @@ export class Cone {
    * Returns a message's causal relation to the origin: past if it was handled in the causal past,
    * future if it was sent in the causal future.
    */
-  ofSend(sent: number): Lit {
+  getMessageRelation(sent: number): CausalRelation {
     if (sent < 0) return 'none';
     const { trace } = this.index.run;
     const by = this.index.sentBy[sent] as number;
@@ -105,16 +105,16 @@ export class Cone {
     else if (by > (this.latest[lane] as number)) this.latest[lane] = by;
   }
 
-  private lookBack(event: number): void {
+  private scanBackward(event: number): void {
     const { trace } = this.index.run;
-    if (!isStep(trace.kind(event))) return;
+    if (!isNodeStep(trace.kind(event))) return;
     if (event > (this.latest[trace.actorOf(event)] as number)) return;
     this.addCause(trace.messageOf(event));
   }
 
-  private lookOn(event: number): void {
+  private scanForward(event: number): void {
     const { trace } = this.index.run;
-    if (!isStep(trace.kind(event))) return;
+    if (!isNodeStep(trace.kind(event))) return;
     const lane = trace.actorOf(event);
     if ((this.first[lane] as number) <= event) return;
     const message = trace.messageOf(event);

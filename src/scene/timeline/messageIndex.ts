@@ -3,13 +3,13 @@
  * outcome, and which messages were in flight at any time. The index is built incrementally from the
  * trace, so no frame processes a whole run. A fork needs a new index.
  */
-import type { Fate, Micros } from '../../engine/protocol';
+import type { MessageFate, Micros } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 
 /** Number of events between snapshots of the in-flight messages. */
-const CHECKPOINT_EVERY = 1024;
+const CHECKPOINT_INTERVAL = 1024;
 
-const FATES: readonly Fate[] = [
+const FATES: readonly MessageFate[] = [
   ...(['flying', 'waiting', 'delivered', 'lost', 'cut', 'crashed', 'blocked', 'byHand'] as const),
 ];
 
@@ -21,9 +21,9 @@ interface Checkpoint {
 }
 
 /** The shared, empty target list for events that are not commands. */
-const NOBODY: readonly number[] = [];
+const NO_TARGETS: readonly number[] = [];
 
-export class TimelineIndex {
+export class TimelineMessageIndex {
   /** Number of events indexed so far. All other fields cover only these events. */
   events = 0;
   /** Number of messages indexed so far. */
@@ -58,9 +58,9 @@ export class TimelineIndex {
   }
 
   /** Indexes up to `maxEvents` more events. Returns true once the whole trace is indexed. */
-  extend(most: number): boolean {
+  extend(maxEvents: number): boolean {
     const { trace, facts } = this.run;
-    const goal = Math.min(trace.length, this.events + most);
+    const goal = Math.min(trace.length, this.events + maxEvents);
     for (; this.facts < facts.length; this.facts++) {
       const fact = facts[this.facts];
       if (fact?.fact !== 'command') continue;
@@ -69,13 +69,13 @@ export class TimelineIndex {
         fact.targets.map((id) => this.lane(id)).filter((lane) => lane >= 0),
       );
     }
-    while (this.events < goal) this.takeEvent(this.events);
+    while (this.events < goal) this.indexEvent(this.events);
     return this.events === trace.length;
   }
 
-  private takeEvent(event: number): void {
+  private indexEvent(event: number): void {
     const { trace } = this.run;
-    if (event % CHECKPOINT_EVERY === 0) {
+    if (event % CHECKPOINT_INTERVAL === 0) {
       this.checkpoints.push({ events: event, sends: this.sends, open: Int32Array.from(this.open) });
     }
     const message = trace.messageOf(event);
@@ -93,11 +93,11 @@ export class TimelineIndex {
     while (this.sends < trace.sends) {
       const sent = trace.sent(this.sends);
       if (sent.sentBy > event) break;
-      this.takeSend(sent);
+      this.indexSend(sent);
     }
   }
 
-  private takeSend(sent: ReturnType<RunView['trace']['sent']>): void {
+  private indexSend(sent: ReturnType<RunView['trace']['sent']>): void {
     const at = this.sends++;
     if (at >= this.from.length) this.grow();
     let type = this.types.indexOf(sent.type);
@@ -114,19 +114,19 @@ export class TimelineIndex {
   }
 
   private grow(): void {
-    const wider = <C extends Uint8Array | Int32Array | Float64Array>(column: C): C => {
+    const doubleCapacity = <C extends Uint8Array | Int32Array | Float64Array>(column: C): C => {
       const next = new (column.constructor as new (n: number) => C)(column.length * 2);
       next.set(column as never);
       return next;
     };
-    this.from = wider(this.from);
-    this.to = wider(this.to);
-    this.type = wider(this.type);
-    this.sentUs = wider(this.sentUs);
-    this.sentBy = wider(this.sentBy);
-    this.end = wider(this.end);
-    this.arrived = wider(this.arrived);
-    this.fates = wider(this.fates);
+    this.from = doubleCapacity(this.from);
+    this.to = doubleCapacity(this.to);
+    this.type = doubleCapacity(this.type);
+    this.sentUs = doubleCapacity(this.sentUs);
+    this.sentBy = doubleCapacity(this.sentBy);
+    this.end = doubleCapacity(this.end);
+    this.arrived = doubleCapacity(this.arrived);
+    this.fates = doubleCapacity(this.fates);
   }
 
   /** Returns a node's lane index, or -1 for an unknown node. */
@@ -138,18 +138,18 @@ export class TimelineIndex {
    * Returns a message's outcome as far as it is indexed. `waiting` means that it is in a busy
    * node's inbox.
    */
-  fate(sent: number): Fate {
+  fate(sent: number): MessageFate {
     if ((this.end[sent] as number) < 0 && (this.arrived[sent] as number) >= 0) return 'waiting';
-    return FATES[this.fates[sent] as number] as Fate;
+    return FATES[this.fates[sent] as number] as MessageFate;
   }
 
   /** Returns the lanes that a command event affected, or an empty list for any other event. */
   targetsOf(event: number): readonly number[] {
-    return this.targets.get(event) ?? NOBODY;
+    return this.targets.get(event) ?? NO_TARGETS;
   }
 
   /** Returns the number of messages sent at or before `us`. */
-  sendsUntil(us: Micros): number {
+  countSendsUntil(us: Micros): number {
     let low = 0;
     let high = this.sends;
     while (low < high) {
@@ -176,18 +176,18 @@ export class TimelineIndex {
   }
 
   /** Visits every message that is in flight at any time in [fromUs, toUs], in send order. */
-  crossing(fromUs: Micros, toUs: Micros, visit: (sent: number) => void): void {
+  forEachInFlight(fromUs: Micros, toUs: Micros, visit: (sent: number) => void): void {
     const { trace } = this.run;
     const firstEvent = Math.min(this.events, trace.countAt(fromUs - 1));
-    const at = Math.floor(firstEvent / CHECKPOINT_EVERY);
+    const at = Math.floor(firstEvent / CHECKPOINT_INTERVAL);
     const checkpoint = this.checkpoints[Math.min(at, this.checkpoints.length - 1)];
     if (checkpoint === undefined) return;
-    const isOn = (sent: number): boolean => {
+    const isInFlight = (sent: number): boolean => {
       const end = this.end[sent] as number;
       return end < 0 || trace.timeUs(end) >= fromUs;
     };
-    for (const sent of checkpoint.open) if (isOn(sent)) visit(sent);
-    const last = this.sendsUntil(toUs);
-    for (let sent = checkpoint.sends; sent < last; sent++) if (isOn(sent)) visit(sent);
+    for (const sent of checkpoint.open) if (isInFlight(sent)) visit(sent);
+    const last = this.countSendsUntil(toUs);
+    for (let sent = checkpoint.sends; sent < last; sent++) if (isInFlight(sent)) visit(sent);
   }
 }

@@ -3,26 +3,26 @@
  * message types, but a granted vote must look different from a rejected one. So payloads are
  * inspected in flight, or a few at a time by replay, and each result is stored as a number.
  */
-import type { AnyMessage, MessageFace } from '../../engine/protocol';
-import type { Flight, RunView } from '../../session/types';
-import { looksOf, looksOfSent } from '../messageLooks';
+import type { AnyMessage, MessageStyle } from '../../engine/protocol';
+import type { InFlightMessage, RunView } from '../../session/types';
+import { getMessageAppearance, getSentMessageAppearance } from '../messageLooks';
 import { formatMessageLabel } from '../../narration/messageName';
 
 /** A kind of message as the user sees it, such as a granted or a rejected vote. */
-export interface Kind {
+export interface TimelineMessageKind {
   /** Identifies the kind in lists and in the set of hidden kinds. */
   readonly key: string;
   readonly type: string;
-  readonly face: MessageFace;
+  readonly face: MessageStyle;
   readonly routine: boolean;
 }
 
-export class TimelineKinds {
+export class MessageKindRegistry {
   /**
    * Kinds in order of first appearance. A kind's ID is its index plus 1, and ID 0 means
    * unclassified.
    */
-  readonly all: Kind[] = [];
+  readonly all: TimelineMessageKind[] = [];
   /** Number of messages classified so far. */
   known = 0;
   private kinds = new Uint8Array(1024);
@@ -34,12 +34,12 @@ export class TimelineKinds {
   constructor(private readonly run: RunView) {}
 
   /** Returns a message's kind ID, or 0 if it has not been classified. */
-  of(sent: number): number {
+  getKindId(sent: number): number {
     return this.kinds[sent] ?? 0;
   }
 
-  kind(sent: number): Kind | null {
-    return this.all[this.of(sent) - 1] ?? null;
+  kind(sent: number): TimelineMessageKind | null {
+    return this.all[this.getKindId(sent) - 1] ?? null;
   }
 
   /**
@@ -51,9 +51,9 @@ export class TimelineKinds {
   }
 
   /** Classifies the messages currently in flight, whose payloads are available without a replay. */
-  note(flights: readonly Flight[]): void {
+  recordInFlight(flights: readonly InFlightMessage[]): void {
     for (const { sent, message, arrivesUs } of flights) {
-      if (this.of(sent) === 0) this.learn(sent, message);
+      if (this.getKindId(sent) === 0) this.classify(sent, message);
       this.arrives.set(sent, arrivesUs);
     }
     if (this.arrives.size > 4000) this.arrives.clear();
@@ -63,16 +63,16 @@ export class TimelineKinds {
   label(sent: number): string {
     const kind = this.kind(sent);
     if (kind === null) return this.run.trace.sent(sent).type;
-    return formatMessageLabel(kind.face.carries === undefined ? kind : looksOfSent(this.run, sent));
+    return formatMessageLabel(kind.face.carries === undefined ? kind : getSentMessageAppearance(this.run, sent));
   }
 
   /** Classifies a message by replaying the run to recover its payload. */
   resolve(sent: number): void {
-    if (this.of(sent) === 0) this.learn(sent, this.run.message(sent));
+    if (this.getKindId(sent) === 0) this.classify(sent, this.run.message(sent));
   }
 
-  private learn(sent: number, message: AnyMessage): void {
-    const { face, routine } = looksOf(this.run, message);
+  private classify(sent: number, message: AnyMessage): void {
+    const { face, routine } = getMessageAppearance(this.run, message);
     const key = `${message.type} ${face.word}`;
     let number = this.all.findIndex((one) => one.key === key) + 1;
     if (number === 0) number = this.all.push({ key, type: message.type, face, routine });
@@ -96,7 +96,7 @@ export class TimelineKinds {
    * Returns false for a message of a hidden kind, and for an unclassified message that might be of
    * one.
    */
-  shows(sent: number, type: string): boolean {
+  isVisible(sent: number, type: string): boolean {
     if (this.hidden.size === 0) return true;
     const kind = this.kind(sent);
     return kind === null ? !this.hiddenTypes.has(type) : !this.hidden.has(kind.key);

@@ -3,26 +3,26 @@
  * blocked one stops at the partition until it is dropped, and one in an inbox gets a tail. An
  * in-flight message extends only to the end of the simulated time.
  */
-import type { TimelineIndex } from './messageIndex';
-import type { TimelineKinds } from './messageKinds';
-import type { Line, LineEnd, Plot } from './types';
+import type { TimelineMessageIndex } from './messageIndex';
+import type { MessageKindRegistry } from './messageKinds';
+import type { TimelineMessageLine, MessageLineEnd, TimelinePlotArea } from './types';
 import type { RunView } from '../../session/types';
-import { MIDDLE } from '../tear';
-import type { LinkChange } from '../flightProgress';
-import { progressAt } from '../flightProgress';
+import { DEFAULT_CUT_FRACTION } from '../tear';
+import type { CutLinksChange } from '../flightProgress';
+import { computeMessageProgress } from '../flightProgress';
 
 interface Sources {
   readonly run: RunView;
-  readonly index: TimelineIndex;
-  readonly kinds: TimelineKinds;
+  readonly index: TimelineMessageIndex;
+  readonly kinds: MessageKindRegistry;
 }
 
 /**
  * The end of a message line: the fraction of the distance covered, when the message got there, and
  * when it ended.
  */
-interface Ending {
-  readonly end: LineEnd;
+interface LineEnding {
+  readonly end: MessageLineEnd;
   readonly share: number;
   readonly kneeUs: number;
   readonly endUs: number;
@@ -33,20 +33,20 @@ interface Ending {
  * An undelivered message stops at this fraction of the distance to the receiver's lane, so that its
  * end icon stays clear of the lane.
  */
-const SHORT = 0.9;
+const UNDELIVERED_FRACTION = 0.9;
 
-export function lineOf(
+export function buildMessageLine(
   from: Sources,
-  plot: Plot,
+  plot: TimelinePlotArea,
   sent: number,
-  changes: readonly LinkChange[],
-): Omit<Line, 'light' | 'picked'> {
+  changes: readonly CutLinksChange[],
+): Omit<TimelineMessageLine, 'light' | 'picked'> {
   const { index, kinds } = from;
   const { left, right, top, rowPx, window } = plot;
   const x = (us: number): number => left + ((us - window.fromUs) / window.spanUs) * (right - left);
   const y1 = top + ((index.from[sent] as number) + 0.5) * rowPx;
   const y = top + ((index.to[sent] as number) + 0.5) * rowPx;
-  const { end, share, kneeUs, endUs, waitsUs } = endingOf(from, sent, changes);
+  const { end, share, kneeUs, endUs, waitsUs } = getLineEnding(from, sent, changes);
   return {
     sent,
     x1: x(index.sentUs[sent] as number),
@@ -60,41 +60,41 @@ export function lineOf(
   };
 }
 
-function endingOf(from: Sources, sent: number, changes: readonly LinkChange[]): Ending {
+function getLineEnding(from: Sources, sent: number, changes: readonly CutLinksChange[]): LineEnding {
   const { run, index, kinds } = from;
   const at = index.end[sent] as number;
-  const met = index.arrived[sent] as number;
-  const plain = (end: LineEnd, share: number, us: number): Ending => ({
+  const arrivalEvent = index.arrived[sent] as number;
+  const createEnding = (end: MessageLineEnd, share: number, us: number): LineEnding => ({
     end,
     share,
     kneeUs: us,
     endUs: us,
     waitsUs: us,
   });
-  if (at < 0 && met < 0) return flying(from, sent);
-  if (met >= 0) {
-    const metUs = run.trace.timeUs(met);
+  if (at < 0 && arrivalEvent < 0) return getInFlightEnding(from, sent);
+  if (arrivalEvent >= 0) {
+    const arrivalUs = run.trace.timeUs(arrivalEvent);
     const waitsUs = at < 0 ? run.frontier.us : run.trace.timeUs(at);
     const fate = index.fate(sent);
     const end = fate === 'waiting' || fate === 'delivered' ? fate : 'down';
-    return { ...plain(end, 1, metUs), waitsUs };
+    return { ...createEnding(end, 1, arrivalUs), waitsUs };
   }
   const us = run.trace.timeUs(at);
   switch (index.fate(sent)) {
     case 'delivered':
-      return plain('delivered', 1, us);
+      return createEnding('delivered', 1, us);
     case 'lost':
-      return plain('lost', MIDDLE, us);
+      return createEnding('lost', DEFAULT_CUT_FRACTION, us);
     case 'crashed':
-      return plain('down', SHORT, us);
+      return createEnding('down', UNDELIVERED_FRACTION, us);
     case 'blocked':
-      return plain('blocked', SHORT, us);
+      return createEnding('blocked', UNDELIVERED_FRACTION, us);
     case 'cut':
-      return cutOff(from, sent, us, changes);
+      return getCutEnding(from, sent, us, changes);
     default: {
       const sentUs = index.sentUs[sent] as number;
-      const whole = Math.max(1, kinds.arrivesUs(sent) - sentUs);
-      return plain('byHand', Math.min(SHORT, Math.max(0.1, (us - sentUs) / whole)), us);
+      const durationUs = Math.max(1, kinds.arrivesUs(sent) - sentUs);
+      return createEnding('byHand', Math.min(UNDELIVERED_FRACTION, Math.max(0.1, (us - sentUs) / durationUs)), us);
     }
   }
 }
@@ -102,21 +102,21 @@ function endingOf(from: Sources, sent: number, changes: readonly LinkChange[]): 
 /**
  * Ends the line at the partition, or near the receiver if the message had already passed the gap.
  */
-function cutOff(
+function getCutEnding(
   { index, run }: Sources,
   sent: number,
   endUs: number,
-  changes: readonly LinkChange[],
-): Ending {
+  changes: readonly CutLinksChange[],
+): LineEnding {
   const { from, to, sentUs, dueUs } = run.trace.sent(sent);
-  const way = { from, to, sentUs, arrivesUs: Math.max(dueUs, endUs), tearAt: MIDDLE };
-  const { share } = progressAt(way, endUs, changes);
-  const isPast = share > MIDDLE;
+  const transit = { from, to, sentUs, arrivesUs: Math.max(dueUs, endUs), tearAt: DEFAULT_CUT_FRACTION };
+  const { share } = computeMessageProgress(transit, endUs, changes);
+  const isPast = share > DEFAULT_CUT_FRACTION;
   const started = index.sentUs[sent] as number;
-  const kneeUs = isPast ? endUs : started + (endUs - started) * MIDDLE;
+  const kneeUs = isPast ? endUs : started + (endUs - started) * DEFAULT_CUT_FRACTION;
   return {
     end: isPast ? 'down' : 'tear',
-    share: isPast ? SHORT : MIDDLE,
+    share: isPast ? UNDELIVERED_FRACTION : DEFAULT_CUT_FRACTION,
     kneeUs,
     endUs,
     waitsUs: endUs,
@@ -127,13 +127,13 @@ function cutOff(
  * Ends the line at the message's position at the end of the simulated time. A cut link stops it
  * midway.
  */
-function flying({ run, index, kinds }: Sources, sent: number): Ending {
+function getInFlightEnding({ run, index, kinds }: Sources, sent: number): LineEnding {
   const sentUs = index.sentUs[sent] as number;
   const nowUs = run.frontier.us;
-  const whole = Math.max(1, kinds.arrivesUs(sent) - sentUs);
+  const durationUs = Math.max(1, kinds.arrivesUs(sent) - sentUs);
   const { from, to } = run.trace.sent(sent);
-  const torn = !run.world.linked(from, to);
-  const share = Math.min(torn ? MIDDLE : SHORT + 0.08, Math.max(0, (nowUs - sentUs) / whole));
-  const kneeUs = Math.min(nowUs, sentUs + share * whole);
+  const isCut = !run.world.linked(from, to);
+  const share = Math.min(isCut ? DEFAULT_CUT_FRACTION : UNDELIVERED_FRACTION + 0.08, Math.max(0, (nowUs - sentUs) / durationUs));
+  const kneeUs = Math.min(nowUs, sentUs + share * durationUs);
   return { end: 'flying', share, kneeUs, endUs: nowUs, waitsUs: nowUs };
 }

@@ -3,14 +3,14 @@
  * one kind share a counted label until there is space.
  */
 import { describe, expect, it } from 'vitest';
-import { textWidth } from '../fontMetrics';
-import type { Kind } from './messageKinds';
-import { LINE_PX, placeMessages } from './messageWords';
-import { boxAt, Room } from './room';
-import type { TimelineView, Line, Plot, Words } from './types';
+import { estimateTextWidth } from '../fontMetrics';
+import type { TimelineMessageKind } from './messageKinds';
+import { LABEL_LINE_HEIGHT_PX, placeMessageLabels } from './messageWords';
+import { createCenteredBox, LabelObstacleMap } from './room';
+import type { TimelineView, TimelineMessageLine, TimelinePlotArea, TimelineLabel } from './types';
 
 const ROW = 40;
-const PLOT: Plot = {
+const PLOT: TimelinePlotArea = {
   width: 1200,
   height: 250,
   left: 72,
@@ -22,26 +22,26 @@ const PLOT: Plot = {
 };
 const VIEW = { initials: false } as unknown as TimelineView;
 
-const place = (lines: readonly Line[]) =>
-  placeMessages(
+const place = (lines: readonly TimelineMessageLine[]) =>
+  placeMessageLabels(
     lines,
     PLOT,
     VIEW,
     (sent) => lines.find((line) => line.sent === sent)?.kind?.type ?? '',
   );
 
-function kindOf(word: string, routine = false): Kind {
-  const face = { word, initial: word[0] ?? '', shape: 'request', colour: 'ask' } as const;
-  return { key: word, type: word, face, routine } as Kind;
+function createKind(word: string, routine = false): TimelineMessageKind {
+  const face = { word, initial: word[0] ?? '', shape: 'request', color: 'ask' } as const;
+  return { key: word, type: word, face, routine } as TimelineMessageKind;
 }
 
-const VOTE = kindOf('Vote for me?');
-const YES = kindOf('Yes');
-const BEAT = kindOf('heartbeat', true);
+const VOTE = createKind('Vote for me?');
+const YES = createKind('Yes');
+const HEARTBEAT = createKind('heartbeat', true);
 const laneY = (lane: number): number => PLOT.top + (lane + 0.5) * ROW;
 
 let sent = 0;
-function line(kind: Kind, from: number, x1: number, to: number, x2: number): Line {
+function line(kind: TimelineMessageKind, from: number, x1: number, to: number, x2: number): TimelineMessageLine {
   return {
     sent: sent++,
     x1,
@@ -61,7 +61,7 @@ function line(kind: Kind, from: number, x1: number, to: number, x2: number): Lin
  * Creates lines for a candidate on lane 3 that asks four nodes for votes and receives four grants.
  * Each message spans about `spread` px.
  */
-function election(spread: number): readonly Line[] {
+function createElectionLines(spread: number): readonly TimelineMessageLine[] {
   const others = [0, 1, 2, 4];
   const asks = others.map((to, k) => line(VOTE, 3, 600, to, 600 + spread + k * 3));
   const answers = others.map((from, k) =>
@@ -70,10 +70,10 @@ function election(spread: number): readonly Line[] {
   return [...asks, ...answers];
 }
 
-const boxOf = ({ text, x, y }: Words) => boxAt(x, y, textWidth(text, 13), LINE_PX - 1);
+const getLabelBox = ({ text, x, y }: TimelineLabel) => createCenteredBox(x, y, estimateTextWidth(text, 13), LABEL_LINE_HEIGHT_PX - 1);
 
-function expectClear(words: readonly Words[], lines: readonly Line[]): void {
-  const boxes = words.map(boxOf);
+function expectNoOverlaps(words: readonly TimelineLabel[], lines: readonly TimelineMessageLine[]): void {
+  const boxes = words.map(getLabelBox);
   boxes.forEach((a, at) => {
     for (const b of boxes.slice(at + 1)) {
       const apart =
@@ -92,7 +92,7 @@ function expectClear(words: readonly Words[], lines: readonly Line[]): void {
 
 describe("timeline message labels", () => {
   it('are not cut off by the edge of the plot', () => {
-    const lines = election(20);
+    const lines = createElectionLines(20);
     const dx = PLOT.left + 10 - Math.min(...lines.map(({ x1 }) => x1));
     const { words } = place(
       lines.map((line) => ({
@@ -104,25 +104,25 @@ describe("timeline message labels", () => {
       })),
     );
     expect(words).not.toEqual([]);
-    for (const { left, right } of words.map(boxOf))
+    for (const { left, right } of words.map(getLabelBox))
       expect(left < PLOT.left && right > PLOT.left).toBe(false);
   });
 
   it("label each message separately when there is space", () => {
-    const lines = election(420);
+    const lines = createElectionLines(420);
     const { words } = place(lines);
     expect(words.map(({ text }) => text).sort()).toEqual([
       ...Array.from({ length: 4 }, () => 'Vote for me?'),
       ...Array.from({ length: 4 }, () => 'Yes'),
     ]);
-    expectClear(words, lines);
+    expectNoOverlaps(words, lines);
   });
 
   it("share a counted label when crowded, with a callout to the common endpoint", () => {
-    const lines = election(18);
+    const lines = createElectionLines(18);
     const { words } = place(lines);
     expect(words.map(({ text }) => text).sort()).toEqual(['4 × Vote for me?', '4 × Yes']);
-    expectClear(words, lines);
+    expectNoOverlaps(words, lines);
     const [asked] = words.filter(({ text }) => text.includes('Vote'));
     expect(asked?.tie).toEqual({ x: 600, y: laneY(3) });
     expect(asked?.sinceX).toBe(600);
@@ -130,23 +130,23 @@ describe("timeline message labels", () => {
 
   it("count no message twice at any zoom level", () => {
     for (let spread = 6; spread < 300; spread += 7) {
-      const lines = election(spread);
+      const lines = createElectionLines(spread);
       const { words } = place(lines);
-      expectClear(words, lines);
+      expectNoOverlaps(words, lines);
       for (const kind of ['Vote for me?', 'Yes']) {
-        const told = words
+        const labeledCount = words
           .filter(({ text }) => text.endsWith(kind))
           .reduce((sum, { text }) => sum + Number(/^(\d+) ×/.exec(text)?.[1] ?? 1), 0);
-        expect(told, `${kind} at ${spread}`).toBeLessThanOrEqual(4);
-        expect(told, `${kind} at ${spread}`).toBeGreaterThanOrEqual(kind === 'Yes' ? 2 : 3);
+        expect(labeledCount, `${kind} at ${spread}`).toBeLessThanOrEqual(4);
+        expect(labeledCount, `${kind} at ${spread}`).toBeGreaterThanOrEqual(kind === 'Yes' ? 2 : 3);
       }
     }
   });
 
   it("avoid the icon of a message that was lost between lanes", () => {
     const gapY = (laneY(0) + laneY(1)) / 2;
-    const lost: Line = {
-      ...line(BEAT, 0, 600, 1, 700),
+    const lost: TimelineMessageLine = {
+      ...line(HEARTBEAT, 0, 600, 1, 700),
       kneeX: 650,
       x2: 650,
       y2: gapY,
@@ -155,17 +155,17 @@ describe("timeline message labels", () => {
     const lines = [lost, line(VOTE, 1, 500, 0, 800)];
     const { words } = place(lines);
     expect(words).toHaveLength(1);
-    expectClear(words, lines);
+    expectNoOverlaps(words, lines);
   });
 
   it("are omitted for routine messages unless selected", () => {
-    const lines = [line(BEAT, 0, 100, 1, 160), { ...line(BEAT, 0, 300, 1, 420), picked: true }];
+    const lines = [line(HEARTBEAT, 0, 100, 1, 160), { ...line(HEARTBEAT, 0, 300, 1, 420), picked: true }];
     const { words } = place(lines);
     expect(words.map(({ text, strong }) => [text, strong])).toEqual([['heartbeat', true]]);
   });
 
   it("do not move when later messages are added", () => {
-    const early = election(260);
+    const early = createElectionLines(260);
     const late = [line(VOTE, 0, 1150, 2, 1180), line(YES, 2, 1160, 0, 1186)];
     const before = place(early).words;
     const after = place([...early, ...late]).words;
@@ -175,20 +175,20 @@ describe("timeline message labels", () => {
 
 describe("LabelObstacleMap", () => {
   it("sums the weights of the lines that cross a box", () => {
-    const room = new Room();
-    room.line({ owner: 1, x1: 0, y1: 0, x2: 100, y2: 100, weight: 1 });
-    room.line({ owner: 2, x1: 0, y1: 90, x2: 100, y2: 90, weight: 0.25 });
-    expect(room.crossed(boxAt(50, 50, 20, 10))).toBe(1);
-    expect(room.crossed(boxAt(50, 50, 20, 10), [1])).toBe(0);
-    expect(room.crossed(boxAt(80, 20, 20, 10))).toBe(0);
-    expect(room.crossed(boxAt(90, 90, 20, 10))).toBe(1.25);
-    expect(room.crossed(boxAt(-30, 0, 20, 10))).toBe(0);
+    const obstacles = new LabelObstacleMap();
+    obstacles.addLine({ owner: 1, x1: 0, y1: 0, x2: 100, y2: 100, weight: 1 });
+    obstacles.addLine({ owner: 2, x1: 0, y1: 90, x2: 100, y2: 90, weight: 0.25 });
+    expect(obstacles.getCrossingCost(createCenteredBox(50, 50, 20, 10))).toBe(1);
+    expect(obstacles.getCrossingCost(createCenteredBox(50, 50, 20, 10), [1])).toBe(0);
+    expect(obstacles.getCrossingCost(createCenteredBox(80, 20, 20, 10))).toBe(0);
+    expect(obstacles.getCrossingCost(createCenteredBox(90, 90, 20, 10))).toBe(1.25);
+    expect(obstacles.getCrossingCost(createCenteredBox(-30, 0, 20, 10))).toBe(0);
   });
 
   it("reports an occupied area as not free", () => {
-    const room = new Room();
-    room.take(boxAt(50, 50, 20, 10));
-    expect(room.isFree(boxAt(60, 55, 20, 10))).toBe(false);
-    expect(room.isFree(boxAt(70, 50, 20, 10))).toBe(true);
+    const obstacles = new LabelObstacleMap();
+    obstacles.addBox(createCenteredBox(50, 50, 20, 10));
+    expect(obstacles.isFree(createCenteredBox(60, 55, 20, 10))).toBe(false);
+    expect(obstacles.isFree(createCenteredBox(70, 50, 20, 10))).toBe(true);
   });
 });

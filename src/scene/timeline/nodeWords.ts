@@ -3,47 +3,47 @@
  * the lanes. Message labels are placed first and take priority.
  */
 import type { RunView } from '../../session/types';
-import { textWidth } from '../fontMetrics';
-import { BESIDE_PX, LANES_FONT_PX, LINE_PX } from './messageWords';
-import type { Room } from './room';
-import { boxAt } from './room';
-import type { TimelineSpans } from './spans';
-import type { TimelineView, Plot, Words } from './types';
+import { estimateTextWidth } from '../fontMetrics';
+import { LANE_LABEL_OFFSET_PX, TIMELINE_FONT_PX, LABEL_LINE_HEIGHT_PX } from './messageWords';
+import type { LabelObstacleMap } from './room';
+import { createCenteredBox } from './room';
+import type { NodeStatusHistory } from './spans';
+import type { TimelineView, TimelinePlotArea, TimelineLabel } from './types';
 
 const NAME_FONT_PX = 15;
 /** Shorter rows have no space for attempt labels between the lanes. */
-const TRIES_FROM_PX = 26;
+const MIN_ROW_HEIGHT_PX = 26;
 /** Row height needed for a node name with an attempt label below it. */
-const TWO_LINES_PX = 30;
+const TWO_LINE_HEIGHT_PX = 30;
 /**
  * An attempt label that does not fit where the attempt starts is moved right in steps of this size.
  */
-const TRY_STEP_PX = 28;
-const TRY_STEPS = 12;
+const ATTEMPT_LABEL_STEP_PX = 28;
+const ATTEMPT_LABEL_STEPS = 12;
 
 /**
  * Places node names on the left. If they do not all fit, the selected node and the leaders take
  * priority.
  */
-export function placeNames(
-  spans: TimelineSpans,
+export function placeLaneNames(
+  spans: NodeStatusHistory,
   run: RunView,
   rows: readonly number[],
-  plot: Plot,
+  plot: TimelinePlotArea,
   view: TimelineView,
-): readonly Words[] {
+): readonly TimelineLabel[] {
   const { us } = run.playhead;
-  const weight = (id: string): number => {
+  const getPriority = (id: string): number => {
     if (id === view.selectedNode) return 3;
     const { look } = spans.at(id, us);
     return look === 'leads' ? 2 : look === 'plain' ? 0 : 1;
   };
-  const all = run.world.ids.map((id, lane) => ({ id, y: rows[lane] as number, rank: weight(id) }));
+  const all = run.world.ids.map((id, lane) => ({ id, y: rows[lane] as number, rank: getPriority(id) }));
   const taken: number[] = [];
-  const names: Words[] = [];
+  const names: TimelineLabel[] = [];
   const x = plot.left - 12;
   for (const { id, y: middle, rank } of [...all].sort((a, b) => b.rank - a.rank || a.y - b.y)) {
-    const first = firstTry(spans, id, plot, view);
+    const first = formatInitialAttempt(spans, id, plot, view);
     const y = first === null ? middle : middle - 7;
     if (taken.some((other) => Math.abs(other - middle) < NAME_FONT_PX + 1)) continue;
     taken.push(middle);
@@ -67,12 +67,12 @@ export function placeNames(
  * Returns the label for a node's attempt at the start of the window, or null if it does not fit
  * under the name.
  */
-function firstTry(spans: TimelineSpans, id: string, plot: Plot, view: TimelineView): string | null {
-  if (plot.rowPx < TWO_LINES_PX) return null;
+function formatInitialAttempt(spans: NodeStatusHistory, id: string, plot: TimelinePlotArea, view: TimelineView): string | null {
+  if (plot.rowPx < TWO_LINE_HEIGHT_PX) return null;
   const { fromUs } = plot.window;
-  const attempt = spans.tries(id, fromUs, fromUs).at(-1)?.attempt;
+  const attempt = spans.getAttempts(id, fromUs, fromUs).at(-1)?.attempt;
   const text = attempt === undefined ? '' : view.attempt(attempt);
-  return text === '' || textWidth(text, LANES_FONT_PX) > plot.left - 14 ? null : text;
+  return text === '' || estimateTextWidth(text, TIMELINE_FONT_PX) > plot.left - 14 ? null : text;
 }
 
 /**
@@ -80,31 +80,31 @@ function firstTry(spans: TimelineSpans, id: string, plot: Plot, view: TimelineVi
  * avoid arrows, but never past the attempt's end. An attempt that started before the window is
  * shown under the node's name instead.
  */
-export function placeTries(
-  spans: TimelineSpans,
+export function placeAttemptLabels(
+  spans: NodeStatusHistory,
   run: RunView,
-  plot: Plot,
+  plot: TimelinePlotArea,
   view: TimelineView,
-  room: Room,
-): readonly Words[] {
-  if (plot.rowPx < TRIES_FROM_PX) return [];
+  obstacles: LabelObstacleMap,
+): readonly TimelineLabel[] {
+  if (plot.rowPx < MIN_ROW_HEIGHT_PX) return [];
   const { fromUs, spanUs } = plot.window;
   const xOf = (us: number): number =>
     plot.left + ((us - fromUs) / spanUs) * (plot.right - plot.left);
-  const words: Words[] = [];
+  const words: TimelineLabel[] = [];
   run.world.ids.forEach((id, lane) => {
     const middle = plot.top + (lane + 0.5) * plot.rowPx;
-    const tries = spans.tries(id, fromUs, fromUs + spanUs).filter(({ us }) => us >= fromUs);
+    const attempts = spans.getAttempts(id, fromUs, fromUs + spanUs).filter(({ us }) => us >= fromUs);
     // The latest attempt is the most informative, so it is placed first.
-    for (let at = tries.length - 1; at >= 0; at--) {
-      const { us, attempt } = tries[at] as (typeof tries)[number];
+    for (let at = attempts.length - 1; at >= 0; at--) {
+      const { us, attempt } = attempts[at] as (typeof attempts)[number];
       const text = view.attempt(attempt);
       if (text === '') continue;
-      const next = tries[at + 1];
+      const next = attempts[at + 1];
       const end = next === undefined ? plot.width : xOf(next.us);
       const sinceX = xOf(us);
-      const y = middle - BESIDE_PX;
-      const x = tryX(sinceX + 4, end, y, text, room);
+      const y = middle - LANE_LABEL_OFFSET_PX;
+      const x = findAttemptLabelX(sinceX + 4, end, y, text, obstacles);
       if (x === null) continue;
       // A callout line points to the label's own lane, because the lane above is just as close.
       const tie = { x: x - 3, y: middle };
@@ -118,14 +118,14 @@ export function placeTries(
  * Finds and reserves the first free position above the lane that no line crosses. Returns null if
  * there is none.
  */
-function tryX(from: number, end: number, y: number, text: string, room: Room): number | null {
-  const width = textWidth(text, LANES_FONT_PX);
-  for (let step = 0; step < TRY_STEPS; step++) {
-    const x = from + step * TRY_STEP_PX;
+function findAttemptLabelX(from: number, end: number, y: number, text: string, obstacles: LabelObstacleMap): number | null {
+  const width = estimateTextWidth(text, TIMELINE_FONT_PX);
+  for (let step = 0; step < ATTEMPT_LABEL_STEPS; step++) {
+    const x = from + step * ATTEMPT_LABEL_STEP_PX;
     if (step > 0 && x + width > end) break;
-    const box = boxAt(x + width / 2, y, width + 4, LINE_PX);
-    if (!room.isFree(box) || room.crossed(box) > 0) continue;
-    room.take(box);
+    const box = createCenteredBox(x + width / 2, y, width + 4, LABEL_LINE_HEIGHT_PX);
+    if (!obstacles.isFree(box) || obstacles.getCrossingCost(box) > 0) continue;
+    obstacles.addBox(box);
     return x;
   }
   return null;

@@ -4,46 +4,46 @@
  */
 import { ticks } from 'd3';
 import type { RunView } from '../../session/types';
-import { BEATS, SIGNS, staysMarked } from '../../narration/beat';
-import { beatsOf } from '../../narration/beats';
-import type { Bins } from './bins';
-import { levelFor, TILE_BINS } from './bins';
-import type { Cone } from './cone';
-import { textWidth } from '../fontMetrics';
-import type { TimelineIndex } from './messageIndex';
-import type { TimelineKinds } from './messageKinds';
-import { lineOf } from './messageLine';
-import type { TimelineSpans } from './spans';
+import { KEY_EVENT_KINDS, EVENT_SYMBOL_STYLES, isSymbolAlwaysShown } from '../../narration/beat';
+import { getKeyEvents } from '../../narration/beats';
+import type { MessageHistogram } from './bins';
+import { getHistogramBinLevel, BINS_PER_TILE } from './bins';
+import type { CausalCone } from './cone';
+import { estimateTextWidth } from '../fontMetrics';
+import type { TimelineMessageIndex } from './messageIndex';
+import type { MessageKindRegistry } from './messageKinds';
+import { buildMessageLine } from './messageLine';
+import type { NodeStatusHistory } from './spans';
 import type {
-  Band,
-  BeatMark,
-  Dot,
-  DotKind,
-  TimelinePicture,
+  LaneHistogram,
+  TimelineKeyEventMark,
+  TimelineEventDot,
+  EventDotKind,
+  TimelineScene,
   TimelineView,
-  Light,
-  Line,
-  LoopMark,
-  Plot,
-  SpanMark,
+  EmphasisLevel,
+  TimelineMessageLine,
+  PlaybackLoopMark,
+  TimelinePlotArea,
+  NodeStatusSpanMark,
 } from './types';
-import { placeMessages } from './messageWords';
-import { placeNames, placeTries } from './nodeWords';
-import { linkChanges } from '../flightProgress';
+import { placeMessageLabels } from './messageWords';
+import { placeLaneNames, placeAttemptLabels } from './nodeWords';
+import { getCutLinksChanges } from '../flightProgress';
 
 /** With more lines than this, histograms are drawn instead. */
-export const LINES_MAX = 4000;
+export const MAX_TIMELINE_LINES = 4000;
 /**
  * With more messages than this in the window, histograms are drawn without first checking how many
  * are hidden.
  */
-const FILTER_MAX = 40_000;
-const DOTS_MAX = 6000;
-const LEAST_SPAN_PX = 3;
-const LEAST_MARK_GAP_PX = 10;
+const MAX_MESSAGES_TO_FILTER = 40_000;
+const MAX_EVENT_DOTS = 6000;
+const MIN_SPAN_PX = 3;
+const MIN_MARKER_GAP_PX = 10;
 /** Width of a key event marker, and how far it may be shifted from its time to avoid a neighbor. */
-const SIGN_PX = 13;
-const NUDGE_MAX_PX = 40;
+const MARKER_WIDTH_PX = 13;
+const MAX_MARKER_SHIFT_PX = 40;
 /** Margins for node names, key event markers and the time axis. */
 const LEFT_PX = 72;
 const LEFT_NARROW_PX = 52;
@@ -51,19 +51,19 @@ const NARROW_PX = 640;
 const RIGHT_PX = 12;
 const TOP_PX = 26;
 const BOTTOM_PX = 24;
-const TICK_ROOM_PX = 96;
+const TICK_SPACING_PX = 96;
 
 /** The run and its indexes, from which the timeline is built. */
 export interface TimelineSources {
   readonly run: RunView;
-  readonly index: TimelineIndex;
-  readonly kinds: TimelineKinds;
-  readonly spans: TimelineSpans;
-  readonly bins: Bins;
-  readonly cone: Cone | null;
+  readonly index: TimelineMessageIndex;
+  readonly kinds: MessageKindRegistry;
+  readonly spans: NodeStatusHistory;
+  readonly bins: MessageHistogram;
+  readonly cone: CausalCone | null;
 }
 
-export function plotOf({ width, height, window }: TimelineView, lanes: number): Plot {
+export function computePlotArea({ width, height, window }: TimelineView, lanes: number): TimelinePlotArea {
   const bottom = Math.max(TOP_PX + 20, height - BOTTOM_PX);
   const left = width < NARROW_PX ? LEFT_NARROW_PX : LEFT_PX;
   const right = Math.max(left + 20, width - RIGHT_PX);
@@ -71,93 +71,93 @@ export function plotOf({ width, height, window }: TimelineView, lanes: number): 
   return { width, height, left, top: TOP_PX, right, bottom, rowPx, window };
 }
 
-export function xOf({ left, right, window }: Plot, us: number): number {
+export function timeToX({ left, right, window }: TimelinePlotArea, us: number): number {
   return left + ((us - window.fromUs) / window.spanUs) * (right - left);
 }
 
-export function usOf({ left, right, window }: Plot, x: number): number {
+export function xToTime({ left, right, window }: TimelinePlotArea, x: number): number {
   return window.fromUs + ((x - left) / (right - left)) * window.spanUs;
 }
 
-export function yOf({ top, rowPx }: Plot, lane: number): number {
+export function laneToY({ top, rowPx }: TimelinePlotArea, lane: number): number {
   return top + (lane + 0.5) * rowPx;
 }
 
-export function timelinePicture(from: TimelineSources, view: TimelineView): TimelinePicture {
-  const { run, index, kinds, cone } = from;
+export function buildTimelineScene(sources: TimelineSources, view: TimelineView): TimelineScene {
+  const { run, index, kinds, cone } = sources;
   const { ids } = run.world;
-  const plot = plotOf(view, ids.length);
+  const plot = computePlotArea(view, ids.length);
   const { fromUs, spanUs } = view.window;
   const toUs = fromUs + spanUs;
   if (cone !== null) {
     const slack = plot.window.spanUs * 0.02;
-    cone.reach(run.trace.countAt(fromUs - slack), run.trace.countAt(toUs + slack));
+    cone.extendTo(run.trace.countAt(fromUs - slack), run.trace.countAt(toUs + slack));
   }
-  const shown = chosen(from, plot);
+  const shown = getVisibleMessages(sources, plot);
   const isDense = shown === null;
-  const lines = isDense ? [] : linesOf(from, plot, shown, view);
-  const spans = spansOf(from, plot);
-  const dots = isDense ? [] : dotsOf(from, plot);
-  const { words: said, room } = placeMessages(lines, plot, view, (sent) => kinds.label(sent));
-  const words = [...said, ...placeTries(from.spans, run, plot, view, room)];
+  const lines = isDense ? [] : buildLines(sources, plot, shown, view);
+  const spans = buildStatusSpans(sources, plot);
+  const dots = isDense ? [] : buildEventDots(sources, plot);
+  const { words: messageLabels, room } = placeMessageLabels(lines, plot, view, (sent) => kinds.label(sent));
+  const words = [...messageLabels, ...placeAttemptLabels(sources.spans, run, plot, view, room)];
   const unknown: number[] = [];
-  for (const sent of shown ?? []) if (kinds.of(sent) === 0) unknown.push(sent);
-  const rows = ids.map((_, lane) => yOf(plot, lane));
+  for (const sent of shown ?? []) if (kinds.getKindId(sent) === 0) unknown.push(sent);
+  const rows = ids.map((_, lane) => laneToY(plot, lane));
   return {
     plot,
     rows,
     lines,
-    bands: isDense ? bandsOf(from, plot, view) : [],
+    bands: isDense ? buildHistograms(sources, plot, view) : [],
     dots,
     spans,
-    marks: marksIn(from, plot),
+    marks: buildKeyEventMarks(sources, plot),
     words,
-    names: placeNames(from.spans, run, rows, plot, view),
-    ticks: ticksOf(plot, view),
-    playheadX: xOf(plot, run.playhead.us),
-    loop: loopOf(plot, view),
-    knownX: xOf(plot, Math.min(run.frontier.us, index.events < run.trace.length ? 0 : Infinity)),
+    names: placeLaneNames(sources.spans, run, rows, plot, view),
+    ticks: buildAxisTicks(plot, view),
+    playheadX: timeToX(plot, run.playhead.us),
+    loop: buildLoopMarks(plot, view),
+    knownX: timeToX(plot, Math.min(run.frontier.us, index.events < run.trace.length ? 0 : Infinity)),
     dims: cone !== null,
     us: run.playhead.us,
-    cursor: cursorOf(run, plot, view),
+    cursor: getCursorPosition(run, plot, view),
     unknown,
   };
 }
 
 /** Returns the messages to draw as lines, in send order, or null if there are too many. */
-function chosen({ index, kinds }: TimelineSources, plot: Plot): readonly number[] | null {
+function getVisibleMessages({ index, kinds }: TimelineSources, plot: TimelinePlotArea): readonly number[] | null {
   const { fromUs, spanUs } = plot.window;
-  const count = index.sendsUntil(fromUs + spanUs) - index.sendsUntil(fromUs - 1);
-  if (count > FILTER_MAX) return null;
+  const count = index.countSendsUntil(fromUs + spanUs) - index.countSendsUntil(fromUs - 1);
+  if (count > MAX_MESSAGES_TO_FILTER) return null;
   const found: number[] = [];
-  index.crossing(fromUs, fromUs + spanUs, (sent) => {
-    if (found.length > LINES_MAX || index.from[sent] === index.to[sent]) return;
-    if (kinds.shows(sent, index.types[index.type[sent] as number] as string)) found.push(sent);
+  index.forEachInFlight(fromUs, fromUs + spanUs, (sent) => {
+    if (found.length > MAX_TIMELINE_LINES || index.from[sent] === index.to[sent]) return;
+    if (kinds.isVisible(sent, index.types[index.type[sent] as number] as string)) found.push(sent);
   });
-  return found.length > LINES_MAX ? null : found;
+  return found.length > MAX_TIMELINE_LINES ? null : found;
 }
 
-function light(cone: Cone | null, lit: ReturnType<Cone['of']>): Light {
+function light(cone: CausalCone | null, lit: ReturnType<CausalCone['of']>): EmphasisLevel {
   if (cone === null) return 1;
   return lit === 'none' ? 0 : 2;
 }
 
-function linesOf(
-  from: TimelineSources,
-  plot: Plot,
+function buildLines(
+  sources: TimelineSources,
+  plot: TimelinePlotArea,
   shown: readonly number[],
   { message }: TimelineView,
-): readonly Line[] {
-  const { cone, run } = from;
-  const changes = linkChanges(run, run.frontier.event);
+): readonly TimelineMessageLine[] {
+  const { cone, run } = sources;
+  const changes = getCutLinksChanges(run, run.frontier.event);
   return shown.map((sent) => ({
-    ...lineOf(from, plot, sent, changes),
-    light: light(cone, cone?.ofSend(sent) ?? 'none'),
+    ...buildMessageLine(sources, plot, sent, changes),
+    light: light(cone, cone?.getMessageRelation(sent) ?? 'none'),
     picked: sent === message,
   }));
 }
 
-const DOTS: { readonly [kind: string]: DotKind } = {
+const DOT_KIND_BY_EVENT: { readonly [kind: string]: EventDotKind } = {
   timer: 'timer',
   written: 'written',
   start: 'start',
@@ -167,41 +167,41 @@ const DOTS: { readonly [kind: string]: DotKind } = {
   act: 'asked',
 };
 
-function dotsOf({ run, cone, index, kinds }: TimelineSources, plot: Plot): readonly Dot[] {
+function buildEventDots({ run, cone, index, kinds }: TimelineSources, plot: TimelinePlotArea): readonly TimelineEventDot[] {
   const { trace } = run;
   const first = trace.countAt(plot.window.fromUs - 1);
   const last = Math.min(index.events, trace.countAt(plot.window.fromUs + plot.window.spanUs));
-  if (last - first > DOTS_MAX) return [];
-  const dots: Dot[] = [];
+  if (last - first > MAX_EVENT_DOTS) return [];
+  const dots: TimelineEventDot[] = [];
   for (let event = first; event < last; event++) {
-    const kind = DOTS[trace.kind(event)];
+    const kind = DOT_KIND_BY_EVENT[trace.kind(event)];
     if (kind === undefined) continue;
     if (kind === 'handled') {
       const sent = trace.messageOf(event);
       const type = sent < 0 ? '' : (index.types[index.type[sent] as number] as string);
-      if (sent >= 0 && !kinds.shows(sent, type)) continue;
+      if (sent >= 0 && !kinds.isVisible(sent, type)) continue;
     }
-    const y = yOf(plot, trace.actorOf(event));
+    const y = laneToY(plot, trace.actorOf(event));
     const lit = light(cone, cone?.of(event) ?? 'none');
-    dots.push({ event, x: xOf(plot, trace.timeUs(event)), y, kind, light: lit });
+    dots.push({ event, x: timeToX(plot, trace.timeUs(event)), y, kind, light: lit });
   }
   return dots;
 }
 
-function spansOf({ run, spans }: TimelineSources, plot: Plot): readonly SpanMark[] {
+function buildStatusSpans({ run, spans }: TimelineSources, plot: TimelinePlotArea): readonly NodeStatusSpanMark[] {
   const { fromUs, spanUs } = plot.window;
-  const marks: SpanMark[] = [];
+  const marks: NodeStatusSpanMark[] = [];
   run.world.ids.forEach((id, lane) => {
-    const y = yOf(plot, lane);
+    const y = laneToY(plot, lane);
     spans.visit(
       id,
       fromUs,
       fromUs + spanUs,
       run.frontier.us,
       ({ fromUs: at, look, paused }, to) => {
-        const x1 = Math.max(plot.left - 4, xOf(plot, at));
-        const least = look === 'leads' || look === 'claims' ? LEAST_SPAN_PX : 0;
-        const x2 = Math.min(plot.right + RIGHT_PX, Math.max(x1 + least, xOf(plot, to)));
+        const x1 = Math.max(plot.left - 4, timeToX(plot, at));
+        const least = look === 'leads' || look === 'claims' ? MIN_SPAN_PX : 0;
+        const x2 = Math.min(plot.right + RIGHT_PX, Math.max(x1 + least, timeToX(plot, to)));
         if (x2 > x1) marks.push({ x1, x2, y, look, paused });
       },
     );
@@ -213,73 +213,73 @@ function spansOf({ run, spans }: TimelineSources, plot: Plot): readonly SpanMark
  * Builds the key event markers. Faults, elections and violations always get one. Minor events are
  * skipped if they are too close to the previous marker.
  */
-function marksIn({ run, cone, index }: TimelineSources, plot: Plot): readonly BeatMark[] {
-  const found: BeatMark[] = [];
+function buildKeyEventMarks({ run, cone, index }: TimelineSources, plot: TimelinePlotArea): readonly TimelineKeyEventMark[] {
+  const found: TimelineKeyEventMark[] = [];
   let lastX = -Infinity;
   let freeFrom = -Infinity;
-  for (const beat of beatsOf(run).all) {
-    const { us, event, until, kind, nodes } = beat;
+  for (const keyEvent of getKeyEvents(run).all) {
+    const { us, event, until, kind, nodes } = keyEvent;
     if (us < plot.window.fromUs || us > plot.window.fromUs + plot.window.spanUs) continue;
-    const x = xOf(plot, us);
-    if (!staysMarked(beat) && x - lastX < LEAST_MARK_GAP_PX) continue;
+    const x = timeToX(plot, us);
+    if (!isSymbolAlwaysShown(keyEvent) && x - lastX < MIN_MARKER_GAP_PX) continue;
     lastX = x;
-    const signX = freeFrom - x > NUDGE_MAX_PX ? x : Math.max(x, freeFrom);
-    freeFrom = signX + SIGN_PX;
+    const signX = freeFrom - x > MAX_MARKER_SHIFT_PX ? x : Math.max(x, freeFrom);
+    freeFrom = signX + MARKER_WIDTH_PX;
     const ys = nodes
       .map((id) => index.lane(id))
       .filter((lane) => lane >= 0)
-      .map((lane) => yOf(plot, lane));
+      .map((lane) => laneToY(plot, lane));
     const lit = event < run.trace.length ? (cone?.of(event) ?? 'none') : 'none';
-    const { sign } = BEATS[kind];
-    const look = SIGNS[sign];
+    const { sign } = KEY_EVENT_KINDS[kind];
+    const look = EVENT_SYMBOL_STYLES[sign];
     found.push({ event, until, x, signX, sign, look, ys, light: light(cone, lit) });
   }
   return found;
 }
 
-function bandsOf(
+function buildHistograms(
   { run, index, kinds, bins }: TimelineSources,
-  plot: Plot,
+  plot: TimelinePlotArea,
   view: TimelineView,
-): Band[] {
+): LaneHistogram[] {
   const { fromUs, spanUs } = plot.window;
   const lanes = run.world.ids.length;
-  const leastPx = lanes > 15 ? 4 : 2;
-  const level = levelFor(spanUs, plot.right - plot.left, leastPx);
-  bins.under(view.hiddenKey);
+  const minBinPx = lanes > 15 ? 4 : 2;
+  const level = getHistogramBinLevel(spanUs, plot.right - plot.left, minBinPx);
+  bins.setFilterKey(view.hiddenKey);
   const shows = (sent: number): boolean =>
-    kinds.shows(sent, index.types[index.type[sent] as number] as string);
-  const tiles = bins.cover(level, fromUs, fromUs + spanUs, shows);
+    kinds.isVisible(sent, index.types[index.type[sent] as number] as string);
+  const tiles = bins.getTiles(level, fromUs, fromUs + spanUs, shows);
   const [first] = tiles;
   if (first === undefined) return [];
-  const counts = tiles.length * TILE_BINS;
-  let most = 1;
-  for (const tile of tiles) for (const count of tile.counts) if (count > most) most = count;
-  const binPx = xOf(plot, first.fromUs + first.binUs) - xOf(plot, first.fromUs);
+  const counts = tiles.length * BINS_PER_TILE;
+  let maxCount = 1;
+  for (const tile of tiles) for (const count of tile.counts) if (count > maxCount) maxCount = count;
+  const binPx = timeToX(plot, first.fromUs + first.binUs) - timeToX(plot, first.fromUs);
   return run.world.ids.map((_, lane) => {
     const heights = new Float32Array(counts);
     tiles.forEach((tile, at) => {
-      for (let bin = 0; bin < TILE_BINS; bin++) {
-        const count = tile.counts[lane * TILE_BINS + bin] as number;
-        heights[at * TILE_BINS + bin] = count === 0 ? 0 : Math.sqrt(count / most);
+      for (let bin = 0; bin < BINS_PER_TILE; bin++) {
+        const count = tile.counts[lane * BINS_PER_TILE + bin] as number;
+        heights[at * BINS_PER_TILE + bin] = count === 0 ? 0 : Math.sqrt(count / maxCount);
       }
     });
-    return { y: yOf(plot, lane), binPx, x: xOf(plot, first.fromUs), heights };
+    return { y: laneToY(plot, lane), binPx, x: timeToX(plot, first.fromUs), heights };
   });
 }
 
 /** Returns round tick times, spaced so that their labels never overlap. */
-function ticksOf(plot: Plot, view: TimelineView): TimelinePicture['ticks'] {
+function buildAxisTicks(plot: TimelinePlotArea, view: TimelineView): TimelineScene['ticks'] {
   const { fromUs, spanUs } = plot.window;
-  const wanted = Math.max(2, Math.floor((plot.right - plot.left) / TICK_ROOM_PX));
+  const wanted = Math.max(2, Math.floor((plot.right - plot.left) / TICK_SPACING_PX));
   const at = ticks(fromUs / 1000, (fromUs + spanUs) / 1000, wanted);
   const stepUs = at.length > 1 ? ((at[1] as number) - (at[0] as number)) * 1000 : spanUs;
   let freeFrom = plot.left - 12;
   return at.flatMap((ms) => {
     const us = Math.round(ms * 1000);
     const text = view.axis(us, stepUs);
-    const x = xOf(plot, us);
-    const half = textWidth(text, 13) / 2;
+    const x = timeToX(plot, us);
+    const half = estimateTextWidth(text, 13) / 2;
     if (x - half < freeFrom || x + half > plot.width - 2) return [];
     freeFrom = x + half + 8;
     return [{ x, text }];
@@ -287,18 +287,18 @@ function ticksOf(plot: Plot, view: TimelineView): TimelinePicture['ticks'] {
 }
 
 /** Returns the ends of the playback loop that lie within the window. */
-function loopOf(plot: Plot, { loop }: TimelineView): readonly LoopMark[] {
+function buildLoopMarks(plot: TimelinePlotArea, { loop }: TimelineView): readonly PlaybackLoopMark[] {
   const { fromUs, spanUs } = plot.window;
-  const mark = (name: 'A' | 'B', us: number | null, inward: 1 | -1): readonly LoopMark[] =>
-    us === null || us < fromUs || us > fromUs + spanUs ? [] : [{ name, x: xOf(plot, us), inward }];
+  const mark = (name: 'A' | 'B', us: number | null, inward: 1 | -1): readonly PlaybackLoopMark[] =>
+    us === null || us < fromUs || us > fromUs + spanUs ? [] : [{ name, x: timeToX(plot, us), inward }];
   return [...mark('A', loop.fromUs, 1), ...mark('B', loop.toUs, -1)];
 }
 
-function cursorOf(
+function getCursorPosition(
   run: RunView,
-  plot: Plot,
+  plot: TimelinePlotArea,
   { cursor }: TimelineView,
 ): { readonly x: number; readonly y: number } | null {
   if (cursor === null || cursor.event >= run.trace.length) return null;
-  return { x: xOf(plot, run.trace.timeUs(cursor.event)), y: yOf(plot, cursor.lane) };
+  return { x: timeToX(plot, run.trace.timeUs(cursor.event)), y: laneToY(plot, cursor.lane) };
 }

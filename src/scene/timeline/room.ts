@@ -3,7 +3,7 @@
  * that it should avoid. Coordinates are in px.
  */
 
-export interface Box {
+export interface EdgeBox {
   readonly left: number;
   readonly right: number;
   readonly top: number;
@@ -21,7 +21,7 @@ interface Segment {
   readonly weight: number;
 }
 
-export function boxAt(x: number, y: number, width: number, height: number): Box {
+export function createCenteredBox(x: number, y: number, width: number, height: number): EdgeBox {
   return {
     left: x - width / 2,
     right: x + width / 2,
@@ -30,16 +30,16 @@ export function boxAt(x: number, y: number, width: number, height: number): Box 
   };
 }
 
-const touch = (a: Box, b: Box): boolean =>
+const overlaps = (a: EdgeBox, b: EdgeBox): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
 /** Tests whether a segment passes through a box, using Liang-Barsky clipping. */
-function goesThrough({ x1, y1, x2, y2 }: Segment, box: Box): boolean {
+function intersectsBox({ x1, y1, x2, y2 }: Segment, box: EdgeBox): boolean {
   let from = 0;
   let to = 1;
-  const clips = (delta: number, room: number): boolean => {
-    if (delta === 0) return room >= 0;
-    const share = room / delta;
+  const clips = (delta: number, limit: number): boolean => {
+    if (delta === 0) return limit >= 0;
+    const share = limit / delta;
     if (delta < 0) from = Math.max(from, share);
     else to = Math.min(to, share);
     return from <= to;
@@ -53,32 +53,32 @@ function goesThrough({ x1, y1, x2, y2 }: Segment, box: Box): boolean {
   );
 }
 
-export class Room {
-  private readonly boxes: Box[] = [];
+export class LabelObstacleMap {
+  private readonly boxes: EdgeBox[] = [];
   private readonly segments: Segment[] = [];
 
-  take(box: Box): void {
+  addBox(box: EdgeBox): void {
     this.boxes.push(box);
   }
 
-  line(segment: Segment): void {
+  addLine(segment: Segment): void {
     this.segments.push(segment);
   }
 
-  isFree(box: Box): boolean {
-    for (const other of this.boxes) if (touch(box, other)) return false;
+  isFree(box: EdgeBox): boolean {
+    for (const other of this.boxes) if (overlaps(box, other)) return false;
     return true;
   }
 
   /**
    * Sums the weights of all lines that pass through a box, except those that belong to `owners`.
    */
-  crossed(box: Box, owners: readonly number[] = []): number {
+  getCrossingCost(box: EdgeBox, owners: readonly number[] = []): number {
     let sum = 0;
-    for (const one of this.segments) {
-      if (one.x1 > box.right && one.x2 > box.right) continue;
-      if (one.x1 < box.left && one.x2 < box.left) continue;
-      if (goesThrough(one, box) && !owners.includes(one.owner)) sum += one.weight;
+    for (const segment of this.segments) {
+      if (segment.x1 > box.right && segment.x2 > box.right) continue;
+      if (segment.x1 < box.left && segment.x2 < box.left) continue;
+      if (intersectsBox(segment, box) && !owners.includes(segment.owner)) sum += segment.weight;
     }
     return sum;
   }

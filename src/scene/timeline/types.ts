@@ -1,12 +1,12 @@
 /** Types for the timeline's display list and view settings. */
-import type { Sign, SignLook } from '../../narration/beat';
-import type { Kind } from './messageKinds';
-import type { Standing } from './spans';
+import type { EventSymbol, EventSymbolStyle } from '../../narration/beat';
+import type { TimelineMessageKind } from './messageKinds';
+import type { TimelineNodeStatus } from './spans';
 import type { Micros } from '../../engine/protocol';
-import type { Window } from './window';
+import type { TimeWindow } from './window';
 
 /** The timeline's size and the bounds of its plot area, in px. */
-export interface Plot {
+export interface TimelinePlotArea {
   readonly width: number;
   readonly height: number;
   readonly left: number;
@@ -14,19 +14,19 @@ export interface Plot {
   readonly right: number;
   readonly bottom: number;
   readonly rowPx: number;
-  readonly window: Window;
+  readonly window: TimeWindow;
 }
 
 /** The ways in which a message line can end. Each has its own icon. */
-export const LINE_ENDS = [
+export const MESSAGE_LINE_ENDS = [
   ...(['flying', 'delivered', 'lost', 'tear', 'down', 'blocked', 'byHand', 'waiting'] as const),
 ] as const;
-export type LineEnd = (typeof LINE_ENDS)[number];
+export type MessageLineEnd = (typeof MESSAGE_LINE_ENDS)[number];
 
 /** 0 is dimmed, 1 is normal and 2 is highlighted. */
-export type Light = 0 | 1 | 2;
+export type EmphasisLevel = 0 | 1 | 2;
 
-export interface Line {
+export interface TimelineMessageLine {
   readonly sent: number;
   readonly x1: number;
   readonly y1: number;
@@ -39,31 +39,31 @@ export interface Line {
   readonly y2: number;
   /** X coordinate where the message's wait in the inbox ends. Equal to `x2` if it did not wait. */
   readonly waitsX: number;
-  readonly kind: Kind | null;
-  readonly end: LineEnd;
-  readonly light: Light;
+  readonly kind: TimelineMessageKind | null;
+  readonly end: MessageLineEnd;
+  readonly light: EmphasisLevel;
   readonly picked: boolean;
 }
 
-export type DotKind = 'timer' | 'written' | 'start' | 'handled' | 'asked';
+export type EventDotKind = 'timer' | 'written' | 'start' | 'handled' | 'asked';
 
-export interface Dot {
+export interface TimelineEventDot {
   readonly event: number;
   readonly x: number;
   readonly y: number;
-  readonly kind: DotKind;
-  readonly light: Light;
+  readonly kind: EventDotKind;
+  readonly light: EmphasisLevel;
 }
 
-export interface SpanMark {
+export interface NodeStatusSpanMark {
   readonly x1: number;
   readonly x2: number;
   readonly y: number;
-  readonly look: Standing;
+  readonly look: TimelineNodeStatus;
   readonly paused: boolean;
 }
 
-export interface BeatMark {
+export interface TimelineKeyEventMark {
   readonly event: number;
   readonly until: number;
   /**
@@ -72,15 +72,15 @@ export interface BeatMark {
    */
   readonly x: number;
   readonly signX: number;
-  readonly sign: Sign;
-  readonly look: SignLook;
+  readonly sign: EventSymbol;
+  readonly look: EventSymbolStyle;
   /** Y coordinates of the affected nodes. Empty for cluster-wide events. */
   readonly ys: readonly number[];
-  readonly light: Light;
+  readonly light: EmphasisLevel;
 }
 
 /** A timeline label, placed so that it overlaps no other label and no end of a message line. */
-export interface Words {
+export interface TimelineLabel {
   readonly text: string;
   readonly x: number;
   /** Vertical center of the text. */
@@ -100,36 +100,36 @@ export interface Words {
  * One end of the playback loop. `inward` is 1 if the loop extends to later times, and -1 if to
  * earlier ones.
  */
-export interface LoopMark {
+export interface PlaybackLoopMark {
   readonly name: 'A' | 'B';
   readonly x: number;
   readonly inward: 1 | -1;
 }
 
 /** A histogram of the messages that one node sent. Heights range from 0 to 1. */
-export interface Band {
+export interface LaneHistogram {
   readonly y: number;
   readonly binPx: number;
   readonly x: number;
   readonly heights: Float32Array;
 }
 
-export interface TimelinePicture {
-  readonly plot: Plot;
+export interface TimelineScene {
+  readonly plot: TimelinePlotArea;
   readonly rows: readonly number[];
-  readonly lines: readonly Line[];
+  readonly lines: readonly TimelineMessageLine[];
   /** Histograms that replace the message lines when there are too many to draw. */
-  readonly bands: readonly Band[];
-  readonly dots: readonly Dot[];
-  readonly spans: readonly SpanMark[];
-  readonly marks: readonly BeatMark[];
+  readonly bands: readonly LaneHistogram[];
+  readonly dots: readonly TimelineEventDot[];
+  readonly spans: readonly NodeStatusSpanMark[];
+  readonly marks: readonly TimelineKeyEventMark[];
   /** `words` are the labels that scroll with time, and `names` are the fixed lane labels. */
-  readonly words: readonly Words[];
-  readonly names: readonly Words[];
+  readonly words: readonly TimelineLabel[];
+  readonly names: readonly TimelineLabel[];
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
   readonly playheadX: number;
   /** The ends of the playback loop that are within the window. */
-  readonly loop: readonly LoopMark[];
+  readonly loop: readonly PlaybackLoopMark[];
   /** X coordinate of the end of the simulated part of the run. */
   readonly knownX: number;
   /** True if a causal cone is highlighted, so everything else is dimmed. */
@@ -143,7 +143,7 @@ export interface TimelinePicture {
 
 /** The timeline's view settings: visible window, size, selection and formatters. */
 export interface TimelineView {
-  readonly window: Window;
+  readonly window: TimeWindow;
   readonly width: number;
   readonly height: number;
   /** Send index of the selected message, or null. */

@@ -4,52 +4,52 @@
  */
 import { describe, expect, it } from 'vitest';
 import {
-  eased,
-  LEAST_SPAN_US,
-  MOST_SPAN_US,
-  panned,
-  presetWindow,
-  RIDE,
-  riding,
-  shareOf,
-  withInstant,
-  zoomed,
+  easePlayheadAnchor,
+  MIN_WINDOW_SPAN_US,
+  MAX_WINDOW_SPAN_US,
+  panTimeWindow,
+  getPresetTimeWindow,
+  PLAYHEAD_ANCHOR_FRACTION,
+  alignWindowToPlayhead,
+  getFractionOfWindow,
+  scrollTimeIntoView,
+  zoomTimeWindow,
 } from './window';
-import { EVENTFUL, sessionOf } from '../testing/runs';
+import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/runs';
 
 describe("window presets", () => {
   it("flight spans 40 mean delays, with the playhead at its anchor", async () => {
-    const run = await sessionOf({ seed: '1' });
+    const run = await createTestSession({ seed: '1' });
     run.seekUs(2_000_000);
-    const window = presetWindow('flight', run, 4_000_000);
+    const window = getPresetTimeWindow('flight', run, 4_000_000);
     expect(window.spanUs).toBe(40 * run.delayUs.mean);
-    expect(shareOf(window, 2_000_000)).toBeCloseTo(RIDE, 6);
+    expect(getFractionOfWindow(window, 2_000_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 6);
   });
 
   it("election spans from the last fault to two heartbeat periods after the election ends", async () => {
-    const run = await sessionOf(EVENTFUL);
+    const run = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
     run.seekUs(1_450_000);
     const election = run.elections.findLast(({ startUs }) => startUs >= 1_000_000);
     expect(election?.endUs).not.toBeNull();
-    const { fromUs, spanUs } = presetWindow('election', run, 2_000_000);
-    const { routineUs } = run.algorithm.face.periods(run.params);
+    const { fromUs, spanUs } = getPresetTimeWindow('election', run, 2_000_000);
+    const { routineUs } = run.algorithm.presentation.periods(run.params);
     expect(fromUs).toBeLessThan(1_000_000);
     expect(fromUs).toBeGreaterThan(1_000_000 - 0.1 * spanUs);
     expect(fromUs + spanUs).toBeCloseTo((election?.endUs ?? 0) + 2 * routineUs, 0);
   });
 
   it("election shows the first election if there is no fault, and run matches the leader bar", async () => {
-    const run = await sessionOf({ seed: '1' });
+    const run = await createTestSession({ seed: '1' });
     run.seekUs(700_000);
-    const { fromUs, spanUs } = presetWindow('election', run, 2_000_000);
+    const { fromUs, spanUs } = getPresetTimeWindow('election', run, 2_000_000);
     expect(fromUs).toBe(0);
     expect(fromUs + spanUs).toBeGreaterThan(run.reigns[0]?.fromUs ?? Infinity);
-    expect(presetWindow('run', run, 2_000_000)).toEqual({ fromUs: 0, spanUs: 2_000_000 });
+    expect(getPresetTimeWindow('run', run, 2_000_000)).toEqual({ fromUs: 0, spanUs: 2_000_000 });
   });
 });
 
 it("keeps the playhead at its anchor during an unfinished election", async () => {
-  const run = await sessionOf({
+  const run = await createTestSession({
     nodes: 3,
     commands: [
       { atMs: 1000, do: 'crash', node: 'leader' },
@@ -59,9 +59,9 @@ it("keeps the playhead at its anchor during an unfinished election", async () =>
   run.seekUs(1_950_000);
   const election = run.elections.findLast(({ startUs }) => startUs <= 1_950_000);
   expect(election?.endUs).toBeNull();
-  const window = presetWindow('election', run, 4_000_000);
+  const window = getPresetTimeWindow('election', run, 4_000_000);
   expect(window.fromUs).toBeLessThanOrEqual(election?.startUs ?? -1);
-  expect(shareOf(window, 1_950_000)).toBeCloseTo(RIDE, 2);
+  expect(getFractionOfWindow(window, 1_950_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 2);
 });
 
 describe("zooming and panning", () => {
@@ -69,32 +69,32 @@ describe("zooming and panning", () => {
 
   it("zooms around a fixed time, limited to between 10 ms and one hour", () => {
     for (const factor of [0.1, 0.5, 1.6, 8]) {
-      const next = zoomed(window, factor, 1_300_000);
+      const next = zoomTimeWindow(window, factor, 1_300_000);
       if (next.fromUs > 0) {
-        expect(shareOf(next, 1_300_000)).toBeCloseTo(shareOf(window, 1_300_000), 6);
+        expect(getFractionOfWindow(next, 1_300_000)).toBeCloseTo(getFractionOfWindow(window, 1_300_000), 6);
       }
     }
-    expect(zoomed(window, 1e-9, 1_300_000).spanUs).toBe(LEAST_SPAN_US);
-    expect(zoomed(window, 1e9, 1_300_000).spanUs).toBe(MOST_SPAN_US);
+    expect(zoomTimeWindow(window, 1e-9, 1_300_000).spanUs).toBe(MIN_WINDOW_SPAN_US);
+    expect(zoomTimeWindow(window, 1e9, 1_300_000).spanUs).toBe(MAX_WINDOW_SPAN_US);
   });
 
   it("pans by a fraction of the span, but not before time 0", () => {
-    expect(panned(window, 0.5).fromUs).toBe(1_200_000);
-    expect(panned(window, -10).fromUs).toBe(0);
+    expect(panTimeWindow(window, 0.5).fromUs).toBe(1_200_000);
+    expect(panTimeWindow(window, -10).fromUs).toBe(0);
   });
 
   it("eases the playhead to 75% of the window and keeps it there", () => {
-    let ride = 0.95;
-    for (let frame = 0; frame < 60; frame++) ride = eased(ride, 16);
-    expect(ride).toBeCloseTo(RIDE, 2);
-    expect(shareOf(riding(window, 5_000_000, RIDE), 5_000_000)).toBeCloseTo(RIDE, 6);
-    expect(eased(0.2, 16)).toBe(RIDE);
+    let anchor = 0.95;
+    for (let frame = 0; frame < 60; frame++) anchor = easePlayheadAnchor(anchor, 16);
+    expect(anchor).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 2);
+    expect(getFractionOfWindow(alignWindowToPlayhead(window, 5_000_000, PLAYHEAD_ANCHOR_FRACTION), 5_000_000)).toBeCloseTo(PLAYHEAD_ANCHOR_FRACTION, 6);
+    expect(easePlayheadAnchor(0.2, 16)).toBe(PLAYHEAD_ANCHOR_FRACTION);
   });
 
   it("scrolls only when the playhead leaves the window", () => {
-    expect(withInstant(window, 1_399_000)).toBe(window);
+    expect(scrollTimeIntoView(window, 1_399_000)).toBe(window);
     for (const us of [10_000, 3_000_000]) {
-      const share = shareOf(withInstant(window, us), us);
+      const share = getFractionOfWindow(scrollTimeIntoView(window, us), us);
       expect(share).toBeGreaterThanOrEqual(0);
       expect(share).toBeLessThanOrEqual(1);
     }

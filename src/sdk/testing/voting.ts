@@ -49,14 +49,14 @@ export const algorithm = defineAlgorithm({
   messages: { RequestVote: { term: 'int' }, Vote: { term: 'int' }, Heartbeat: { term: 'int' } },
   heartbeats: ['Heartbeat'],
   checks: { properties: ['oneLeaderPerTerm', 'eventualLeader', 'agreement', 'stability'] },
-  presentation: { messages: { Vote: { shape: 'grant', colour: 'yes' } } },
+  presentation: { messages: { Vote: { shape: 'grant', color: 'yes' } } },
   rules: {
     V1: {
       group: 'On RequestVote',
       source: 'Raft, section 5.2',
       if: 'the node has not voted in this term',
       do: 'vote for the sender',
-      say: '{{node}} votes for {{from}}.',
+      caption: '{{node}} votes for {{from}}.',
     },
   },
   onStart: (_state, ctx) => resetTimeout(ctx),

@@ -1,9 +1,9 @@
 /** Runs scenario documents the way the CLI does, for tests that cover every algorithm. */
-import { registry } from '../../algorithms/registry';
+import { algorithmRegistry } from '../../algorithms/registry';
 import type { Algorithm } from '../../engine/protocol';
-import { variantFor } from '../../engine/variants';
+import { selectVariant } from '../../engine/variants';
 import { loadProperties } from '../../properties/registry';
-import { loadDocument } from '../../scenario/load';
+import { loadScenarioDocument } from '../../scenario/load';
 import { createSession } from '../createSession';
 import { runToEnd } from '../runToEnd';
 import type { Session } from '../types';
@@ -17,13 +17,13 @@ export interface AlgorithmVariant {
 
 /** Every algorithm, once per variant. */
 export async function loadVariants(): Promise<readonly AlgorithmVariant[]> {
-  const loaded = await Promise.all(registry.map(({ load }) => load()));
+  const loaded = await Promise.all(algorithmRegistry.map(({ load }) => load()));
   return loaded.flatMap(({ algorithm }) => {
     const { id, variantNames } = algorithm;
     const choices = variantNames.length === 0 ? [{}] : variantNames.map((variant) => ({ variant }));
     return choices.map((params) => ({
       name: [id, ...Object.values(params)].join(' '),
-      algorithm: variantFor(algorithm, params),
+      algorithm: selectVariant(algorithm, params),
       base: { algorithm: id, params },
     }));
   });
@@ -31,7 +31,7 @@ export async function loadVariants(): Promise<readonly AlgorithmVariant[]> {
 
 /** Validates a document like a file and opens it at its start. */
 export async function openDocument(document: object): Promise<Session> {
-  const loaded = await loadDocument({ v: 2, ...document }, 'file');
+  const loaded = await loadScenarioDocument({ v: 2, ...document }, 'file');
   if (!loaded.ok) throw new Error(`Invalid scenario: ${JSON.stringify(loaded.problems)}`);
   const { scenario, algorithm } = loaded.value;
   await loadProperties(algorithm.id, algorithm.workload?.id);

@@ -5,11 +5,11 @@
 import { Kernel } from '../../engine/kernel';
 import type { Fact, Step } from '../../engine/protocol';
 import { Trace } from '../../engine/trace';
-import { assemble } from '../../scenario/assemble';
+import { buildRunSpec } from '../../scenario/assemble';
 import type { Session } from '../types';
 
 /** The state of a fresh run after a given number of events. */
-export interface Naive {
+export interface FreshRun {
   readonly kernel: Kernel;
   readonly trace: Trace;
   readonly facts: readonly Fact[];
@@ -19,8 +19,8 @@ export interface Naive {
 /**
  * Runs the session's scenario from the start for `events` events. Throws if the run ends earlier.
  */
-export function fromZero(session: Session, events: number): Naive {
-  const spec = assemble(session.toScenario(), session.algorithm);
+export function runFromStart(session: Session, events: number): FreshRun {
+  const spec = buildRunSpec(session.toScenario(), session.algorithm);
   const kernel = new Kernel(spec);
   const trace = new Trace(spec.actors.map(({ id }) => id));
   const facts: Fact[] = [];
@@ -33,16 +33,16 @@ export function fromZero(session: Session, events: number): Naive {
 }
 
 /** Converts a kernel's world to plain values for comparison. */
-export function shown({ kernel }: { readonly kernel: Kernel }): unknown {
-  return portrait(kernel.view);
+export function serializeKernelWorld({ kernel }: { readonly kernel: Kernel }): unknown {
+  return serializeWorld(kernel.view);
 }
 
 /** Converts a world view to plain values for comparison. */
-export function portrait(world: Session['world']): unknown {
+export function serializeWorld(world: Session['world']): unknown {
   return {
     us: world.us,
     events: world.events,
-    seats: world.seats,
+    seats: world.leaderships,
     groups: world.groups,
     nodes: world.ids.map((id) => {
       const { role, up, paused, belief, state, durable, timers, incarnation } = world.node(id);
@@ -52,7 +52,7 @@ export function portrait(world: Session['world']): unknown {
 }
 
 /** Converts all events and sends of a trace to plain values for comparison. */
-export function pages(trace: Session['trace']): unknown {
+export function serializeTrace(trace: Session['trace']): unknown {
   return {
     events: Array.from({ length: trace.length }, (_, event) => trace.event(event)),
     sends: Array.from({ length: trace.sends }, (_, sent) => trace.sent(sent)),

@@ -1,17 +1,17 @@
 /** Builds the columns of the fault table from the algorithm registry. For tests only. */
-import { loadAlgorithm, registry } from '../../algorithms/registry';
+import { loadAlgorithm, algorithmRegistry } from '../../algorithms/registry';
 import { properties as engineProperties } from '../../properties/engine';
 import { loadProperties } from '../../properties/registry';
-import type { Column } from './measure';
+import type { FaultTableColumn } from './measure';
 
 /** One column for each variant of each algorithm, in the order of the registry. */
-export async function columns(): Promise<readonly Column[]> {
-  const ofEngine = new Set(engineProperties.map(({ id }) => id));
+export async function loadFaultTableColumns(): Promise<readonly FaultTableColumn[]> {
+  const enginePropertyIds = new Set(engineProperties.map(({ id }) => id));
   const all = await Promise.all(
-    registry.map(async ({ id }): Promise<readonly Column[]> => {
+    algorithmRegistry.map(async ({ id }): Promise<readonly FaultTableColumn[]> => {
       const algorithm = await loadAlgorithm(id);
       if (algorithm === null) throw new Error(`There is no algorithm ${id}`);
-      const properties = (await loadProperties(id)).filter((one) => !ofEngine.has(one.id));
+      const properties = (await loadProperties(id)).filter((one) => !enginePropertyIds.has(one.id));
       const variants = algorithm.variantNames.length === 0 ? [null] : algorithm.variantNames;
       return variants.map((variant) => {
         return { id: variant === null ? id : `${id} ${variant}`, algorithm, variant, properties };

@@ -4,10 +4,10 @@
  * bounded time. `X`: the scenario is rejected. `?`: theory does not say whether there is a leader.
  */
 import { findInFolder } from '../../lib/findInFolder';
-import { SUBJECTS } from '../subjects';
+import { ALGORITHM_AND_WORKLOAD_IDS } from '../subjects';
 
 /** The row order of every list of expected results. */
-const ROWS: readonly string[] = ['minority-crash', 'majority-crash', 'crash-restart', 'disk-lost']
+const ROW_IDS: readonly string[] = ['minority-crash', 'majority-crash', 'crash-restart', 'disk-lost']
   .concat(['loss', 'duplicate', 'delay', 'partition', 'one-way', 'pause'])
   .concat(['drift-inside', 'drift-beyond', 'jump', 'duplicate-ids']);
 
@@ -15,10 +15,10 @@ const ROWS: readonly string[] = ['minority-crash', 'majority-crash', 'crash-rest
  * `columns` is a prefix of column names, and the longest matching prefix wins. `letters` has one
  * comma-separated entry per row.
  */
-export type Expected = readonly [columns: string, letters: string];
+export type ExpectedFaultResults = readonly [columns: string, letters: string];
 
 /** Explains why a measured result differs from the theoretical one. */
-export interface Reason {
+export interface DeviationReason {
   /** A prefix of the names of the affected columns. */
   readonly columns: string;
   readonly row: string;
@@ -26,29 +26,29 @@ export interface Reason {
 }
 
 /** The exports of an algorithm's fault expectations module. */
-interface Faults {
-  readonly expected: readonly Expected[];
-  readonly reasons?: readonly Reason[];
+interface FaultExpectations {
+  readonly expected: readonly ExpectedFaultResults[];
+  readonly reasons?: readonly DeviationReason[];
 }
 
-const files = import.meta.glob<Faults>(
+const files = import.meta.glob<FaultExpectations>(
   '../../{algorithms,workloads}/*/tests/expectedFaultOutcomes.ts',
   { eager: true },
 );
-const all = SUBJECTS.flatMap((id) => findInFolder(files, id) ?? []);
+const all = ALGORITHM_AND_WORKLOAD_IDS.flatMap((id) => findInFolder(files, id) ?? []);
 
 /** A test fails if any of these reasons is unused. */
-export const reasons: readonly Reason[] = all.flatMap((one) => one.reasons ?? []);
+export const reasons: readonly DeviationReason[] = all.flatMap((one) => one.reasons ?? []);
 
 /** Returns the expected result code for a table cell, or null if the column has no expectations. */
-export function expectedOf(column: string, row: string): string | null {
+export function getExpectedResult(column: string, row: string): string | null {
   const lists = all.flatMap(({ expected }) => expected);
-  const fitting = lists.filter(([name]) => `${column} `.startsWith(`${name} `));
-  const best = fitting.sort(([a], [b]) => b.length - a.length)[0];
-  return best?.[1].split(', ')[ROWS.indexOf(row)] ?? null;
+  const matching = lists.filter(([name]) => `${column} `.startsWith(`${name} `));
+  const best = matching.sort(([a], [b]) => b.length - a.length)[0];
+  return best?.[1].split(', ')[ROW_IDS.indexOf(row)] ?? null;
 }
 
-export function agrees(measured: string, expected: string): boolean {
+export function matchesExpectedResult(measured: string, expected: string): boolean {
   const [safety = '', live = ''] = measured.split(' ');
   const [wanted = '', wantedLive = ''] = expected.split(' ');
   // `b` satisfies both `H` and `B`: two nodes believed that they led, but their leadership periods
@@ -61,9 +61,9 @@ export function agrees(measured: string, expected: string): boolean {
 }
 
 /** Returns the most specific reason for a table cell, or null if there is none. */
-export function reasonFor(column: string, row: string): Reason | null {
-  const fitting = reasons.filter(
+export function findDeviationReason(column: string, row: string): DeviationReason | null {
+  const matching = reasons.filter(
     (one) => one.row === row && `${column} `.startsWith(`${one.columns} `),
   );
-  return fitting.sort((a, b) => b.columns.length - a.columns.length)[0] ?? null;
+  return matching.sort((a, b) => b.columns.length - a.columns.length)[0] ?? null;
 }

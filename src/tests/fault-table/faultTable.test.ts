@@ -5,48 +5,48 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { isComplete } from '../../algorithms/testing/complete';
-import { agrees, expectedOf, reasonFor, reasons } from './expected';
-import { lettersOf, measure } from './measure';
-import type { Column, Measured } from './measure';
-import { faultRows } from '../../lab/faultRows';
-import type { FaultRow } from '../../lab/faultRows';
-import { TABLE_HEAD, cellsOf, keyOf } from '../../lab/faultTable';
-import type { Cells } from '../../lab/faultTable';
-import { tableText } from './table';
-import { columns } from './columns';
-import { isDeep, part } from '../../lib/testing/amount';
+import { isCompleteAlgorithm } from '../../algorithms/testing/complete';
+import { matchesExpectedResult, getExpectedResult, findDeviationReason, reasons } from './expected';
+import { formatResultCode, measureFaultCell } from './measure';
+import type { FaultTableColumn, FaultMeasurement } from './measure';
+import { FAULT_TABLE_ROWS } from '../../lab/faultRows';
+import type { FaultTableRow } from '../../lab/faultRows';
+import { GENERATED_TABLE_MARKER, parseFaultTable, getCellKey } from '../../lab/faultTable';
+import type { FaultTableCells } from '../../lab/faultTable';
+import { formatFaultTable } from './table';
+import { loadFaultTableColumns } from './columns';
+import { isDeepTestRun, sampleTestCases } from '../../lib/testing/amount';
 
 const isUpdate = process.env['UPDATE_FAULTS'] === '1';
 const PAGE = new URL('../../../docs/faults.md', import.meta.url);
 let written = readFileSync(PAGE, 'utf8');
-let shown = cellsOf(written);
-const registered = await columns();
+let shown = parseFaultTable(written);
+const registered = await loadFaultTableColumns();
 /** An algorithm joins the table by stating its expected outcomes. */
 const all = registered.filter(
   ({ id, algorithm }) =>
-    isComplete(algorithm.id) || faultRows.some((row) => expectedOf(id, row.id) !== null),
+    isCompleteAlgorithm(algorithm.id) || FAULT_TABLE_ROWS.some((row) => getExpectedResult(id, row.id) !== null),
 );
 const names = all.map(({ id }) => id);
 
 /** Returns the properties that were violated although their assumptions held. */
-function bugs(measured: Measured): readonly string[] {
+function listBugs(measured: FaultMeasurement): readonly string[] {
   return measured.refused ? [] : measured.outcomes.flatMap((outcome) => outcome.bugs);
 }
 
 /** Measures a table cell, asserts that it shows no bug, and returns its result code. */
-function letters(column: Column, row: FaultRow): string {
-  const measured = measure(column, row);
-  expect(bugs(measured), keyOf(column.id, row.id)).toEqual([]);
-  return lettersOf(measured);
+function letters(column: FaultTableColumn, row: FaultTableRow): string {
+  const measured = measureFaultCell(column, row);
+  expect(listBugs(measured), getCellKey(column.id, row.id)).toEqual([]);
+  return formatResultCode(measured);
 }
 
 /** Measures every cell that is not in `known`. */
-function cells(known: Cells = new Map()): Cells {
+function measureAllCells(known: FaultTableCells = new Map()): FaultTableCells {
   const found = new Map<string, string>();
   for (const column of all) {
-    for (const row of faultRows) {
-      const key = keyOf(column.id, row.id);
+    for (const row of FAULT_TABLE_ROWS) {
+      const key = getCellKey(column.id, row.id);
       found.set(key, known.get(key) ?? letters(column, row));
     }
   }
@@ -55,21 +55,21 @@ function cells(known: Cells = new Map()): Cells {
 
 beforeAll(() => {
   if (!isUpdate) return;
-  shown = cells(isDeep ? undefined : shown);
-  written = `${written.slice(0, written.indexOf(TABLE_HEAD))}${tableText(names, shown)}`;
+  shown = measureAllCells(isDeepTestRun ? undefined : shown);
+  written = `${written.slice(0, written.indexOf(GENERATED_TABLE_MARKER))}${formatFaultTable(names, shown)}`;
   writeFileSync(PAGE, written);
 }, 600_000);
 
 describe("fault table", () => {
   it('has a row for every class and a column for every variant of every algorithm', () => {
-    const wanted = all.flatMap(({ id }) => faultRows.map((row) => keyOf(id, row.id)));
+    const wanted = all.flatMap(({ id }) => FAULT_TABLE_ROWS.map((row) => getCellKey(id, row.id)));
     expect([...shown.keys()].sort()).toEqual(wanted.sort());
     for (const shownLetters of shown.values()) expect(shownLetters).toMatch(/^([HBbV]( [Sf])?|X)$/);
   });
 
   it("has an expected result for every cell", () => {
     const missing = names.filter((column) =>
-      faultRows.some(({ id }) => (expectedOf(column, id) ?? '') === ''),
+      FAULT_TABLE_ROWS.some(({ id }) => (getExpectedResult(column, id) ?? '') === ''),
     );
     expect(missing).toEqual([]);
   });
@@ -77,46 +77,46 @@ describe("fault table", () => {
   it("explains every deviation from theory and has no unused explanations", () => {
     const needed = new Set<unknown>();
     for (const column of names) {
-      for (const { id } of faultRows) {
-        const cell = shown.get(keyOf(column, id)) ?? '';
-        const expected = expectedOf(column, id);
-        if (expected === null || agrees(cell, expected)) continue;
-        const reason = reasonFor(column, id);
+      for (const { id } of FAULT_TABLE_ROWS) {
+        const cell = shown.get(getCellKey(column, id)) ?? '';
+        const expected = getExpectedResult(column, id);
+        if (expected === null || matchesExpectedResult(cell, expected)) continue;
+        const reason = findDeviationReason(column, id);
         expect(reason, `${column}, ${id}: ${cell}, not ${expected}`).not.toBeNull();
         needed.add(reason);
       }
     }
     expect(reasons.filter((reason) => !needed.has(reason))).toEqual([]);
     expect(written).toBe(
-      `${written.slice(0, written.indexOf(TABLE_HEAD))}${tableText(names, shown)}`,
+      `${written.slice(0, written.indexOf(GENERATED_TABLE_MARKER))}${formatFaultTable(names, shown)}`,
     );
   });
 
-  it.each(part(all.map((column, index) => [column.id, index] as const)))(
+  it.each(sampleTestCases(all.map((column, index) => [column.id, index] as const)))(
     "%s: a sampled cell matches the docs",
     (_id, index) => {
       const column = all[index];
       // Sample a different row for each column. Skip the last row, which only tests validation.
-      const row = faultRows[(index * 5 + 3) % (faultRows.length - 1)];
+      const row = FAULT_TABLE_ROWS[(index * 5 + 3) % (FAULT_TABLE_ROWS.length - 1)];
       if (column === undefined || row === undefined) throw new Error('no such cell');
-      expect(letters(column, row)).toBe(shown.get(keyOf(column.id, row.id)));
+      expect(letters(column, row)).toBe(shown.get(getCellKey(column.id, row.id)));
     },
     60_000,
   );
 
   for (const column of registered.filter((one) => !all.includes(one))) {
-    it.each(part(faultRows))(
+    it.each(sampleTestCases(FAULT_TABLE_ROWS))(
       `${column.id}, which is not in the table, has no bug under $id`,
       (row) => {
-        expect(bugs(measure(column, row))).toEqual([]);
+        expect(listBugs(measureFaultCell(column, row))).toEqual([]);
       },
     );
   }
 
-  it.runIf(isDeep && !isUpdate)(
+  it.runIf(isDeepTestRun && !isUpdate)(
     "matches the docs in every cell",
     () => {
-      const measured = cells();
+      const measured = measureAllCells();
       expect([...measured]).toEqual([...measured.keys()].map((key) => [key, shown.get(key)]));
     },
     600_000,
@@ -125,35 +125,35 @@ describe("fault table", () => {
 
 describe("result codes", () => {
   const run = { brokenMust: [], brokenIf: [], bugs: [], led: 1, reigns: 1 };
-  const calm = { ...run, seatedTogether: false, believedTogether: false };
-  const of = (...outcomes: readonly object[]): string =>
-    lettersOf({
+  const baseline = { ...run, seatedTogether: false, believedTogether: false };
+  const getCode = (...outcomes: readonly object[]): string =>
+    formatResultCode({
       refused: false,
       seeds: outcomes.length,
       mandate: 'component',
-      outcomes: outcomes.map((outcome) => ({ ...calm, ...outcome })),
+      outcomes: outcomes.map((outcome) => ({ ...baseline, ...outcome })),
     });
 
   it("report the worst safety result and the majority liveness result", () => {
-    expect(of({}, {})).toBe('H');
-    expect(of({}, { believedTogether: true })).toBe('b');
-    expect(of({}, { believedTogether: true, seatedTogether: true })).toBe('B');
+    expect(getCode({}, {})).toBe('H');
+    expect(getCode({}, { believedTogether: true })).toBe('b');
+    expect(getCode({}, { believedTogether: true, seatedTogether: true })).toBe('B');
     // A conditional property that is violated without split brain does not count as a violation.
-    expect(of({ brokenIf: ['G2'] }, {})).toBe('H');
-    expect(of({ brokenIf: ['B3'], believedTogether: true }, {})).toBe('V');
-    expect(of({ brokenMust: ['R4'] }, {})).toBe('V');
-    expect(of({ led: 0.1 }, { led: 0 })).toBe('H S');
-    expect(of({ reigns: 9 }, { reigns: 8 })).toBe('H f');
-    expect(lettersOf({ refused: true })).toBe('X');
+    expect(getCode({ brokenIf: ['G2'] }, {})).toBe('H');
+    expect(getCode({ brokenIf: ['B3'], believedTogether: true }, {})).toBe('V');
+    expect(getCode({ brokenMust: ['R4'] }, {})).toBe('V');
+    expect(getCode({ led: 0.1 }, { led: 0 })).toBe('H S');
+    expect(getCode({ reigns: 9 }, { reigns: 8 })).toBe('H f');
+    expect(formatResultCode({ refused: true })).toBe('X');
   });
 
   it("are matched against the expected codes", () => {
-    expect(agrees('b', 'H')).toBe(true);
-    expect(agrees('b', 'B')).toBe(true);
-    expect(agrees('H f', 'H S')).toBe(true);
-    expect(agrees('H S', 'H')).toBe(false);
-    expect(agrees('H S', 'H ?')).toBe(true);
-    expect(agrees('H', 'V')).toBe(false);
-    expect(agrees('B', 'H')).toBe(false);
+    expect(matchesExpectedResult('b', 'H')).toBe(true);
+    expect(matchesExpectedResult('b', 'B')).toBe(true);
+    expect(matchesExpectedResult('H f', 'H S')).toBe(true);
+    expect(matchesExpectedResult('H S', 'H')).toBe(false);
+    expect(matchesExpectedResult('H S', 'H ?')).toBe(true);
+    expect(matchesExpectedResult('H', 'V')).toBe(false);
+    expect(matchesExpectedResult('B', 'H')).toBe(false);
   });
 });

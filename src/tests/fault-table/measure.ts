@@ -3,21 +3,21 @@
  * seeds. Verdicts come from the algorithm's own properties, so this code is independent of any
  * algorithm.
  */
-import { variantFor } from '../../engine/variants';
+import { selectVariant } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';
-import type { Algorithm, Fact, Json, Mandate, NodeId, Micros } from '../../engine/protocol';
+import type { Algorithm, Fact, Json, LeadershipRule, NodeId, Micros } from '../../engine/protocol';
 import type { Property } from '../../properties/types';
-import { assemble } from '../../scenario/assemble';
-import { canServe } from '../../scenario/fitting';
-import { nodeIds } from '../../scenario/nodes';
-import { validate } from '../../scenario/schema';
+import { buildRunSpec } from '../../scenario/assemble';
+import { supportsClientRequests } from '../../scenario/fitting';
+import { getCandidateIds } from '../../scenario/nodes';
+import { validateScenario } from '../../scenario/schema';
 import type { Scenario } from '../../scenario/types';
-import { SelfBelievers } from '../../fuzz/coverage/facts';
+import { SelfBeliefTracker } from '../../fuzz/coverage/facts';
 import { ObservedRun } from '../../fuzz/observed';
-import type { FaultRow, Quiet } from '../../lab/faultRows';
+import type { FaultTableRow, StableCluster } from '../../lab/faultRows';
 
 /** One column of the table: an algorithm variant and its properties. */
-export interface Column {
+export interface FaultTableColumn {
   /** For example, `bully` or `bully garcia-molina`. */
   readonly id: string;
   readonly algorithm: Algorithm;
@@ -25,7 +25,7 @@ export interface Column {
   readonly properties: readonly Property[];
 }
 
-export interface Outcome {
+export interface FaultRunOutcome {
   /**
    * The IDs of violated safety properties: unconditional ones here, and conditional ones in
    * `brokenIf`.
@@ -53,51 +53,51 @@ export interface Outcome {
  * The outcomes of one table cell across its seeds. `refused` means that validation rejects the
  * scenario.
  */
-export type Measured =
+export type FaultMeasurement =
   | { readonly refused: true }
   | {
       readonly refused: false;
       readonly seeds: number;
-      readonly mandate: Mandate;
-      readonly outcomes: readonly Outcome[];
+      readonly mandate: LeadershipRule;
+      readonly outcomes: readonly FaultRunOutcome[];
     };
 
-export const SEEDS = 10;
+export const SEEDS_PER_CELL = 10;
 const NODES = 5;
 /** The fault-free cluster must elect a leader within this many time units. */
-const PATIENCE = 20;
+const MAX_ELECTION_UNITS = 20;
 /** The run ends this many time units after the fault begins. */
-const WATCHED = 8;
+const OBSERVATION_UNITS = 8;
 /**
  * Leadership is measured from this many time units after the fault, to allow for failure detection.
  */
-const GRACE = 3;
+const GRACE_UNITS = 3;
 /** With this many new leaders in the measured period, leadership counts as flapping. */
-const FLAPS = 3;
+const FLAPPING_THRESHOLD = 3;
 
-function paramsOf({ variant }: Column): { readonly [name: string]: Json } {
+function getVariantParams({ variant }: FaultTableColumn): { readonly [name: string]: Json } {
   return variant === null ? {} : { variant };
 }
 
 /**
  * A column's time unit is the longer of its variant's failure detection time and routine interval.
  */
-function unitOf(column: Column): number {
-  const variant = variantFor(column.algorithm, paramsOf(column));
-  const given = Object.fromEntries(variant.params.map(({ name, default: usual }) => [name, usual]));
-  const periods = variant.face.periods(variant.resolveParams({ ...given, ...paramsOf(column) }));
+function getTimeUnitMs(column: FaultTableColumn): number {
+  const variant = selectVariant(column.algorithm, getVariantParams(column));
+  const given = Object.fromEntries(variant.params.map(({ name, default: defaultValue }) => [name, defaultValue]));
+  const periods = variant.presentation.periods(variant.resolveParams({ ...given, ...getVariantParams(column) }));
   return Math.max(periods.detectionUs, periods.routineUs) / 1000;
 }
 
-function scenarioOf(column: Column, seed: string, more: Partial<Scenario>): Scenario {
+function createScenario(column: FaultTableColumn, seed: string, overrides: Partial<Scenario>): Scenario {
   const { algorithm } = column;
   return {
     v: 2,
     algorithm: algorithm.id,
     nodes: NODES,
     seed,
-    params: paramsOf(column),
-    ...more,
+    params: getVariantParams(column),
+    ...overrides,
   };
 }
 
@@ -105,101 +105,101 @@ function scenarioOf(column: Column, seed: string, more: Partial<Scenario>): Scen
  * Runs the cluster until it has a leader and describes its state. Returns null if no leader is
  * elected.
  */
-function quietOf(column: Column, seed: string): Quiet | null {
-  const unitMs = unitOf(column);
-  const scenario = scenarioOf(column, seed, { untilMs: PATIENCE * unitMs });
-  const kernel = new Kernel(assemble(scenario, column.algorithm));
-  while (kernel.view.seats.length === 0 && kernel.step());
-  const leader: NodeId | undefined = kernel.view.seats[0]?.node;
+function runUntilStable(column: FaultTableColumn, seed: string): StableCluster | null {
+  const unitMs = getTimeUnitMs(column);
+  const scenario = createScenario(column, seed, { untilMs: MAX_ELECTION_UNITS * unitMs });
+  const kernel = new Kernel(buildRunSpec(scenario, column.algorithm));
+  while (kernel.view.leaderships.length === 0 && kernel.step());
+  const leader: NodeId | undefined = kernel.view.leaderships[0]?.node;
   if (leader === undefined) return null;
-  const variant = variantFor(column.algorithm, paramsOf(column));
+  const variant = selectVariant(column.algorithm, getVariantParams(column));
   return {
     leader,
-    others: nodeIds(NODES).filter((id) => id !== leader),
+    others: getCandidateIds(NODES).filter((id) => id !== leader),
     atMs: Math.ceil(kernel.us / 1000 + unitMs),
     unitMs,
-    serves: canServe(variant),
-    isBacked: variant.mandate !== 'component',
+    serves: supportsClientRequests(variant),
+    isBacked: variant.leadershipRule !== 'component',
   };
 }
 
 /** Replays the facts to detect overlapping leaders and to measure the time with a leader. */
-function leadingIn(facts: readonly Fact[], fromUs: Micros, endUs: Micros) {
-  const believers = new SelfBelievers();
-  const seats = new Set<NodeId>();
+function measureLeadership(facts: readonly Fact[], fromUs: Micros, endUs: Micros) {
+  const believers = new SelfBeliefTracker();
+  const leaders = new Set<NodeId>();
   let believedTogether = false;
   let seatedTogether = false;
   let reigns = 0;
   let ledUs = 0;
   let lastUs = fromUs;
-  const look = (us: Micros): void => {
+  const sample = (us: Micros): void => {
     believedTogether ||= believers.count > 1;
-    seatedTogether ||= seats.size > 1;
-    if (us > lastUs && seats.size > 0) ledUs += us - lastUs;
+    seatedTogether ||= leaders.size > 1;
+    if (us > lastUs && leaders.size > 0) ledUs += us - lastUs;
     lastUs = Math.max(lastUs, us);
   };
   let event = -1;
   for (const fact of facts) {
-    if (fact.event !== event) look(fact.us); // The facts of one event take effect together, so the state is sampled only between events.
+    if (fact.event !== event) sample(fact.us); // The facts of one event take effect together, so the state is sampled only between events.
     event = fact.event;
     believers.note(fact);
     if (fact.fact === 'seated') {
-      seats.add(fact.node);
+      leaders.add(fact.node);
       if (fact.us > fromUs) reigns += 1;
     }
-    if (fact.fact === 'unseated') seats.delete(fact.node);
+    if (fact.fact === 'unseated') leaders.delete(fact.node);
   }
-  look(endUs);
+  sample(endUs);
   return { believedTogether, seatedTogether, reigns, led: ledUs / (endUs - fromUs) };
 }
 
-function outcomeOf(run: ObservedRun, column: Column, quiet: Quiet): Outcome {
+function computeOutcome(run: ObservedRun, column: FaultTableColumn, cluster: StableCluster): FaultRunOutcome {
   const endUs = run.kernel.us;
-  const fromUs = Math.round((quiet.atMs + GRACE * quiet.unitMs) * 1000);
+  const fromUs = Math.round((cluster.atMs + GRACE_UNITS * cluster.unitMs) * 1000);
   const broken = run.findings(endUs).filter(({ breach }) => breach !== null);
   const ids = (kind: 'MUST' | 'IF'): readonly string[] =>
     broken
       .filter((one) => one.kind === kind)
       .map(({ id }) => id)
       .filter((id) => column.properties.some((one) => one.id === id && one.liveness !== true));
-  const leading = leadingIn(run.facts, fromUs, Math.max(endUs, fromUs + 1));
+  const leading = measureLeadership(run.facts, fromUs, Math.max(endUs, fromUs + 1));
   const bugs = broken.filter(({ verdict }) => verdict === 'bug').map(({ id }) => id);
   return { brokenMust: ids('MUST'), brokenIf: ids('IF'), bugs, ...leading };
 }
 
 /** Returns null if the cluster elects no leader before the fault. */
-export function playCell(column: Column, row: FaultRow, seed: string): Outcome | null {
-  const quiet = quietOf(column, seed);
-  if (quiet === null) return null;
-  const scenario = scenarioOf(column, seed, {
-    commands: row.disturb(quiet),
-    untilMs: Math.ceil(quiet.atMs + WATCHED * quiet.unitMs),
+export function runFaultSeed(column: FaultTableColumn, row: FaultTableRow, seed: string): FaultRunOutcome | null {
+  const cluster = runUntilStable(column, seed);
+  if (cluster === null) return null;
+  const scenario = createScenario(column, seed, {
+    commands: row.createCommands(cluster),
+    untilMs: Math.ceil(cluster.atMs + OBSERVATION_UNITS * cluster.unitMs),
   });
-  const checked = validate(scenario, column.algorithm, 'file');
+  const checked = validateScenario(scenario, column.algorithm, 'file');
   if (!checked.ok) throw new Error(`${column.id}, ${row.id}: ${JSON.stringify(checked.problems)}`);
-  const run = new ObservedRun(assemble(checked.value, column.algorithm), column.properties);
+  const run = new ObservedRun(buildRunSpec(checked.value, column.algorithm), column.properties);
   while (run.kernel.step());
-  return outcomeOf(run, column, quiet);
+  return computeOutcome(run, column, cluster);
 }
 
-export function measure(column: Column, row: FaultRow, seeds: number = SEEDS): Measured {
-  const { mandate } = variantFor(column.algorithm, paramsOf(column));
+export function measureFaultCell(column: FaultTableColumn, row: FaultTableRow, seeds: number = SEEDS_PER_CELL): FaultMeasurement {
+  const { leadershipRule } = selectVariant(column.algorithm, getVariantParams(column));
   if (row.refused !== undefined) {
-    const { ok } = validate(scenarioOf(column, '1', row.refused), column.algorithm, 'file');
-    return ok ? { refused: false, seeds: 0, mandate, outcomes: [] } : { refused: true };
+    const { ok } = validateScenario(createScenario(column, '1', row.refused), column.algorithm, 'file');
+    return ok ? { refused: false, seeds: 0, mandate: leadershipRule, outcomes: [] } : { refused: true };
   }
-  const outcomes: Outcome[] = [];
+  const outcomes: FaultRunOutcome[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
-    const outcome = playCell(column, row, String(seed));
+    const outcome = runFaultSeed(column, row, String(seed));
     if (outcome !== null) outcomes.push(outcome);
   }
-  return { refused: false, seeds, mandate, outcomes };
+  return { refused: false, seeds, mandate: leadershipRule, outcomes };
 }
 
 /**
  * True if an unconditional property was violated, or a conditional one in a run with split brain.
  */
-function isViolated(outcome: Outcome): boolean {
+function isViolated(outcome: FaultRunOutcome): boolean {
   const { brokenMust, brokenIf, believedTogether } = outcome;
   return brokenMust.length > 0 || (brokenIf.length > 0 && believedTogether);
 }
@@ -208,11 +208,11 @@ function isViolated(outcome: Outcome): boolean {
  * The safety code reflects the worst run. The liveness code (`S` or `f`) is added if at least half
  * of the runs show it.
  */
-export function lettersOf(measured: Measured): string {
+export function formatResultCode(measured: FaultMeasurement): string {
   if (measured.refused) return 'X';
   const { outcomes, seeds, mandate } = measured;
-  const any = (holds: (outcome: Outcome) => boolean): boolean => outcomes.some(holds);
-  const most = (holds: (outcome: Outcome) => boolean): boolean =>
+  const any = (holds: (outcome: FaultRunOutcome) => boolean): boolean => outcomes.some(holds);
+  const most = (holds: (outcome: FaultRunOutcome) => boolean): boolean =>
     2 * (outcomes.filter(holds).length + seeds - outcomes.length) >= seeds;
   // When leadership requires a majority or a grant, an overlapping older leader has no support and
   // does not count as a second leader.
@@ -221,5 +221,5 @@ export function lettersOf(measured: Measured): string {
   const split = any(({ believedTogether }) => believedTogether) ? together : 'H';
   const safety = any(isViolated) ? 'V' : split;
   if (most(({ led }) => led < 0.5)) return `${safety} S`;
-  return most(({ reigns }) => reigns >= FLAPS) ? `${safety} f` : safety;
+  return most(({ reigns }) => reigns >= FLAPPING_THRESHOLD) ? `${safety} f` : safety;
 }

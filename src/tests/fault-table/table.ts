@@ -2,27 +2,27 @@
  * Formats the measured fault table as Markdown, with notes on the differences from theory, and
  * parses it back.
  */
-import { agrees, expectedOf, reasonFor } from './expected';
-import { faultRows } from '../../lab/faultRows';
-import { TABLE_HEAD, keyOf } from '../../lab/faultTable';
-import type { Cells } from '../../lab/faultTable';
+import { matchesExpectedResult, getExpectedResult, findDeviationReason } from './expected';
+import { FAULT_TABLE_ROWS } from '../../lab/faultRows';
+import { GENERATED_TABLE_MARKER, getCellKey } from '../../lab/faultTable';
+import type { FaultTableCells } from '../../lab/faultTable';
 
 /** Returns the generated part of the document, starting at the marker. */
-export function tableText(names: readonly string[], cells: Cells): string {
+export function formatFaultTable(names: readonly string[], cells: FaultTableCells): string {
   const lines = [
-    TABLE_HEAD,
+    GENERATED_TABLE_MARKER,
     '',
     '<!-- prettier-ignore -->',
     `| fault | ${names.join(' | ')} |`,
     `| --- | ${names.map(() => '---').join(' | ')} |`,
   ];
   const notes: string[] = [];
-  for (const { id, name } of faultRows) {
+  for (const { id, name } of FAULT_TABLE_ROWS) {
     const shown = names.map((column) => {
-      const letters = cells.get(keyOf(column, id)) ?? '';
-      const expected = expectedOf(column, id);
-      if (expected === null || agrees(letters, expected)) return letters;
-      const why = reasonFor(column, id)?.why ?? 'NOT EXPLAINED';
+      const letters = cells.get(getCellKey(column, id)) ?? '';
+      const expected = getExpectedResult(column, id);
+      if (expected === null || matchesExpectedResult(letters, expected)) return letters;
+      const why = findDeviationReason(column, id)?.why ?? 'NOT EXPLAINED';
       notes.push(`- **${name}, ${column}**: ${letters}, not ${expected}. ${why}`);
       return `${letters} ≠`;
     });

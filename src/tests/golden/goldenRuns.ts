@@ -3,41 +3,41 @@
  * any JavaScript engine.
  */
 import type { RunSpec } from '../../engine/spec';
-import { assemble } from '../../scenario/assemble';
-import { loadDocument } from '../../scenario/load';
-import type { RunRecord } from '../../session/divergence';
+import { buildRunSpec } from '../../scenario/assemble';
+import { loadScenarioDocument } from '../../scenario/load';
+import type { RecordedRun } from '../../session/divergence';
 import { recordRun } from '../../session/divergence';
-import type { Quarters } from './quarters';
-import { quartersOf } from './quarters';
+import type { HashCheckpoints } from './quarters';
+import { computeCheckpoints } from './quarters';
 import type { GoldenScenario } from './scenarios';
-import { GOLDEN } from './scenarios';
+import { GOLDEN_SCENARIOS } from './scenarios';
 
 /** The checkpoint hashes of a golden run, with its name. */
-export interface NamedQuarters extends Quarters {
+export interface NamedCheckpoints extends HashCheckpoints {
   readonly name: string;
 }
 
 /** Validates the scenario like a share link and assembles its run. Rejects if it is invalid. */
-export async function goldenSpec({ name, scenario }: GoldenScenario): Promise<RunSpec> {
-  const loaded = await loadDocument(scenario, 'link');
+export async function loadGoldenSpec({ name, scenario }: GoldenScenario): Promise<RunSpec> {
+  const loaded = await loadScenarioDocument(scenario, 'link');
   if (!loaded.ok) {
     const problems = loaded.problems.map(({ path, problem }) => `${path}: ${problem}`);
     throw new Error(`${name} is refused: ${problems.join(' ')}`);
   }
-  return assemble(loaded.value.scenario, loaded.value.algorithm);
+  return buildRunSpec(loaded.value.scenario, loaded.value.algorithm);
 }
 
 /**
  * Computes the hashes of every golden run, in order. `expected` holds each run's expected event
  * count, by index.
  */
-export async function goldenQuarters(
+export async function computeGoldenHashes(
   expected: readonly (number | undefined)[] = [],
-): Promise<readonly NamedQuarters[]> {
-  const all: NamedQuarters[] = [];
-  for (const [place, one] of GOLDEN.entries()) {
-    const spec = await goldenSpec(one);
-    all.push({ name: one.name, ...quartersOf(spec, expected[place]) });
+): Promise<readonly NamedCheckpoints[]> {
+  const all: NamedCheckpoints[] = [];
+  for (const [index, one] of GOLDEN_SCENARIOS.entries()) {
+    const spec = await loadGoldenSpec(one);
+    all.push({ name: one.name, ...computeCheckpoints(spec, expected[index]) });
   }
   return all;
 }
@@ -46,8 +46,8 @@ export async function goldenQuarters(
  * Records every event of a golden run, to locate the first divergence. Rejects if the name is
  * unknown.
  */
-export async function goldenRecord(name: string): Promise<RunRecord> {
-  const one = GOLDEN.find((golden) => golden.name === name);
+export async function recordGoldenRun(name: string): Promise<RecordedRun> {
+  const one = GOLDEN_SCENARIOS.find((golden) => golden.name === name);
   if (one === undefined) throw new Error(`There is no golden scenario ${name}`);
-  return recordRun(await goldenSpec(one));
+  return recordRun(await loadGoldenSpec(one));
 }

@@ -2,12 +2,12 @@
  * Algorithm-independent golden scenarios that exercise commands: node and link faults, commands on
  * single messages and timers, and holds.
  */
-import type { Trouble } from './troubles';
+import type { GoldenScenarioTemplate } from './troubles';
 
-const EVERYBODY = ['n1', 'n2', 'n3', 'n4', 'n5'];
+const ALL_NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 /** Crashes, disk loss, pauses and clock faults. */
-const NODES: readonly Trouble[] = [
+const NODE_FAULTS: readonly GoldenScenarioTemplate[] = [
   {
     name: 'messages wait for a crashed node',
     nodes: 5,
@@ -41,9 +41,9 @@ const NODES: readonly Trouble[] = [
     commands: [
       { atMs: 800, do: 'pause', node: 'leader', forMs: 700, resumeFirst: 'messages' },
       { atMs: 1200, do: 'pause', node: 'follower', resumeFirst: 'timers' },
-      { atMs: 1900, do: 'resume', node: EVERYBODY },
+      { atMs: 1900, do: 'resume', node: ALL_NODES },
       { atMs: 2200, do: 'pause', node: ['n1', 'n2'], resumeFirst: 'messages' },
-      { atMs: 2900, do: 'resume', node: EVERYBODY },
+      { atMs: 2900, do: 'resume', node: ALL_NODES },
     ],
     untilMs: 4000,
   },
@@ -55,7 +55,7 @@ const NODES: readonly Trouble[] = [
       { atMs: 300, do: 'clock', node: 'n1', ppm: 400_000 },
       { atMs: 400, do: 'clock', node: ['n2', 'n3'], ppm: -300_000, jumpMs: 5000 },
       { atMs: 900, do: 'clock', node: 'leader', jumpMs: -250.5 },
-      { atMs: 1500, do: 'clock', node: EVERYBODY, ppm: 0 },
+      { atMs: 1500, do: 'clock', node: ALL_NODES, ppm: 0 },
       { atMs: 1600, do: 'crash', node: 'leader' },
     ],
     untilMs: 3500,
@@ -65,15 +65,15 @@ const NODES: readonly Trouble[] = [
     nodes: 5,
     seed: '35',
     commands: [
-      { atMs: 900, do: 'crash', node: EVERYBODY },
-      { atMs: 1300, do: 'restart', node: EVERYBODY },
+      { atMs: 900, do: 'crash', node: ALL_NODES },
+      { atMs: 1300, do: 'restart', node: ALL_NODES },
     ],
     untilMs: 3000,
   },
 ];
 
 /** Links that are cut, restored and reconfigured. */
-const LINKS: readonly Trouble[] = [
+const LINK_FAULTS: readonly GoldenScenarioTemplate[] = [
   {
     name: 'cut apart and healed',
     nodes: 5,
@@ -137,7 +137,7 @@ const LINKS: readonly Trouble[] = [
 ];
 
 /** Commands on single messages and timers, holds, and command ordering. */
-const HANDS: readonly Trouble[] = [
+const MANUAL_COMMANDS: readonly GoldenScenarioTemplate[] = [
   {
     name: 'hands on single messages',
     nodes: 5,
@@ -210,7 +210,7 @@ const HANDS: readonly Trouble[] = [
 ];
 
 /** Many kinds of faults in one run. */
-const STORMS: readonly Trouble[] = [
+const COMBINED_FAULTS: readonly GoldenScenarioTemplate[] = [
   {
     name: 'a storm',
     nodes: 7,
@@ -253,4 +253,4 @@ const STORMS: readonly Trouble[] = [
   },
 ];
 
-export const HAND_TROUBLES: readonly Trouble[] = [...NODES, ...LINKS, ...HANDS, ...STORMS];
+export const GOLDEN_COMMAND_SCENARIOS: readonly GoldenScenarioTemplate[] = [...NODE_FAULTS, ...LINK_FAULTS, ...MANUAL_COMMANDS, ...COMBINED_FAULTS];

@@ -7,7 +7,7 @@ import type { Observer } from '../../engine/world';
 import type { RunSpec } from '../../engine/spec';
 
 /** The data stored for a golden run. */
-export interface Quarters {
+export interface HashCheckpoints {
   /** The total number of events in the run. */
   readonly events: number;
   /** The trace hashes after 25, 50, 75 and 100% of the events, rounded down. */
@@ -15,7 +15,7 @@ export interface Quarters {
 }
 
 /** Returns the event count at the end of each quarter of a run. */
-export function quarterEvents(events: number): readonly number[] {
+export function getCheckpointEvents(events: number): readonly number[] {
   return [1, 2, 3, 4].map((quarter) => Math.floor((events * quarter) / 4));
 }
 
@@ -23,15 +23,15 @@ export function quarterEvents(events: number): readonly number[] {
  * The checkpoints are placed using `expected`, the expected event count. Without it, an extra run
  * counts the events. Checkpoints past the end get the final hash.
  */
-export function quartersOf(
+export function computeCheckpoints(
   spec: RunSpec,
   expected?: number,
   observer: Observer | null = null,
-): Quarters {
+): HashCheckpoints {
   const kernel = new Kernel(spec);
   kernel.observe(observer);
   const hashes: string[] = [];
-  for (const end of quarterEvents(expected ?? eventsOf(spec))) {
+  for (const end of getCheckpointEvents(expected ?? countEvents(spec))) {
     while (kernel.events < end && kernel.step());
     hashes.push(kernel.hash());
   }
@@ -39,15 +39,15 @@ export function quartersOf(
   return { events: kernel.events, hashes };
 }
 
-function eventsOf(spec: RunSpec): number {
+function countEvents(spec: RunSpec): number {
   const kernel = new Kernel(spec);
   while (kernel.step());
   return kernel.events;
 }
 
 /** Describes where the two runs diverge, or returns null if they match. */
-export function differenceOf(golden: Quarters, found: Quarters): string | null {
-  const ends = quarterEvents(golden.events);
+export function describeCheckpointMismatch(golden: HashCheckpoints, found: HashCheckpoints): string | null {
+  const ends = getCheckpointEvents(golden.events);
   const wrong = golden.hashes.findIndex((hash, quarter) => hash !== found.hashes[quarter]);
   if (wrong >= 0) {
     const from = wrong === 0 ? 0 : (ends[wrong - 1] ?? 0);

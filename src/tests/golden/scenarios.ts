@@ -4,8 +4,8 @@
  */
 import { findInFolder } from '../../lib/findInFolder';
 import type { Scenario } from '../../scenario/types';
-import { SUBJECTS } from '../subjects';
-import type { Trouble } from './troubles';
+import { ALGORITHM_AND_WORKLOAD_IDS } from '../subjects';
+import type { GoldenScenarioTemplate } from './troubles';
 
 /** A scenario with a unique name, such as `raft: slow disks` or `payments on raft: a key`. */
 export interface GoldenScenario {
@@ -13,7 +13,7 @@ export interface GoldenScenario {
   readonly scenario: Scenario;
 }
 
-const files = import.meta.glob<{ readonly golden: readonly Trouble[] }>(
+const files = import.meta.glob<{ readonly goldenScenarios: readonly GoldenScenarioTemplate[] }>(
   '../../{algorithms,workloads}/*/tests/goldenScenarios.ts',
   {
     eager: true,
@@ -21,9 +21,9 @@ const files = import.meta.glob<{ readonly golden: readonly Trouble[] }>(
 );
 
 /** Ordered by algorithm, followed by the workloads. */
-export const GOLDEN: readonly GoldenScenario[] = SUBJECTS.flatMap((id) =>
-  (findInFolder(files, id)?.golden ?? []).map(({ algorithm = id, ...trouble }) => ({
-    name: `${algorithm === id ? id : `${id} on ${algorithm}`}: ${trouble.name}`,
-    scenario: { v: 2, algorithm, ...trouble },
+export const GOLDEN_SCENARIOS: readonly GoldenScenario[] = ALGORITHM_AND_WORKLOAD_IDS.flatMap((id) =>
+  (findInFolder(files, id)?.goldenScenarios ?? []).map(({ algorithm = id, ...setup }) => ({
+    name: `${algorithm === id ? id : `${id} on ${algorithm}`}: ${setup.name}`,
+    scenario: { v: 2, algorithm, ...setup },
   })),
 );

@@ -2,12 +2,12 @@
 import type { Scenario } from '../../scenario/types';
 
 /** A named scenario. `algorithm` defaults to the algorithm whose golden list contains it. */
-export type Trouble = Omit<Scenario, 'v' | 'algorithm'> & {
+export type GoldenScenarioTemplate = Omit<Scenario, 'v' | 'algorithm'> & {
   readonly name: string;
   readonly algorithm?: string;
 };
 
-const SIZES: readonly Trouble[] = [
+const SIZES: readonly GoldenScenarioTemplate[] = [
   {
     name: 'one node alone',
     nodes: 1,
@@ -66,7 +66,7 @@ const SIZES: readonly Trouble[] = [
 ];
 
 /** Every delay distribution, plus loss, duplication, ordering and per-link rules. */
-const NETWORKS: readonly Trouble[] = [
+const NETWORKS: readonly GoldenScenarioTemplate[] = [
   {
     name: 'every delay the same',
     nodes: 5,
@@ -124,7 +124,7 @@ const NETWORKS: readonly Trouble[] = [
 ];
 
 /** Disks, clocks, initial timers and an initial leader. */
-const MACHINES: readonly Trouble[] = [
+const MACHINES: readonly GoldenScenarioTemplate[] = [
   {
     name: 'slow disks',
     nodes: 5,
@@ -166,4 +166,4 @@ const MACHINES: readonly Trouble[] = [
   },
 ];
 
-export const TROUBLES: readonly Trouble[] = [...SIZES, ...NETWORKS, ...MACHINES];
+export const GOLDEN_CLUSTER_SCENARIOS: readonly GoldenScenarioTemplate[] = [...SIZES, ...NETWORKS, ...MACHINES];

@@ -2,42 +2,42 @@
  * Engine mutants. Each patches one bug into an engine method for the duration of a run, breaking a
  * guarantee that all algorithms and properties rely on.
  */
-import type { Actor, Flying, TimerSlot } from '../../engine/actor';
-import { Commands } from '../../engine/commands';
-import { DueCheck } from '../../engine/due';
-import { Effects } from '../../engine/effects';
-import { Links } from '../../engine/links';
-import { Stepper } from '../../engine/stepper';
+import type { Actor, MessageEnvelope, TimerSlot } from '../../engine/actor';
+import { CommandExecutor } from '../../engine/commands';
+import { DueItemFilter } from '../../engine/due';
+import { EffectExecutor } from '../../engine/effects';
+import { NetworkLinks } from '../../engine/links';
+import { EventStepper } from '../../engine/stepper';
 import { FATE } from '../../engine/trace';
 import { World } from '../../engine/world';
-import type { Item } from '../../engine/world';
+import type { QueueItem } from '../../engine/world';
 import type { Mutant } from '../../fuzz/mutation/types';
 
 /** A buggy replacement that receives the object, the original method and its arguments. */
-type Wrong<S, A extends unknown[], R> = (self: S, sound: (...args: A) => R, ...args: A) => R;
+type BuggyMethod<S, A extends unknown[], R> = (self: S, original: (...args: A) => R, ...args: A) => R;
 
 /** Replaces a method during a run, and restores the original even if the run throws. */
-function patching<S extends object, A extends unknown[], R>(
+function patchMethod<S extends object, A extends unknown[], R>(
   prototype: S,
   method: string,
-  wrong: Wrong<S, A, R>,
+  buggy: BuggyMethod<S, A, R>,
 ): Mutant['exhibit'] {
   return (algorithm, play) => {
     if (!(method in prototype)) throw new Error(`There is no method ${method} to break`);
-    const sound = Reflect.get(prototype, method) as (this: S, ...args: A) => R;
+    const original = Reflect.get(prototype, method) as (this: S, ...args: A) => R;
     function broken(this: S, ...args: A): R {
-      return wrong(this, (...given) => sound.apply(this, given), ...args);
+      return buggy(this, (...given) => original.apply(this, given), ...args);
     }
     Reflect.set(prototype, method, broken);
     try {
       return play(algorithm);
     } finally {
-      Reflect.set(prototype, method, sound);
+      Reflect.set(prototype, method, original);
     }
   };
 }
 
-function mutant(
+function createEngineMutant(
   id: string,
   breaks: string,
   noticedBy: readonly string[],
@@ -50,212 +50,212 @@ function mutant(
  * Some bugs affect only one message in this many, because affecting all would be too easy to
  * detect.
  */
-const SOME = 16;
-const isSome = (flying: Flying): boolean => flying.sent >= 0 && flying.number % SOME === 0;
+const AFFECTED_MESSAGE_INTERVAL = 16;
+const isAffected = (flying: MessageEnvelope): boolean => flying.sent >= 0 && flying.number % AFFECTED_MESSAGE_INTERVAL === 0;
 
-const cancelledTimerRings = patching<Effects, [Actor, number, string, string], void>(
-  Effects.prototype,
+const canceledTimerFires = patchMethod<EffectExecutor, [Actor, number, string, string], void>(
+  EffectExecutor.prototype,
   'cancelTimer',
-  (self, sound, actor, part, name, key) => {
+  (self, original, actor, part, name, key) => {
     const slot = actor.slots[self.slotOf(actor, part, name, key)] as TimerSlot;
     const wasArmed = slot.armed;
-    sound(actor, part, name, key);
+    original(actor, part, name, key);
     slot.armed = wasArmed;
   },
 );
 
-const fifoBroken = patching<Links, [number, number], number>(
-  Links.prototype,
+const fifoBroken = patchMethod<NetworkLinks, [number, number], number>(
+  NetworkLinks.prototype,
   'inOrder',
-  (self, _sound, link, us) => self.noteDue(link, us),
+  (self, _original, link, us) => self.noteDue(link, us),
 );
 
 /** Delivers a message that should not be delivered now, whenever `shouldDeliver` is true. */
-function handlesWrongly(
-  isMistaken: (stepper: Stepper, actor: Actor, flying: Flying) => boolean,
+function deliverWronglyWhen(
+  shouldDeliver: (stepper: EventStepper, actor: Actor, flying: MessageEnvelope) => boolean,
 ): Mutant['exhibit'] {
-  return patching<Stepper, [Actor, Flying], void>(
-    Stepper.prototype,
+  return patchMethod<EventStepper, [Actor, MessageEnvelope], void>(
+    EventStepper.prototype,
     'arrive',
-    (self, sound, actor, flying) => {
+    (self, original, actor, flying) => {
       const isIdle = actor.writing === null;
-      if (flying.doom === 0 && isIdle && isMistaken(self, actor, flying)) {
+      if (flying.plannedFate === 0 && isIdle && shouldDeliver(self, actor, flying)) {
         self['deliver'](actor, flying);
-      } else sound(actor, flying);
+      } else original(actor, flying);
     },
   );
 }
 
-const deliversToTheDead = handlesWrongly((_stepper, actor) => !actor.up);
-const cutIgnored = handlesWrongly((stepper, actor, { from, to }) => {
+const deliversToCrashedNode = deliverWronglyWhen((_stepper, actor) => !actor.up);
+const cutIgnored = deliverWronglyWhen((stepper, actor, { from, to }) => {
   return actor.up && !actor.paused && stepper['world'].links.isCut(from, to);
 });
-const wakesForMail = handlesWrongly((_stepper, actor) => actor.up && actor.paused);
+const deliversToPausedNode = deliverWronglyWhen((_stepper, actor) => actor.up && actor.paused);
 
-const lossForgotten = patching<Stepper, [Actor, Flying], void>(
-  Stepper.prototype,
+const deliversLostMessage = patchMethod<EventStepper, [Actor, MessageEnvelope], void>(
+  EventStepper.prototype,
   'arrive',
-  (_self, sound, actor, flying) => {
-    sound(actor, flying.doom === FATE.lost ? { ...flying, doom: 0 } : flying);
+  (_self, original, actor, flying) => {
+    original(actor, flying.plannedFate === FATE.lost ? { ...flying, plannedFate: 0 } : flying);
   },
 );
 
-const restartKeepsMemory = patching<World, [Actor], void>(
+const restartKeepsMemory = patchMethod<World, [Actor], void>(
   World.prototype,
   'forget',
   () => undefined,
 );
 
-const writeLost = patching<Effects, [Actor], void>(
-  Effects.prototype,
+const writeLost = patchMethod<EffectExecutor, [Actor], void>(
+  EffectExecutor.prototype,
   'release',
-  (_self, sound, actor) => {
+  (_self, original, actor) => {
     const before = actor.parts.map(({ durable }) => durable);
-    sound(actor);
+    original(actor);
     actor.parts.forEach((runtime, part) => {
       runtime.durable = before[part] ?? runtime.durable;
     });
   },
 );
 
-const tornWrite = patching<Commands, [Actor], unknown>(
-  Commands.prototype,
+const tornWrite = patchMethod<CommandExecutor, [Actor], unknown>(
+  CommandExecutor.prototype,
   'crash',
-  (_self, sound, actor) => {
+  (_self, original, actor) => {
     const begun = actor.writing?.durables;
     actor.parts.forEach((runtime, part) => {
       runtime.durable = begun?.[part] ?? runtime.durable;
     });
-    return sound(actor);
+    return original(actor);
   },
 );
 
-const timerOutlivesCrash = patching<Commands, [Actor], unknown>(
-  Commands.prototype,
+const timerOutlivesCrash = patchMethod<CommandExecutor, [Actor], unknown>(
+  CommandExecutor.prototype,
   'crash',
-  (_self, sound, actor) => {
+  (_self, original, actor) => {
     const armed = actor.slots.map((slot) => ({ ...slot }));
-    const missed = sound(actor);
+    const missed = original(actor);
     actor.slots.splice(0, actor.slots.length, ...armed);
     return missed;
   },
 );
 
-const deliveredTwice = patching<Stepper, [Actor, Flying], void>(
-  Stepper.prototype,
+const deliveredTwice = patchMethod<EventStepper, [Actor, MessageEnvelope], void>(
+  EventStepper.prototype,
   'deliver',
-  (_self, sound, actor, flying) => {
-    sound(actor, flying);
-    if (isSome(flying) && actor.writing === null) sound(actor, flying);
+  (_self, original, actor, flying) => {
+    original(actor, flying);
+    if (isAffected(flying) && actor.writing === null) original(actor, flying);
   },
 );
 
 const LATE_US = 1_000_000;
 
-const tooLate = patching<Effects, [Flying], void>(
-  Effects.prototype,
+const deliveredLate = patchMethod<EffectExecutor, [MessageEnvelope], void>(
+  EffectExecutor.prototype,
   'launch',
-  (_self, sound, flying) => {
-    sound(isSome(flying) ? { ...flying, arrivesUs: flying.arrivesUs + LATE_US } : flying);
+  (_self, original, flying) => {
+    original(isAffected(flying) ? { ...flying, arrivesUs: flying.arrivesUs + LATE_US } : flying);
   },
 );
 
-const messageVanishes = patching<World, [number, Actor, Flying], void>(
+const messageVanishes = patchMethod<World, [number, Actor, MessageEnvelope], void>(
   World.prototype,
   'scheduleMessage',
-  (_self, sound, time, actor, flying) => {
-    if (!isSome(flying)) sound(time, actor, flying);
+  (_self, original, time, actor, flying) => {
+    if (!isAffected(flying)) original(time, actor, flying);
   },
 );
 
-const inboxLost = patching<Stepper, [Actor], void>(
-  Stepper.prototype,
+const inboxLost = patchMethod<EventStepper, [Actor], void>(
+  EventStepper.prototype,
   'resume',
-  (_self, sound, actor) => {
+  (_self, original, actor) => {
     actor.inbox = [];
-    sound(actor);
+    original(actor);
   },
 );
 
-const timerLostInPause = patching<DueCheck, [Actor, Item], boolean>(
-  DueCheck.prototype,
+const timerLostInPause = patchMethod<DueItemFilter, [Actor, QueueItem], boolean>(
+  DueItemFilter.prototype,
   'timerIsLive',
-  (_self, sound, actor, item) => {
+  (_self, original, actor, item) => {
     const { length } = actor.inbox;
-    const isLive = sound(actor, item);
+    const isLive = original(actor, item);
     if (actor.paused) actor.inbox.length = Math.min(actor.inbox.length, length);
     return isLive;
   },
 );
 
 /** Counts sends across all runs in the process. No correct run may depend on such state. */
-let sendsEver = 0;
+let globalSendCount = 0;
 
-const luckOfThePast = patching<Effects, [Flying], void>(
-  Effects.prototype,
+const dependsOnEarlierRuns = patchMethod<EffectExecutor, [MessageEnvelope], void>(
+  EffectExecutor.prototype,
   'launch',
-  (_self, sound, flying) => {
-    sendsEver += 1;
-    const lateUs = sendsEver % 101 === 0 ? 1 : 0;
-    sound({ ...flying, arrivesUs: flying.arrivesUs + lateUs });
+  (_self, original, flying) => {
+    globalSendCount += 1;
+    const lateUs = globalSendCount % 101 === 0 ? 1 : 0;
+    original({ ...flying, arrivesUs: flying.arrivesUs + lateUs });
   },
 );
 
 export const engineMutants: readonly Mutant[] = [
-  mutant('cancelled-timer-rings', 'A cancelled timer rings.', ['E5'], cancelledTimerRings),
-  mutant('fifo-broken', 'A link that keeps order lets messages overtake.', ['E6'], fifoBroken),
-  mutant(
+  createEngineMutant('cancelled-timer-rings', 'A cancelled timer rings.', ['E5'], canceledTimerFires),
+  createEngineMutant('fifo-broken', 'A link that keeps order lets messages overtake.', ['E6'], fifoBroken),
+  createEngineMutant(
     'delivers-to-the-dead',
     'A message is handled by a node that is down.',
     ['E4'],
-    deliversToTheDead,
+    deliversToCrashedNode,
   ),
-  mutant('cut-ignored', 'A message crosses a cut.', ['E4'], cutIgnored),
-  mutant('wakes-for-mail', 'A paused node handles messages.', ['E4', 'E11'], wakesForMail),
-  mutant('loss-forgotten', 'A lost message arrives all the same, half-way.', ['E2'], lossForgotten),
-  mutant(
+  createEngineMutant('cut-ignored', 'A message crosses a cut.', ['E4'], cutIgnored),
+  createEngineMutant('wakes-for-mail', 'A paused node handles messages.', ['E4', 'E11'], deliversToPausedNode),
+  createEngineMutant('loss-forgotten', 'A lost message arrives all the same, half-way.', ['E2'], deliversLostMessage),
+  createEngineMutant(
     'restart-keeps-memory',
     'A crashed node still knows what was only in its memory.',
     ['E5'],
     restartKeepsMemory,
   ),
-  mutant(
+  createEngineMutant(
     'write-lost',
     'A disk write that ended has written nothing.',
     ['R1', 'R6', 'R9', 'R10'],
     writeLost,
   ),
-  mutant(
+  createEngineMutant(
     'torn-write',
     'A write that a crash interrupts is on disk all the same.',
     ['E5'],
     tornWrite,
   ),
-  mutant(
+  createEngineMutant(
     'timer-outlives-crash',
     'A timer that was armed before a crash rings after it.',
     ['E5'],
     timerOutlivesCrash,
   ),
-  mutant('delivered-twice', 'One message in 16 is handled twice.', ['E2'], deliveredTwice),
-  mutant(
+  createEngineMutant('delivered-twice', 'One message in 16 is handled twice.', ['E2'], deliveredTwice),
+  createEngineMutant(
     'too-late',
     'One message in 16 takes a second longer than its link allows.',
     ['E2', 'E3'],
-    tooLate,
+    deliveredLate,
   ),
-  mutant('message-vanishes', 'One message in 16 is never heard of again.', ['E3'], messageVanishes),
-  mutant('inbox-lost', 'What waited for a paused node is lost.', ['E3', 'E11'], inboxLost),
-  mutant(
+  createEngineMutant('message-vanishes', 'One message in 16 is never heard of again.', ['E3'], messageVanishes),
+  createEngineMutant('inbox-lost', 'What waited for a paused node is lost.', ['E3', 'E11'], inboxLost),
+  createEngineMutant(
     'timer-lost-in-pause',
     'A timer that falls due in a pause never rings.',
     ['E11'],
     timerLostInPause,
   ),
-  mutant(
+  createEngineMutant(
     'luck-of-the-past',
     'How long a message takes depends on what ran before.',
     ['nondeterminism'],
-    luckOfThePast,
+    dependsOnEarlierRuns,
   ),
 ];

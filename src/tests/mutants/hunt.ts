@@ -4,13 +4,13 @@
  */
 import type { Algorithm } from '../../engine/protocol';
 import type { Property } from '../../properties/types';
-import { drawTrial } from '../../fuzz/schedule';
-import type { Trial } from '../../fuzz/schedule';
+import { generateTrial } from '../../fuzz/schedule';
+import type { FuzzTrial } from '../../fuzz/schedule';
 import { runTrial } from '../../fuzz/trial';
 import type { TrialOutcome } from '../../fuzz/trial';
 import type { Mutant } from '../../fuzz/mutation/types';
 
-export interface Hunted {
+export interface MutantSearchResult {
   readonly mutant: Mutant;
   /** The number of seeds that were tried. */
   readonly tried: number;
@@ -25,8 +25,8 @@ export interface Hunted {
 }
 
 /** Generates an algorithm's trials on demand and caches them by number. */
-export class Trials {
-  private readonly drawn = new Map<number, Trial>();
+export class TrialCache {
+  private readonly drawn = new Map<number, FuzzTrial>();
   /** The failures of the unmutated algorithm, by trial. They do not count as detecting a mutant. */
   private readonly known = new Map<number, ReadonlySet<string>>();
 
@@ -37,20 +37,20 @@ export class Trials {
   ) {}
 
   /** Trials are numbered from 1. */
-  at(number: number): Trial {
+  at(number: number): FuzzTrial {
     let trial = this.drawn.get(number);
     if (trial === undefined) {
-      trial = drawTrial(this.algorithm, String(this.firstSeed + number - 1));
+      trial = generateTrial(this.algorithm, String(this.firstSeed + number - 1));
       this.drawn.set(number, trial);
     }
     return trial;
   }
 
   /** Returns the checks that fail in this trial without a mutant. Normally, no property does. */
-  withoutMistake(number: number): ReadonlySet<string> {
+  getBaselineFailures(number: number): ReadonlySet<string> {
     let broken = this.known.get(number);
     if (broken === undefined) {
-      broken = brokenIn(runTrial(this.at(number), this.algorithm, this.properties));
+      broken = collectFailureIds(runTrial(this.at(number), this.algorithm, this.properties));
       this.known.set(number, broken);
     }
     return broken;
@@ -58,7 +58,7 @@ export class Trials {
 }
 
 /** Returns the IDs of the violated properties, plus the trial's overall verdict. */
-function brokenIn({ broken, verdict }: TrialOutcome): ReadonlySet<string> {
+function collectFailureIds({ broken, verdict }: TrialOutcome): ReadonlySet<string> {
   return new Set<string>([...broken.map(({ id }) => id), verdict]);
 }
 
@@ -66,12 +66,12 @@ function brokenIn({ broken, verdict }: TrialOutcome): ReadonlySet<string> {
  * Runs a mutant on trials 1 to `seeds`. If `untilFound` is set, starts at that trial, wraps around,
  * and stops at the first detection.
  */
-export function hunt(
+export function searchForMutant(
   mutant: Mutant,
-  trials: Trials,
+  trials: TrialCache,
   seeds: number,
   { untilFound = null }: { readonly untilFound?: number | null } = {},
-): Hunted {
+): MutantSearchResult {
   const counts = new Map<string, number>();
   const twice = mutant.noticedBy.includes('nondeterminism');
   let tried = 0;
@@ -85,9 +85,9 @@ export function hunt(
     const outcome = mutant.exhibit(trials.algorithm, (algorithm) =>
       runTrial(trial, algorithm, trials.properties, { twice }),
     );
-    const broken = brokenIn(outcome);
+    const broken = collectFailureIds(outcome);
     let by = mutant.noticedBy.filter((id) => broken.has(id));
-    if (by.length > 0) by = by.filter((id) => !trials.withoutMistake(number).has(id));
+    if (by.length > 0) by = by.filter((id) => !trials.getBaselineFailures(number).has(id));
     for (const id of by) counts.set(id, (counts.get(id) ?? 0) + 1);
     if (by.length === 0) continue;
     found += 1;

@@ -12,8 +12,8 @@ import { loadWorkload, workloadKinds } from '../../workloads/registry';
 import type { Algorithm } from '../../engine/protocol';
 import type { Property } from '../../properties/types';
 import type { Scenario } from '../../scenario/types';
-import { drawTrial } from '../../fuzz/schedule';
-import { cellsOf, played } from '../../fuzz/teach';
+import { generateTrial } from '../../fuzz/schedule';
+import { getFaultExperiments, runObservedToEnd } from '../../fuzz/teach';
 import { runTrial } from '../../fuzz/trial';
 import type { WorkloadMutant } from '../../fuzz/mutation/types';
 
@@ -24,41 +24,41 @@ const files = import.meta.glob<{ readonly mutants: readonly WorkloadMutant[] }>(
 );
 const mutants = workloadKinds.flatMap((kind) => findInFolder(files, kind)?.mutants ?? []);
 
-function bugsOf(
+function findBugs(
   scenario: Scenario,
   algorithm: Algorithm,
   properties: readonly Property[],
 ): readonly string[] {
-  const run = played(scenario, algorithm, properties);
+  const run = runObservedToEnd(scenario, algorithm, properties);
   const findings = run.findings(run.kernel.us);
   return findings
     .filter(({ verdict }) => verdict === 'bug' || verdict === 'stalled')
     .map(({ id }) => id);
 }
 
-async function hunted(id: string): Promise<string> {
+async function detectMutant(id: string): Promise<string> {
   const mutant = mutants.find((one) => one.id === id);
   const raft = await loadAlgorithm('raft');
   if (mutant === undefined || raft === null) throw new Error(`There is no mutant ${id}`);
-  const sound = await loadWorkload(mutant.of);
-  const algorithm = withWorkload(raft, sound);
-  const broken = withWorkload(raft, mutant.broken(sound));
+  const original = await loadWorkload(mutant.of);
+  const algorithm = withWorkload(raft, original);
+  const broken = withWorkload(raft, mutant.broken(original));
   const properties = (await loadProperties('raft', mutant.of)).filter(({ id: name }) =>
     mutant.noticedBy.includes(name),
   );
   // Some bugs need a precisely timed fault, so try the fault experiments first.
-  for (const cell of cellsOf(mutant.of)) {
+  for (const experiment of getFaultExperiments(mutant.of)) {
     for (const isFaulty of [true, false]) {
-      const scenario = cell.scenario('1', isFaulty);
+      const scenario = experiment.scenario('1', isFaulty);
       if (scenario.algorithm !== 'raft') continue;
-      const [found] = bugsOf(scenario, broken, properties);
+      const [found] = findBugs(scenario, broken, properties);
       if (found === undefined) continue;
-      expect(bugsOf(scenario, algorithm, properties), cell.id).toEqual([]);
+      expect(findBugs(scenario, algorithm, properties), experiment.id).toEqual([]);
       return found;
     }
   }
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const trial = drawTrial(algorithm, String(seed));
+    const trial = generateTrial(algorithm, String(seed));
     const found = runTrial(trial, broken, properties).broken.map((one) => one.id);
     if (found.length === 0) continue;
     // The detection counts only if the original workload passes the same trial.
@@ -79,7 +79,7 @@ describe("fuzzing detects", () => {
   it.each(mutants.map(({ of, id, noticedBy }) => [of, id, noticedBy] as const))(
     '%s: %s',
     async (_of, id, noticedBy) => {
-      expect(noticedBy).toContain(await hunted(id));
+      expect(noticedBy).toContain(await detectMutant(id));
     },
     30_000,
   );

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
 import { Kernel } from '../../engine/kernel';
 import type { Algorithm } from '../../engine/protocol';
-import { assemble } from '../../scenario/assemble';
+import { buildRunSpec } from '../../scenario/assemble';
 
 const SEEDS = 2000;
 const LO_US = 150_000;
@@ -23,16 +23,16 @@ const known = new Map<number, readonly number[]>();
 /**
  * Returns the earliest timeout among `servers` for each seed, as a fraction of the timeout range.
  */
-function firsts(servers: number): readonly number[] {
-  const found = known.get(servers) ?? drawFirsts(servers);
+function getFirstTimeouts(servers: number): readonly number[] {
+  const found = known.get(servers) ?? sampleFirstTimeouts(servers);
   known.set(servers, found);
   return found;
 }
 
-function drawFirsts(servers: number): readonly number[] {
+function sampleFirstTimeouts(servers: number): readonly number[] {
   return Array.from({ length: SEEDS }, (_, index) => {
     const scenario = { v: 2, algorithm: 'raft', nodes: servers, seed: String(index) } as const;
-    const kernel = new Kernel(assemble(scenario, raft));
+    const kernel = new Kernel(buildRunSpec(scenario, raft));
     while (kernel.nextUs() === 0 && kernel.step());
     const { view } = kernel;
     const dues = view.candidates.flatMap((id) => view.node(id).timers.map(({ dueUs }) => dueUs));
@@ -49,19 +49,19 @@ describe('the first of s timers', () => {
   it.each([2, 4, 8])("O-E1: with s = %i, fires in the first quarter of the range with probability 1 - (3/4)^s", (s) => {
     let late = 1;
     for (let i = 0; i < s; i++) late *= 0.75;
-    const share = mean(firsts(s).map((first) => (first <= 0.25 ? 1 : 0)));
+    const share = mean(getFirstTimeouts(s).map((first) => (first <= 0.25 ? 1 : 0)));
     expect(Math.abs(share - (1 - late))).toBeLessThan(3 * Math.sqrt((late * (1 - late)) / SEEDS));
   });
 
   it.each([2, 4, 8])("O-E2: with s = %i, fires after 1/(s + 1) of the range on average", (s) => {
-    const found = firsts(s);
+    const found = getFirstTimeouts(s);
     const average = mean(found);
     const spread = Math.sqrt(mean(found.map((first) => (first - average) * (first - average))));
     expect(Math.abs(average - 1 / (s + 1))).toBeLessThan(3 * (spread / Math.sqrt(SEEDS)));
   });
 
   it("O-E2: with s = 4, has a median of 0.159 of the range", () => {
-    const share = mean(firsts(4).map((first) => (first <= 0.159 ? 1 : 0)));
+    const share = mean(getFirstTimeouts(4).map((first) => (first <= 0.159 ? 1 : 0)));
     expect(Math.abs(share - 0.5)).toBeLessThan(3 * Math.sqrt(0.25 / SEEDS));
   });
 });

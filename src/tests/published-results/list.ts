@@ -3,7 +3,7 @@
  * that reproduces one must have its ID in the title.
  */
 import { findInFolder } from '../../lib/findInFolder';
-import { SUBJECTS } from '../subjects';
+import { ALGORITHM_AND_WORKLOAD_IDS } from '../subjects';
 
 /** A published result or test case. */
 export interface Oracle {
@@ -13,11 +13,11 @@ export interface Oracle {
   readonly left?: string;
 }
 
-const files = import.meta.glob<{ readonly oracles: readonly Oracle[] }>(
+const files = import.meta.glob<{ readonly publishedResults: readonly Oracle[] }>(
   '../../{algorithms,workloads}/*/tests/publishedResults.ts',
   { eager: true },
 );
 
-export const all: readonly Oracle[] = SUBJECTS.flatMap(
-  (id) => findInFolder(files, id)?.oracles ?? [],
+export const ALL_ORACLES: readonly Oracle[] = ALGORITHM_AND_WORKLOAD_IDS.flatMap(
+  (id) => findInFolder(files, id)?.publishedResults ?? [],
 );

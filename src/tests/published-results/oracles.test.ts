@@ -6,7 +6,7 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import type { Oracle } from './list';
-import { all } from './list';
+import { ALL_ORACLES } from './list';
 
 const SRC = fileURLToPath(new URL('../../', import.meta.url));
 const PAGE = new URL('../../../docs/figures.md', import.meta.url);
@@ -20,7 +20,7 @@ const TABLE_HEAD = [
  * Maps each oracle ID to the test files that mention it in a string literal. Paths are relative to
  * `src`.
  */
-function named(): ReadonlyMap<string, readonly string[]> {
+function findTestsByOracleId(): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, string[]>();
   const files = readdirSync(SRC, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll('\\', '/'))
@@ -42,9 +42,9 @@ function named(): ReadonlyMap<string, readonly string[]> {
   return found;
 }
 
-const tests = named();
+const tests = findTestsByOracleId();
 
-function rowOf({ id, what, left = '' }: Oracle): string {
+function formatRow({ id, what, left = '' }: Oracle): string {
   const files = tests.get(id) ?? [];
   const where = files.map((file) => `\`${file}\``).join(', ');
   return `| ${id} | ${what} | ${where === '' ? `not: ${left}` : where} |`;
@@ -52,20 +52,20 @@ function rowOf({ id, what, left = '' }: Oracle): string {
 
 describe("published results and test cases", () => {
   it("each have a test with their ID or a reason for its absence", () => {
-    const missing = all.filter(({ id, left }) => !tests.has(id) && left === undefined);
+    const missing = ALL_ORACLES.filter(({ id, left }) => !tests.has(id) && left === undefined);
     expect(missing).toEqual([]);
   });
 
   it("have unique IDs and no outdated reasons", () => {
-    expect(all.filter(({ id, left }) => left !== undefined && tests.has(id))).toEqual([]);
-    const ids = all.map(({ id }) => id);
+    expect(ALL_ORACLES.filter(({ id, left }) => left !== undefined && tests.has(id))).toEqual([]);
+    const ids = ALL_ORACLES.map(({ id }) => id);
     expect(new Set(ids).size).toBe(ids.length);
   });
 
   it("match the table in docs/figures.md", () => {
     const text = readFileSync(PAGE, 'utf8');
     const kept = text.slice(0, text.indexOf(TABLE_HEAD));
-    const wanted = `${kept}${TABLE_HEAD}\n${all.map(rowOf).join('\n')}\n`;
+    const wanted = `${kept}${TABLE_HEAD}\n${ALL_ORACLES.map(formatRow).join('\n')}\n`;
     if (process.env['UPDATE_ORACLES'] === '1') writeFileSync(PAGE, wanted);
     else expect(text).toBe(wanted);
   });

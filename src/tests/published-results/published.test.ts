@@ -8,21 +8,21 @@ import type { Algorithm } from '../../engine/protocol';
 import { algorithm as bully } from '../../algorithms/bully/index';
 import { algorithm as raft } from '../../algorithms/raft/index';
 import { algorithm as ring } from '../../algorithms/ring/index';
-import { libraryOf } from '../../scenario/library';
+import { getAlgorithmLibraryEntries } from '../../scenario/library';
 import type { Scenario } from '../../scenario/types';
 import type { LabRow } from '../../lab/batch';
 import { runBatch } from '../../lab/batch';
-import { report } from '../../lab/measures';
+import { buildLabReport } from '../../lab/measures';
 
 function fromLibrary(algorithm: Algorithm, id: string): Scenario {
-  const opened = libraryOf(algorithm)
+  const opened = getAlgorithmLibraryEntries(algorithm)
     .find((entry) => entry.id === `${algorithm.id}/${id}`)
     ?.load();
   if (opened?.ok !== true) throw new Error(`The library has no ${algorithm.id}/${id}`);
   return opened.value.scenario;
 }
 
-function rowsOf(scenario: Scenario, algorithm: Algorithm, runs: number): readonly LabRow[] {
+function runFirstElections(scenario: Scenario, algorithm: Algorithm, runs: number): readonly LabRow[] {
   const { rows } = runBatch({ scenario, firstSeed: 1, runs, election: 'first' }, algorithm);
   expect(rows.filter((row) => row.endMs === null)).toEqual([]);
   return rows;
@@ -41,18 +41,18 @@ describe("downtime in the Raft paper, section 9.3 and Figure 16", () => {
   const scenario = fromLibrary(raft, 'published-downtime');
 
   it("150-155 ms: the median downtime is 287 ms", () => {
-    const rows = rowsOf(scenario, raft, RUNS);
+    const rows = runFirstElections(scenario, raft, RUNS);
     const longer = share(rows, ({ downtimeMs }) => (downtimeMs ?? 0) > 287);
     expect(Math.abs(longer - 0.5)).toBeLessThan(shareTolerance(0.5, RUNS));
     // The scenario's description quotes this value.
-    expect(Math.round(report(rows, RUNS).measures.downtimeMs.p50 ?? 0)).toBe(287);
+    expect(Math.round(buildLabReport(rows, RUNS).measures.downtimeMs.p50 ?? 0)).toBe(287);
     // The minimum is about half of the shortest timeout, plus one round of voting.
-    expect(report(rows, RUNS).measures.downtimeMs.min).toBeGreaterThan(75);
+    expect(buildLabReport(rows, RUNS).measures.downtimeMs.min).toBeGreaterThan(75);
   });
 
   it("150-200 ms: none of 1,000 crashes exceeds the paper’s 513 ms", () => {
     const wider = { ...scenario, params: { ...scenario.params, electionTimeoutMs: [150, 200] } };
-    const { downtimeMs } = report(rowsOf(wider, raft, RUNS), RUNS).measures;
+    const { downtimeMs } = buildLabReport(runFirstElections(wider, raft, RUNS), RUNS).measures;
     expect(downtimeMs.max).toBeLessThan(513);
     expect(downtimeMs.p50).toBeLessThan(200);
   });
@@ -73,7 +73,7 @@ describe('the first of several timers: the Raft thesis, section 9.1', () => {
   // Relative to the crash at 1 ms, the last heartbeat arrived 0.9 ms earlier, and voting takes 0.2
   // ms.
   const OFFSET_MS = -0.9 + 0.2;
-  const rows = rowsOf(fromLibrary(raft, 'first-timeout'), raft, RUNS);
+  const rows = runFirstElections(fromLibrary(raft, 'first-timeout'), raft, RUNS);
   const waited = rows.map(({ electedMs }) => (electedMs ?? 0) - OFFSET_MS - 150);
 
   it("fires after 1/(s+1) of the range on average, which is a fifth for four timers", () => {
@@ -81,7 +81,7 @@ describe('the first of several timers: the Raft thesis, section 9.1', () => {
     // The minimum of four uniform values on [0, 1] has variance 4/150.
     const tolerance = 3 * 150 * Math.sqrt(4 / 150 / RUNS);
     expect(Math.abs(mean - 150 / 5)).toBeLessThan(tolerance);
-    const { downtimeMs } = report(rows, RUNS).measures;
+    const { downtimeMs } = buildLabReport(rows, RUNS).measures;
     expect((downtimeMs.mean ?? 0).toFixed(1)).toBe('180.7');
   });
 
@@ -94,7 +94,7 @@ describe('the first of several timers: the Raft thesis, section 9.1', () => {
 
 describe("Bully's worst-case message count", () => {
   it("is n² - n - 1 for any delays: 10 ELECTION, 6 OK and 3 COORDINATOR for five nodes", () => {
-    for (const { messages, winner } of rowsOf(fromLibrary(bully, 'lowest-notices'), bully, 200)) {
+    for (const { messages, winner } of runFirstElections(fromLibrary(bully, 'lowest-notices'), bully, 200)) {
       expect(messages).toEqual({ ELECTION: 10, OK: 6, COORDINATOR: 3 });
       expect(winner).toBe('n4');
     }
@@ -112,7 +112,7 @@ describe("O-R3: the mean message count of Chang-Roberts over all ID orders", () 
   });
 
   it.each([3, 5, 8])('n = %i: n times the n-th harmonic number', (n) => {
-    const counts = rowsOf(ring900(n), ring, RUNS).map(({ messages }) => messages['ELECTION'] ?? 0);
+    const counts = runFirstElections(ring900(n), ring, RUNS).map(({ messages }) => messages['ELECTION'] ?? 0);
     const mean = counts.reduce((sum, count) => sum + count, 0) / RUNS;
     const squares = counts.reduce((sum, count) => sum + (count - mean) * (count - mean), 0);
     const harmonic = Array.from({ length: n }, (_, k) => 1 / (k + 1)).reduce((a, b) => a + b, 0);

@@ -6,26 +6,26 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../state/context/app';
-import { Press } from '../components/Press';
+import { Button } from '../components/Press';
 
 export interface CrashPageProps {
   /** Tries to render the page again. */
-  readonly again: () => void;
+  readonly onRetry: () => void;
   readonly error: unknown;
 }
 
-export function CrashPage({ again, error }: CrashPageProps): ReactNode {
+export function CrashPage({ onRetry, error }: CrashPageProps): ReactNode {
   const { t } = useTranslation();
-  const { ways } = useApp();
-  const [said, setSaid] = useState('');
+  const { runAccess } = useApp();
+  const [status, setStatus] = useState('');
   const copy = async (): Promise<void> => {
     try {
-      const link = await ways.link();
+      const link = await runAccess.link();
       if (!link.ok) throw new Error(link.problems[0]?.problem);
       await navigator.clipboard.writeText(new URL(link.value, window.location.href).href);
-      setSaid(t('notice.copied'));
+      setStatus(t('notice.copied'));
     } catch {
-      setSaid(t('notice.copyFailed'));
+      setStatus(t('notice.copyFailed'));
     }
   };
   return (
@@ -37,24 +37,24 @@ export function CrashPage({ again, error }: CrashPageProps): ReactNode {
           <code>{error instanceof Error ? error.message : String(error)}</code>
         </p>
         <div className="trouble__ways">
-          <Press className="button--strong" label={t('crash.save')} onPress={ways.saveFile}>
+          <Button className="button--strong" label={t('crash.save')} onPress={runAccess.saveFile}>
             {t('crash.save')}
-          </Press>
-          <Press className="button--outlined" label={t('crash.link')} onPress={() => void copy()}>
+          </Button>
+          <Button className="button--outlined" label={t('crash.link')} onPress={() => void copy()}>
             {t('crash.link')}
-          </Press>
+          </Button>
         </div>
-        <p role="status">{said}</p>
+        <p role="status">{status}</p>
         <div className="trouble__ways">
-          <Press className="button--outlined" label={t('crash.again')} onPress={again}>
+          <Button className="button--outlined" label={t('crash.again')} onPress={onRetry}>
             {t('crash.again')}
-          </Press>
-          <Press label={t('crash.reload')} onPress={() => window.location.reload()}>
+          </Button>
+          <Button label={t('crash.reload')} onPress={() => window.location.reload()}>
             {t('crash.reload')}
-          </Press>
-          <Press label={t('crash.reset')} onPress={() => void ways.openStart().then(again)}>
+          </Button>
+          <Button label={t('crash.reset')} onPress={() => void runAccess.openStart().then(onRetry)}>
             {t('crash.reset')}
-          </Press>
+          </Button>
         </div>
       </section>
     </main>

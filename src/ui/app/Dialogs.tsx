@@ -5,45 +5,45 @@ import { Dialog, Heading, Modal, ModalOverlay } from 'react-aria-components';
 import { useTranslation } from 'react-i18next';
 import type { DialogId } from '../state/stores/pageStore';
 import { pageStore } from '../state/stores/pageStore';
-import { Palette } from '../features/palette/Palette';
-import { RulesSheet } from '../features/actions/RulesSheet';
-import { AnswersSheet, ExportSheet, PromisesSheet } from './lazyParts';
-import { Press } from '../components/Press';
-import { GlossarySheet } from '../features/glossary/GlossarySheet';
-import { CompareSheet } from '../features/compare/CompareSheet';
+import { CommandPalette } from '../features/palette/Palette';
+import { LinkRulesDialog } from '../features/actions/RulesSheet';
+import { AnswersDialog, ExportDialog, GuaranteesDialog } from './lazyParts';
+import { Button } from '../components/Press';
+import { GlossaryDialog } from '../features/glossary/GlossarySheet';
+import { CompareDialog } from '../features/compare/CompareSheet';
 import { compareTexts } from '../../i18n/en/compare';
 import { dialogTexts } from '../../i18n/en/dialogs';
 import { libraryTexts } from '../../i18n/en/library';
-import { setupTexts } from '../../i18n/en/setup';
+import { settingsTexts } from '../../i18n/en/setup';
 import { addPageTexts } from '../../i18n/words';
-import { AboutSheet } from '../features/library/AboutSheet';
-import { ManySheet } from '../features/experiments/ManySheet';
+import { AboutScenarioDialog } from '../features/library/AboutSheet';
+import { ExperimentDialog } from '../features/experiments/ManySheet';
 import { ScenarioLibrary } from '../features/library/ScenarioLibrary';
 import { ExportNotices } from '../features/notices/ExportNotices';
-import { KeysSheet } from '../features/shortcuts/KeysSheet';
-import { MoreSheet } from './MoreSheet';
-import { SetupSheet } from '../features/settings/SetupSheet';
-import { ShareSheet } from '../features/share/ShareSheet';
+import { ShortcutsDialog } from '../features/shortcuts/KeysSheet';
+import { MoreDialog } from './MoreSheet';
+import { SettingsDialog } from '../features/settings/SetupSheet';
+import { ShareDialog } from '../features/share/ShareSheet';
 import './dialogs.css';
 import '../features/settings/setup.css';
 
-addPageTexts({ ...compareTexts, ...dialogTexts, ...libraryTexts, ...setupTexts });
+addPageTexts({ ...compareTexts, ...dialogTexts, ...libraryTexts, ...settingsTexts });
 
 const CONTENT: Readonly<Record<DialogId, ComponentType>> = {
-  about: AboutSheet,
+  about: AboutScenarioDialog,
   scenarios: ScenarioLibrary,
-  share: ShareSheet,
-  compare: CompareSheet,
-  promises: PromisesSheet,
-  keys: KeysSheet,
-  setup: SetupSheet,
-  more: MoreSheet,
-  palette: Palette,
-  rules: RulesSheet,
-  glossary: GlossarySheet,
-  answers: AnswersSheet,
-  many: ManySheet,
-  export: ExportSheet,
+  share: ShareDialog,
+  compare: CompareDialog,
+  promises: GuaranteesDialog,
+  keys: ShortcutsDialog,
+  setup: SettingsDialog,
+  more: MoreDialog,
+  palette: CommandPalette,
+  rules: LinkRulesDialog,
+  glossary: GlossaryDialog,
+  answers: AnswersDialog,
+  many: ExperimentDialog,
+  export: ExportDialog,
 };
 
 export function Dialogs({ open }: { readonly open: DialogId }): ReactNode {
@@ -65,7 +65,7 @@ export function Dialogs({ open }: { readonly open: DialogId }): ReactNode {
             <Heading slot="title" level={2}>
               {t(`${open}.title`)}
             </Heading>
-            <Press label={t('dialog.close')} icon={X} onPress={close} />
+            <Button label={t('dialog.close')} icon={X} onPress={close} />
           </div>
           <Content />
           <ExportNotices key={open} />

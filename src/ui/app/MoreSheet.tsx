@@ -3,13 +3,13 @@
  * the header shows on wide screens.
  */
 import type { ReactNode } from 'react';
-import type { PageActId } from '../state/actions/pageActs';
-import { ActButton } from '../features/actions/ActButton';
+import type { PageActionId } from '../state/actions/pageActs';
+import { ActionButton } from '../features/actions/ActButton';
 import { NodesPicker, SeedField, ThemeToggle } from '../features/settings/RunPickers';
-import { MessagesChoice, SeatButton } from '../features/playback/Transport';
+import { MessageFilterToggle, ManualSchedulingButton } from '../features/playback/Transport';
 import { PlainLabelsSwitch } from '../features/settings/PlainLabelsSwitch';
 
-const SHEETS: readonly PageActId[] = [
+const MENU_ACTIONS: readonly PageActionId[] = [
   'learn',
   'done',
   'setup',
@@ -23,21 +23,21 @@ const SHEETS: readonly PageActId[] = [
   'keys',
 ];
 
-export function MoreSheet(): ReactNode {
+export function MoreDialog(): ReactNode {
   return (
     <div className="setup more">
       <div className="more__run">
         <NodesPicker />
         <SeedField />
       </div>
-      <MessagesChoice />
+      <MessageFilterToggle />
       <PlainLabelsSwitch />
-      <SeatButton words />
-      {SHEETS.map((id) => (
-        <ActButton key={id} act={id} named keyless />
+      <ManualSchedulingButton showLabel />
+      {MENU_ACTIONS.map((id) => (
+        <ActionButton key={id} action={id} showLabel hideShortcut />
       ))}
-      <ActButton act="network" named />
-      <ActButton act="present" named keyless />
+      <ActionButton action="network" showLabel />
+      <ActionButton action="present" showLabel hideShortcut />
       <ThemeToggle words />
     </div>
   );

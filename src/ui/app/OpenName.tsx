@@ -9,17 +9,17 @@ import { useStore } from 'zustand';
 import { useApp } from '../state/context/app';
 import { openDialog } from '../features/settings/RunPickers';
 
-export function OpenName(): ReactNode {
+export function ScenarioTitle(): ReactNode {
   const { t } = useTranslation();
   const { session, stores, algorithms } = useApp();
   useStore(stores.player, (state) => state.opened);
   const { name, algorithm } = session.scenario;
-  const page = t('app.name');
-  const runs = algorithms.find(({ id }) => id === algorithm)?.name;
+  const appName = t('app.name');
+  const algorithmName = algorithms.find(({ id }) => id === algorithm)?.name;
   useEffect(() => {
-    document.title = `${name ?? runs} – ${page}`;
-  }, [name, runs, page]);
-  if (name === undefined) return <h1 className="title-row__name">{page}</h1>;
+    document.title = `${name ?? algorithmName} – ${appName}`;
+  }, [name, algorithmName, appName]);
+  if (name === undefined) return <h1 className="title-row__name">{appName}</h1>;
   return (
     <h1 className="title-row__name">
       <button dir="auto" type="button" data-tip={name} onClick={() => openDialog('about')}>

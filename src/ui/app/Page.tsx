@@ -7,52 +7,52 @@ import type { ReactNode } from 'react';
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Trouble } from '../state/stores/pageStore';
+import type { LoadError } from '../state/stores/pageStore';
 import { pageStore } from '../state/stores/pageStore';
 import { AppContext, useApp } from '../state/context/app';
-import { besideStore } from '../state/context/beside';
+import { comparisonStore } from '../state/context/beside';
 import { Stage } from '../features/stage/Stage';
-import { TextTwin } from '../features/stage/TextTwin';
-import { Strip } from '../features/leader-bar/Strip';
+import { StageTextAlternative } from '../features/stage/TextTwin';
+import { LeaderBar } from '../features/leader-bar/Strip';
 import { Caption } from '../features/caption/Caption';
 import { useCaption } from '../features/caption/captionWords';
 import { CrashPage } from './CrashPage';
-import { useDocked } from '../state/context/docked';
-import { ErrorBoundary, Part } from '../components/ErrorBoundary';
+import { useIsPanelOpen } from '../state/context/docked';
+import { ErrorBoundary, SectionBoundary } from '../components/ErrorBoundary';
 import { TimelineDock, TimelineTab } from './TimelineDock';
-import { arrivals } from '../components/lazyPart';
+import { lazyLoadStore } from '../components/lazyPart';
 import { Dialogs, PresentBar, SideBySide } from './lazyParts';
-import { NextThing } from '../features/onboarding/NextThing';
+import { NextStepPrompt } from '../features/onboarding/NextThing';
 import { Tooltips } from '../components/Tooltips';
-import { TroublePage } from './TroublePage';
-import { Watching } from '../features/notices/Watching';
+import { LoadErrorPage } from './TroublePage';
+import { WatchHintNotifier } from '../features/notices/Watching';
 import { Notices } from '../features/notices/Notices';
-import { LessonPlace, PanelDock, PanelTab } from './PanelTabs';
-import { Press } from '../components/Press';
-import { TitleRow } from './TitleRow';
-import { Transport } from '../features/playback/Transport';
+import { LessonPanelSlot, PanelDock, PanelTab } from './PanelTabs';
+import { Button } from '../components/Press';
+import { PageHeader } from './TitleRow';
+import { PlaybackBar } from '../features/playback/Transport';
 
 export function Page(): ReactNode {
-  const own = useApp();
-  const beside = useStore(besideStore, ({ now }) => now);
-  const trouble = useStore(pageStore, (state) => state.trouble);
-  const isCompared = beside !== null && trouble === null;
+  const app = useApp();
+  const comparison = useStore(comparisonStore, ({ now }) => now);
+  const loadError = useStore(pageStore, (state) => state.loadError);
+  const isCompared = comparison !== null && loadError === null;
   return (
-    <ErrorBoundary instead={(again, error) => <CrashPage again={again} error={error} />}>
-      <AppContext value={isCompared ? beside.front : own}>
+    <ErrorBoundary fallback={(retry, error) => <CrashPage onRetry={retry} error={error} />}>
+      <AppContext value={isCompared ? comparison.combinedApp : app}>
         {isCompared ? (
           <Suspense fallback={null}>
             <SideBySide
-              lessonPanel={<LessonPlace />}
+              lessonPanel={<LessonPanelSlot />}
               presentationControls={<PresentationControls />}
             />
           </Suspense>
         ) : (
-          <Alone trouble={trouble} />
+          <SingleRunLayout trouble={loadError} />
         )}
         <OpenDialog />
       </AppContext>
-      <ErrorBoundary instead={() => null}>
+      <ErrorBoundary fallback={() => null}>
         <Tooltips />
       </ErrorBoundary>
     </ErrorBoundary>
@@ -60,40 +60,40 @@ export function Page(): ReactNode {
 }
 
 /** Shows a single cluster, or the error page if a link or file could not be opened. */
-function Alone({ trouble }: { readonly trouble: Trouble | null }): ReactNode {
+function SingleRunLayout({ trouble: loadError }: { readonly trouble: LoadError | null }): ReactNode {
   const { t } = useTranslation();
   return (
-    <Frame>
-      <Part name="title">
-        <TitleRow />
-      </Part>
+    <PageLayout>
+      <SectionBoundary name="title">
+        <PageHeader />
+      </SectionBoundary>
       <main className="page__main">
-        {trouble === null ? (
+        {loadError === null ? (
           <Cluster />
         ) : (
-          <Part name="trouble">
-            <TroublePage trouble={trouble} />
-          </Part>
+          <SectionBoundary name="trouble">
+            <LoadErrorPage trouble={loadError} />
+          </SectionBoundary>
         )}
       </main>
-      {trouble === null && (
+      {loadError === null && (
         <section className="page__time" aria-label={t('app.time')}>
-          <Part name="strip">
-            <Strip />
-          </Part>
-          <Part name="transport">
-            <Transport />
-          </Part>
+          <SectionBoundary name="strip">
+            <LeaderBar />
+          </SectionBoundary>
+          <SectionBoundary name="transport">
+            <PlaybackBar />
+          </SectionBoundary>
         </section>
       )}
-    </Frame>
+    </PageLayout>
   );
 }
 
 /** Exposes the view state that affects layout as data attributes for CSS. */
-function Frame({ children }: { readonly children: ReactNode }): ReactNode {
+function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
   const { stores } = useApp();
-  const isDocked = useDocked();
+  const isDocked = useIsPanelOpen();
   const timeline = useStore(stores.view, (state) => state.timeline);
   const present = useStore(pageStore, (state) => state.present);
   return (
@@ -113,11 +113,11 @@ function PresentationControls(): ReactNode {
   const present = useStore(pageStore, (state) => state.present);
   if (!present) return null;
   return (
-    <Part name="present">
+    <SectionBoundary name="present">
       <Suspense fallback={null}>
         <PresentBar />
       </Suspense>
-    </Part>
+    </SectionBoundary>
   );
 }
 
@@ -128,17 +128,17 @@ function Cluster(): ReactNode {
   return (
     <>
       <div className="page__stage">
-        <Part name="stage" plain={<InWords seen />}>
+        <SectionBoundary name="stage" fallbackContent={<SafeTextAlternative seen />}>
           <Stage />
-          <InWords />
-        </Part>
-        <LessonPlace />
+          <SafeTextAlternative />
+        </SectionBoundary>
+        <LessonPanelSlot />
         <PanelDock />
       </div>
       <div className="caption-row">
-        <Part name="caption">
+        <SectionBoundary name="caption">
           <CaptionAndNext />
-        </Part>
+        </SectionBoundary>
         <div className="edge-tabs">
           <PanelTab />
           <TimelineTab />
@@ -146,11 +146,11 @@ function Cluster(): ReactNode {
       </div>
       <TimelineDock />
       {session.scenario.watch !== undefined && (
-        <ErrorBoundary instead={() => null}>
-          <Watching />
+        <ErrorBoundary fallback={() => null}>
+          <WatchHintNotifier />
         </ErrorBoundary>
       )}
-      <ErrorBoundary instead={() => null}>
+      <ErrorBoundary fallback={() => null}>
         <Notices />
       </ErrorBoundary>
     </>
@@ -158,22 +158,22 @@ function Cluster(): ReactNode {
 }
 
 /** Describes the cluster in text. With `seen`, the text is visible and replaces the drawing. */
-function InWords({ seen = false }: { readonly seen?: boolean }): ReactNode {
+function SafeTextAlternative({ seen = false }: { readonly seen?: boolean }): ReactNode {
   return (
-    <ErrorBoundary instead={() => null}>
-      <TextTwin seen={seen} />
+    <ErrorBoundary fallback={() => null}>
+      <StageTextAlternative visible={seen} />
     </ErrorBoundary>
   );
 }
 
 function CaptionAndNext(): ReactNode {
-  const words = useCaption();
+  const caption = useCaption();
   return (
     <>
-      <Caption words={words} />
-      <Part name="next">
-        <NextThing end={words.end} />
-      </Part>
+      <Caption content={caption} />
+      <SectionBoundary name="next">
+        <NextStepPrompt end={caption.end} />
+      </SectionBoundary>
     </>
   );
 }
@@ -181,21 +181,21 @@ function CaptionAndNext(): ReactNode {
 function OpenDialog(): ReactNode {
   const { t } = useTranslation();
   const dialog = useStore(pageStore, (state) => state.dialog);
-  useStore(arrivals);
+  useStore(lazyLoadStore);
   if (dialog === null) return null;
   return (
     <ErrorBoundary
       key={dialog}
-      instead={(again) => (
+      fallback={(retry) => (
         <div className="notices">
           <div className="notice notice--alert" role="alert">
             <p>{t('part.failed', { part: t('part.dialog') })}</p>
-            <Press className="button--outlined" label={t('part.again')} onPress={again}>
+            <Button className="button--outlined" label={t('part.again')} onPress={retry}>
               {t('part.again')}
-            </Press>
-            <Press label={t('notice.close')} onPress={() => pageStore.setState({ dialog: null })}>
+            </Button>
+            <Button label={t('notice.close')} onPress={() => pageStore.setState({ dialog: null })}>
               {t('notice.close')}
-            </Press>
+            </Button>
           </div>
         </div>
       )}

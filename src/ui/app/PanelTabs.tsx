@@ -8,8 +8,8 @@ import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/app';
-import { hasPlace, isWritten } from '../state/stores/lessonStore';
-import { Part } from '../components/ErrorBoundary';
+import { isLessonPanelOpen, isEditingLesson } from '../state/stores/lessonStore';
+import { SectionBoundary } from '../components/ErrorBoundary';
 import { LessonDock, Panels, WritingDock } from './lazyParts';
 
 export function PanelTab(): ReactNode {
@@ -38,11 +38,11 @@ export function PanelDock(): ReactNode {
   if (panel === null) return null;
   return (
     <aside className="panel" aria-label={t('app.panels')}>
-      <Part name="panel" onClose={close}>
+      <SectionBoundary name="panel" onClose={close}>
         <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
           <Panels open={panel} onClose={close} />
         </Suspense>
-      </Part>
+      </SectionBoundary>
     </aside>
   );
 }
@@ -50,26 +50,26 @@ export function PanelDock(): ReactNode {
 /**
  * The lesson shares its position with the details panel, which hides the lesson while it is open.
  */
-export function LessonPlace(): ReactNode {
+export function LessonPanelSlot(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const isCovered = useStore(stores.view, ({ panel }) => panel !== null);
-  const stands = useStore(stores.lesson, hasPlace);
-  const written = useStore(stores.lesson, isWritten);
-  if (!stands) return null;
+  const isShown = useStore(stores.lesson, isLessonPanelOpen);
+  const isEditing = useStore(stores.lesson, isEditingLesson);
+  if (!isShown) return null;
   const close = (): void =>
-    stores.lesson.setState(written ? { writing: false } : { standing: null });
+    stores.lesson.setState(isEditing ? { writing: false } : { active: null });
   return (
     <aside
-      className={written ? 'panel panel--writing' : 'panel panel--lesson'}
+      className={isEditing ? 'panel panel--writing' : 'panel panel--lesson'}
       hidden={isCovered}
-      aria-label={t(written ? 'writing.frame' : 'lesson.frame')}
+      aria-label={t(isEditing ? 'writing.frame' : 'lesson.frame')}
     >
-      <Part key={String(written)} name="lesson" onClose={close}>
+      <SectionBoundary key={String(isEditing)} name="lesson" onClose={close}>
         <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
-          {written ? <WritingDock /> : <LessonDock />}
+          {isEditing ? <WritingDock /> : <LessonDock />}
         </Suspense>
-      </Part>
+      </SectionBoundary>
     </aside>
   );
 }

@@ -7,7 +7,7 @@ import { Suspense, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/app';
-import { Part } from '../components/ErrorBoundary';
+import { SectionBoundary } from '../components/ErrorBoundary';
 import { Timeline } from './lazyParts';
 import './timelineDock.css';
 
@@ -45,10 +45,10 @@ export function TimelineDock(): ReactNode {
   const open = useStore(stores.view, ({ timeline }) => timeline);
   if (!open) return null;
   return (
-    <Part name="timeline" onClose={() => stores.view.setState({ timeline: false })}>
+    <SectionBoundary name="timeline" onClose={() => stores.view.setState({ timeline: false })}>
       <Suspense fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
         <Timeline />
       </Suspense>
-    </Part>
+    </SectionBoundary>
   );
 }

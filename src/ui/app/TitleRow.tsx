@@ -8,10 +8,10 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../state/stores/pageStore';
 import { useApp } from '../state/context/app';
-import { isWritten } from '../state/stores/lessonStore';
-import { ActButton } from '../features/actions/ActButton';
-import { OpenName } from './OpenName';
-import { Press } from '../components/Press';
+import { isEditingLesson } from '../state/stores/lessonStore';
+import { ActionButton } from '../features/actions/ActButton';
+import { ScenarioTitle } from './OpenName';
+import { Button } from '../components/Press';
 import {
   AlgorithmPicker,
   NodesPicker,
@@ -20,24 +20,24 @@ import {
   openDialog,
 } from '../features/settings/RunPickers';
 
-export function TitleRow(): ReactNode {
+export function PageHeader(): ReactNode {
   const { t } = useTranslation();
   const dialog = useStore(pageStore, (state) => state.dialog);
   return (
     <header className="title-row">
-      <OpenName />
+      <ScenarioTitle />
       <AlgorithmPicker />
       <div className="title-row__wide">
         <NodesPicker />
         <SeedField />
-        <ActButton act="setup" iconSize={18} expanded={dialog === 'setup'} />
+        <ActionButton action="setup" iconSize={18} expanded={dialog === 'setup'} />
       </div>
       <span className="title-row__gap" />
-      <Ways />
+      <HeaderActions />
       <div className="title-row__narrow">
-        <Press
+        <Button
           label={t('title.more')}
-          word={t('word.more')}
+          iconLabel={t('word.more')}
           icon={Ellipsis}
           expanded={dialog === 'more'}
           onPress={() => openDialog('more')}
@@ -47,32 +47,32 @@ export function TitleRow(): ReactNode {
   );
 }
 
-function Ways(): ReactNode {
+function HeaderActions(): ReactNode {
   const { stores } = useApp();
   const dialog = useStore(pageStore, (state) => state.dialog);
-  const writing = useStore(stores.lesson, isWritten);
+  const writing = useStore(stores.lesson, isEditingLesson);
   return (
     <div className="title-row__wide">
-      <ActButton act="scenarios" named iconSize={18} expanded={dialog === 'scenarios'} />
-      <ActButton
-        act="share"
-        named
+      <ActionButton action="scenarios" showLabel iconSize={18} expanded={dialog === 'scenarios'} />
+      <ActionButton
+        action="share"
+        showLabel
         className="button--told"
         iconSize={18}
         expanded={dialog === 'share'}
       />
-      <ActButton
-        act="compare"
-        named
+      <ActionButton
+        action="compare"
+        showLabel
         className="button--told"
         iconSize={18}
         expanded={dialog === 'compare'}
       />
-      <ActButton act="present" named className="button--told" iconSize={18} />
-      <ActButton act="write" iconSize={18} expanded={writing} />
+      <ActionButton action="present" showLabel className="button--told" iconSize={18} />
+      <ActionButton action="write" iconSize={18} expanded={writing} />
       <ThemeToggle />
-      <ActButton act="palette" iconSize={18} expanded={dialog === 'palette'} />
-      <ActButton act="keys" className="title-row__keys" expanded={dialog === 'keys'} />
+      <ActionButton action="palette" iconSize={18} expanded={dialog === 'palette'} />
+      <ActionButton action="keys" className="title-row__keys" expanded={dialog === 'keys'} />
     </div>
   );
 }

@@ -5,30 +5,30 @@
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Trouble } from '../state/stores/pageStore';
+import type { LoadError } from '../state/stores/pageStore';
 import { useApp } from '../state/context/app';
-import { troubleTexts } from '../../i18n/en/trouble';
+import { loadErrorTexts } from '../../i18n/en/trouble';
 import { addPageTexts } from '../../i18n/words';
-import { Press } from '../components/Press';
+import { Button } from '../components/Press';
 
-addPageTexts(troubleTexts);
+addPageTexts(loadErrorTexts);
 
 /** Further problems are only counted. */
-const SHOWN = 4;
+const MAX_PROBLEMS_SHOWN = 4;
 
-export function TroublePage({ trouble }: { readonly trouble: Trouble }): ReactNode {
+export function LoadErrorPage({ trouble }: { readonly trouble: LoadError }): ReactNode {
   const { t } = useTranslation();
-  const { ways } = useApp();
+  const { runAccess } = useApp();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), [trouble]);
-  const more = trouble.problems.length - SHOWN;
+  const hiddenCount = trouble.problems.length - MAX_PROBLEMS_SHOWN;
   return (
     <section className="trouble" role="alert">
       <h2 ref={heading} tabIndex={-1}>
         {t(`trouble.${trouble.from}`)}
       </h2>
       <ul className="trouble__list">
-        {trouble.problems.slice(0, SHOWN).map(({ path, problem, hint }) => (
+        {trouble.problems.slice(0, MAX_PROBLEMS_SHOWN).map(({ path, problem, hint }) => (
           <li key={`${path} ${problem}`}>
             <p className="trouble__what">{problem}</p>
             <p className="trouble__where">
@@ -38,26 +38,26 @@ export function TroublePage({ trouble }: { readonly trouble: Trouble }): ReactNo
           </li>
         ))}
       </ul>
-      {more > 0 && <p>{t('trouble.more', { count: more })}</p>}
+      {hiddenCount > 0 && <p>{t('trouble.more', { count: hiddenCount })}</p>}
       <div className="trouble__ways">
-        <Press
+        <Button
           className="button--strong"
           label={t('trouble.start')}
-          onPress={() => void ways.openStart()}
+          onPress={() => void runAccess.openStart()}
         >
           {t('trouble.start')}
-        </Press>
-        {ways.hasWork() && (
-          <Press
+        </Button>
+        {runAccess.hasWork() && (
+          <Button
             className="button--outlined"
             label={t('trouble.keep')}
-            onPress={() => void ways.keepWork()}
+            onPress={() => void runAccess.keepWork()}
           >
             {t('trouble.keep')}
-          </Press>
+          </Button>
         )}
       </div>
-      {ways.hasWork() && <p className="trouble__kept">{t('trouble.kept')}</p>}
+      {runAccess.hasWork() && <p className="trouble__kept">{t('trouble.kept')}</p>}
     </section>
   );
 }

@@ -5,18 +5,18 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { INTERVENTIONS } from '../state/player/interventions';
-import { SIGN_NAMES } from '../../narration/beat';
-import { ACTS } from '../state/actions/all';
-import { pageActTexts } from '../state/actions/pageActs';
-import { actTexts } from '../../i18n/en/acts';
+import { QUICK_ACTIONS } from '../state/player/interventions';
+import { EVENT_SYMBOLS_BY_SEVERITY } from '../../narration/beat';
+import { CLUSTER_ACTIONS } from '../state/actions/all';
+import { pageActionTexts } from '../state/actions/pageActs';
+import { actionTexts } from '../../i18n/en/acts';
 import { answerTexts } from '../../i18n/en/answers';
 import { compareTexts } from '../../i18n/en/compare';
 import { conditionTexts } from '../../i18n/en/conditions';
 import { dialogTexts } from '../../i18n/en/dialogs';
-import { doneTexts } from '../../i18n/en/done';
+import { actionHistoryTexts } from '../../i18n/en/done';
 import { exportTexts } from '../../i18n/en/export';
-import { frameTexts } from '../../i18n/en/frame';
+import { embedTexts } from '../../i18n/en/frame';
 import { glossaryTexts } from '../../i18n/en/glossary';
 import { lessonTexts } from '../../i18n/en/lesson';
 import { libraryTexts } from '../../i18n/en/library';
@@ -24,120 +24,120 @@ import { timelineTexts } from '../../i18n/en/timeline';
 import { legendTexts } from '../../i18n/en/legend';
 import { noticeTexts } from '../../i18n/en/notices';
 import { offlineTexts } from '../../i18n/en/offline';
-import { openedTexts } from '../../i18n/en/opened';
-import { page } from '../../i18n/en/page';
+import { linkNoticeTexts } from '../../i18n/en/opened';
+import { pageTexts } from '../../i18n/en/page';
 import { panelTexts } from '../../i18n/en/panels';
-import { manyTexts } from '../../i18n/en/many';
-import { presentTexts } from '../../i18n/en/present';
+import { batchRunTexts } from '../../i18n/en/many';
+import { presentationTexts } from '../../i18n/en/present';
 import { printTexts } from '../../i18n/en/print';
-import { twinTexts } from '../../i18n/en/twin';
-import { choosingTexts } from '../../i18n/en/choosing';
-import { setupTexts } from '../../i18n/en/setup';
-import { shortWords } from '../../i18n/en/shortWords';
-import { stage } from '../../i18n/en/stage';
+import { textAlternativeTexts } from '../../i18n/en/twin';
+import { pendingEventTexts } from '../../i18n/en/choosing';
+import { settingsTexts } from '../../i18n/en/setup';
+import { iconLabelTexts } from '../../i18n/en/shortWords';
+import { stageTexts } from '../../i18n/en/stage';
 import { timeTexts } from '../../i18n/en/time';
-import { troubleTexts } from '../../i18n/en/trouble';
-import { typedTexts } from '../../i18n/en/typed';
-import { writingTexts } from '../../i18n/en/writing';
+import { loadErrorTexts } from '../../i18n/en/trouble';
+import { ambiguousNumberTexts } from '../../i18n/en/typed';
+import { lessonEditorTexts } from '../../i18n/en/writing';
 
-const catalogue: { readonly [key: string]: string } = {
-  ...page,
-  ...shortWords,
-  ...stage,
-  ...pageActTexts,
+const catalog: { readonly [key: string]: string } = {
+  ...pageTexts,
+  ...iconLabelTexts,
+  ...stageTexts,
+  ...pageActionTexts,
   ...panelTexts,
   ...timelineTexts,
   ...legendTexts,
   ...noticeTexts,
   ...offlineTexts,
-  ...openedTexts,
+  ...linkNoticeTexts,
   ...dialogTexts,
-  ...frameTexts,
+  ...embedTexts,
   ...libraryTexts,
   ...lessonTexts,
   ...answerTexts,
   ...glossaryTexts,
-  ...actTexts,
-  ...choosingTexts,
+  ...actionTexts,
+  ...pendingEventTexts,
   ...compareTexts,
   ...conditionTexts,
-  ...doneTexts,
+  ...actionHistoryTexts,
   ...exportTexts,
-  ...manyTexts,
-  ...setupTexts,
+  ...batchRunTexts,
+  ...settingsTexts,
   ...timeTexts,
-  ...troubleTexts,
-  ...presentTexts,
+  ...loadErrorTexts,
+  ...presentationTexts,
   ...printTexts,
-  ...twinTexts,
-  ...typedTexts,
-  ...writingTexts,
+  ...textAlternativeTexts,
+  ...ambiguousNumberTexts,
+  ...lessonEditorTexts,
 };
-const has = (key: string): boolean =>
+const hasKey = (key: string): boolean =>
   [key, `${key}_one`, `${key}_other`, `${key}_ordinal_other`].some((one) =>
-    Object.hasOwn(catalogue, one),
+    Object.hasOwn(catalog, one),
   );
 
 /** Reads all source files in a folder, excluding tests. */
-function sources(folder: string): readonly string[] {
+function readSources(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return sources(path);
+    if (entry.isDirectory()) return readSources(path);
     return /\.tsx?$/.test(entry.name) && !/\.test\./.test(entry.name)
       ? [readFileSync(path, 'utf8')]
       : [];
   });
 }
 
-const all = sources(join(import.meta.dirname, '..')).join('\n');
+const all = readSources(join(import.meta.dirname, '..')).join('\n');
 /** UI keys start with a lowercase word and a dot. */
-const NAMED = /(?:\bt\(|\bkey: |Key: |, )'([a-z]+\.[\w.]+)'/g;
-const MADE = /\bt\(\s*`([a-z]+\.[\w.]*)\$\{/g;
+const LITERAL_KEY_PATTERN = /(?:\bt\(|\bkey: |Key: |, )'([a-z]+\.[\w.]+)'/g;
+const DYNAMIC_KEY_PATTERN = /\bt\(\s*`([a-z]+\.[\w.]*)\$\{/g;
 
 describe("the text catalog", () => {
   it("contains every literal key in the sources", () => {
-    const asked = [...all.matchAll(NAMED)].map(([, key]) => key!);
-    expect(asked.length).toBeGreaterThan(100);
-    expect([...new Set(asked)].filter((key) => !has(key))).toEqual([]);
+    const usedKeys = [...all.matchAll(LITERAL_KEY_PATTERN)].map(([, key]) => key!);
+    expect(usedKeys.length).toBeGreaterThan(100);
+    expect([...new Set(usedKeys)].filter((key) => !hasKey(key))).toEqual([]);
   });
 
   it("contains a key for every dynamic key prefix", () => {
-    const families = [...all.matchAll(MADE)].map(([, prefix]) => prefix!);
+    const families = [...all.matchAll(DYNAMIC_KEY_PATTERN)].map(([, prefix]) => prefix!);
     expect(families.length).toBeGreaterThan(8);
-    const keys = Object.keys(catalogue);
+    const keys = Object.keys(catalog);
     expect(families.filter((prefix) => !keys.some((key) => key.startsWith(prefix)))).toEqual([]);
   });
 
   it("has a label for every action and every marker", () => {
-    const marks = SIGN_NAMES.map((kind) => `strip.${kind}`);
-    const deeds = [...INTERVENTIONS, ...ACTS].map(({ labelKey }) => labelKey);
-    expect([...marks, ...deeds].filter((key) => !has(key))).toEqual([]);
+    const marks = EVENT_SYMBOLS_BY_SEVERITY.map((kind) => `strip.${kind}`);
+    const actionLabels = [...QUICK_ACTIONS, ...CLUSTER_ACTIONS].map(({ labelKey }) => labelKey);
+    expect([...marks, ...actionLabels].filter((key) => !hasKey(key))).toEqual([]);
   });
 
   it("has no exclamation marks or duplicate keys", () => {
-    expect(Object.values(catalogue).filter((text) => text.includes('!'))).toEqual([]);
+    expect(Object.values(catalog).filter((text) => text.includes('!'))).toEqual([]);
     const all = [
-      page,
-      stage,
-      pageActTexts,
+      pageTexts,
+      stageTexts,
+      pageActionTexts,
       panelTexts,
       timelineTexts,
       dialogTexts,
       lessonTexts,
-      openedTexts,
+      linkNoticeTexts,
       glossaryTexts,
-      actTexts,
-      choosingTexts,
+      actionTexts,
+      pendingEventTexts,
       conditionTexts,
-      doneTexts,
+      actionHistoryTexts,
       exportTexts,
-      setupTexts,
+      settingsTexts,
       timeTexts,
-      troubleTexts,
-      presentTexts,
-      twinTexts,
-      typedTexts,
-      writingTexts,
+      loadErrorTexts,
+      presentationTexts,
+      textAlternativeTexts,
+      ambiguousNumberTexts,
+      lessonEditorTexts,
     ];
     const parts = all.flatMap((part) => Object.keys(part));
     expect(parts.length).toBe(new Set(parts).size);

@@ -2,96 +2,96 @@
  * Wires together the frame loop, player, controls, run I/O and URL synchronization. Does not use
  * React.
  */
-import { registry } from '../../algorithms/registry';
+import { algorithmRegistry } from '../../algorithms/registry';
 import type { Session } from '../../session/types';
 import { pageStore } from '../state/stores/pageStore';
-import type { App, Modes } from '../state/context/app';
-import { isOfLesson, learn, learnAddressed } from '../features/lesson/learning';
-import { write } from '../features/lesson-editor/openEditor';
-import { notes, present } from '../features/present/presenting';
-import { wantsStillness } from '../state/persistence/theme';
-import { standBeside } from '../features/compare/comparing';
+import type { App, ModeHandlers } from '../state/context/app';
+import { isLessonUrl, launchLessons, launchLessonFromUrl } from '../features/lesson/learning';
+import { runLessonEditorAction } from '../features/lesson-editor/openEditor';
+import { launchPresenterNotes, togglePresentation } from '../features/present/presenting';
+import { prefersReducedMotion } from '../state/persistence/theme';
+import { launchComparison } from '../features/compare/comparing';
 import { watchDeviations } from '../features/notices/deviationNotices';
 import type { FrameLoop } from '../lib/frame';
-import { browserFrames, createFrameLoop } from '../lib/frame';
-import { asWritten, isAddressed } from '../state/stores/lessonStore';
-import { loadWhole } from '../state/persistence/loadAlgorithm';
-import { drawSeed } from '../lib/randomSeed';
-import type { Ways } from '../state/context/runAccess';
-import { createWays, seekFirstReign } from '../state/persistence/opening';
-import { createAddressSync } from '../state/player/addressSync';
+import { createBrowserFrameScheduler, createFrameLoop } from '../lib/frame';
+import { restoreOriginalEndTime, isLessonInUrl } from '../state/stores/lessonStore';
+import { loadAlgorithmWithProperties } from '../state/persistence/loadAlgorithm';
+import { generateSeed } from '../lib/randomSeed';
+import type { RunAccess } from '../state/context/runAccess';
+import { createRunAccess, seekToFirstLeader } from '../state/persistence/opening';
+import { createUrlSync } from '../state/player/addressSync';
 import type { Controls } from '../state/player/controls';
 import { notifyOfEdit } from '../state/player/editNotices';
-import { edited } from '../state/player/edits';
+import { editScenario } from '../state/player/edits';
 import { createControls } from '../state/player/controls';
 import { createPlayer } from '../state/player/player';
-import { createHands } from '../state/context/hands';
-import { noteLeaving, takeLeaving } from '../lib/storage';
-import { createStores } from '../state/stores/stores';
+import { createGestureState } from '../state/context/hands';
+import { saveResumeFragment, takeResumeFragment } from '../lib/storage';
+import { createRunStores } from '../state/stores/stores';
 
 /** Wall-clock delay between the first animated frame and the first URL write. */
-const SETTLED_MS = 400;
+const FIRST_URL_WRITE_DELAY_MS = 400;
 
-const MODES: Modes = {
-  resumeLesson: learn,
-  openLessonEditor: write,
-  togglePresentation: present,
-  openSpeakerNotes: notes,
+const MODES: ModeHandlers = {
+  resumeLesson: launchLessons,
+  openLessonEditor: runLessonEditorAction,
+  togglePresentation,
+  openSpeakerNotes: launchPresenterNotes,
 };
 
 /** Calls `callback` after `ms` of wall-clock time. Returns a function that cancels the call. */
-function later(ms: number, callback: () => void): () => void {
+function schedule(ms: number, callback: () => void): () => void {
   const timer = window.setTimeout(callback, ms);
   return () => window.clearTimeout(timer);
 }
 
 /** Tracks the fragment last written or opened, so that the page does not reopen its own writes. */
-interface Address {
+interface UrlState {
   fragment: string;
   /** Incremented for each requested write, so that a slow write cannot overwrite a later one. */
-  turn: number;
+  writeId: number;
 }
 
-export interface Composed {
+export interface ComposedApp {
   readonly app: App;
   /** Opens the run in the URL, or starts the default one, and then listens for URL changes. */
-  begin(): Promise<void>;
+  start(): Promise<void>;
 }
 
-export function composeApp(session: Session): Composed {
-  const stores = createStores();
-  const frames = createFrameLoop(browserFrames());
-  const address: Address = { fragment: window.location.hash, turn: 0 };
+export function composeApp(session: Session): ComposedApp {
+  const stores = createRunStores();
+  const frames = createFrameLoop(createBrowserFrameScheduler());
+  const urlState: UrlState = { fragment: window.location.hash, writeId: 0 };
   let isOpen = false;
-  const ways: Ways = createWays({
+  const runAccess: RunAccess = createRunAccess({
     session,
     stores,
-    loadAlgorithm: loadWhole,
-    mayPlay: () => !wantsStillness(),
-    compare: (runs, stays) => standBeside(app, runs, stays),
+    loadAlgorithm: loadAlgorithmWithProperties,
+    mayPlay: () => !prefersReducedMotion(),
+    compare: (runs, stays) => launchComparison(app, runs, stays),
     isOpen: () => isOpen,
     restoreAddress: () => {
-      writeFragment('replace', address.fragment);
+      writeFragment('replace', urlState.fragment);
       // The latest edit may not have been written to the URL yet.
       controls.changed('edited');
     },
     onOpened: (entry) => {
       isOpen = true;
-      player.stay();
+      player.cancelSeek();
       controls.changed(entry === 'push' ? 'opened' : 'entered');
     },
   });
-  const sync = createAddressSync({
+  const sync = createUrlSync({
     now: () => performance.now(),
-    later,
+    later: schedule,
     // A paused run always includes its position, so that the history entry keeps it after
     // navigation.
-    write: (how, withPlace) => {
-      if (isAddressed(stores.lesson.getState())) return;
-      void writeRun(ways, address, how, withPlace || !stores.player.getState().playing);
+    write: (how, withPosition) => {
+      if (isLessonInUrl(stores.lesson.getState())) return;
+      void writeRunToUrl(runAccess, urlState, how, withPosition || !stores.player.getState().playing);
     },
   });
-  notePlaceWhenLeaving(ways);
+  savePositionOnPageHide(runAccess);
   const player = createPlayer({
     session,
     stores,
@@ -105,79 +105,79 @@ export function composeApp(session: Session): Composed {
     player,
     address: sync,
     edit: async (change) => {
-      const before = asWritten(stores.lesson, session.scenario);
-      const after = edited(before, change);
-      await ways.openScenario(after, 'firstReign');
+      const before = restoreOriginalEndTime(stores.lesson, session.scenario);
+      const after = editScenario(before, change);
+      await runAccess.openScenario(after, 'firstReign');
       notifyOfEdit(before, after);
     },
-    drawSeed,
+    drawSeed: generateSeed,
   });
   // The first write loads the link codec. It is deferred so that it does not delay the first
   // animated frame.
   const writeFirst = (): void => {
     if (window.location.hash.length <= 1) sync.edited();
   };
-  markMoving(frames, session, () => later(SETTLED_MS, writeFirst));
+  markFirstMovingFrame(frames, session, () => schedule(FIRST_URL_WRITE_DELAY_MS, writeFirst));
   watchDeviations(frames, session, stores);
-  const algorithms = registry.map(({ id, name }) => ({ id, name }));
-  const hands = createHands();
-  const app: App = { session, stores, hands, frames, controls, ways, algorithms, modes: MODES };
+  const algorithms = algorithmRegistry.map(({ id, name }) => ({ id, name }));
+  const gestures = createGestureState();
+  const app: App = { session, stores, gestures, frames, controls, runAccess, algorithms, modes: MODES };
 
-  const follow = (): void => {
+  const handleUrlChange = (): void => {
     const { hash } = window.location;
-    if (hash === address.fragment) return;
+    if (hash === urlState.fragment) return;
     sync.cancel();
-    if (isOfLesson(window.location)) void learnAddressed(app).then(() => took(address, hash));
-    else if (hash.length > 1) void ways.openLink(hash, 'keep').then(() => took(address, hash));
-    else void ways.openStart();
+    if (isLessonUrl(window.location)) void launchLessonFromUrl(app).then(() => recordOpenedFragment(urlState, hash));
+    else if (hash.length > 1) void runAccess.openLink(hash, 'keep').then(() => recordOpenedFragment(urlState, hash));
+    else void runAccess.openStart();
   };
   const begin = async (): Promise<void> => {
-    seekFirstReign(session);
+    seekToFirstLeader(session);
     const { hash } = window.location;
-    if (isOfLesson(window.location)) {
-      await learnAddressed(app);
-      isOpen = pageStore.getState().trouble === null;
+    if (isLessonUrl(window.location)) {
+      await launchLessonFromUrl(app);
+      isOpen = pageStore.getState().loadError === null;
     } else if (hash.length > 1) {
-      const left = takeLeaving(hash);
-      await ways.openLink(left ?? hash, left === null ? 'keep' : 'again');
+      const savedFragment = takeResumeFragment(hash);
+      await runAccess.openLink(savedFragment ?? hash, savedFragment === null ? 'keep' : 'again');
       // After a failed link, the default scenario is loaded but does not count as the user's work.
-      isOpen = pageStore.getState().trouble === null;
+      isOpen = pageStore.getState().loadError === null;
     } else {
       isOpen = true;
-      stores.player.setState({ playing: !wantsStillness() });
+      stores.player.setState({ playing: !prefersReducedMotion() });
       controls.changed('moved');
     }
-    window.addEventListener('hashchange', follow);
-    window.addEventListener('popstate', follow);
+    window.addEventListener('hashchange', handleUrlChange);
+    window.addEventListener('popstate', handleUrlChange);
   };
-  return { app, begin };
+  return { app, start: begin };
 }
 
 /** Lets a reload during playback resume at the same position. */
-function notePlaceWhenLeaving(ways: Ways): void {
+function savePositionOnPageHide(runAccess: RunAccess): void {
   window.addEventListener('pagehide', () => {
-    const fragment = pageStore.getState().trouble === null ? ways.addressAtOnce() : null;
-    if (fragment !== null) noteLeaving(window.location.hash, fragment);
+    const fragment = pageStore.getState().loadError === null ? runAccess.getUrlFragmentSync() : null;
+    if (fragment !== null) saveResumeFragment(window.location.hash, fragment);
   });
 }
 
 /** Records the fragment as the current one, unless opening it failed. */
-function took(address: Address, hash: string): void {
-  if (pageStore.getState().trouble === null) address.fragment = hash;
+function recordOpenedFragment(urlState: UrlState, hash: string): void {
+  if (pageStore.getState().loadError === null) urlState.fragment = hash;
 }
 
 /** The first call loads the link codec. */
-async function writeRun(
-  ways: Ways,
-  address: Address,
+async function writeRunToUrl(
+  runAccess: RunAccess,
+  urlState: UrlState,
   how: 'push' | 'replace',
-  withPlace: boolean,
+  withPosition: boolean,
 ): Promise<void> {
-  const turn = ++address.turn;
-  const made = await ways.address(withPlace, how === 'push').catch(() => null);
-  if (made === null || turn !== address.turn || pageStore.getState().trouble !== null) return;
-  address.fragment = made;
-  writeFragment(how, made);
+  const writeId = ++urlState.writeId;
+  const fragment = await runAccess.getUrlFragment(withPosition, how === 'push').catch(() => null);
+  if (fragment === null || writeId !== urlState.writeId || pageStore.getState().loadError !== null) return;
+  urlState.fragment = fragment;
+  writeFragment(how, fragment);
 }
 
 /** Browsers throw when the history is updated too often. A later write makes up for it. */
@@ -194,14 +194,14 @@ function writeFragment(how: 'push' | 'replace', fragment: string): void {
  * Sets `data-moving` on the first frame in which the playhead moves. The size budget counts
  * everything loaded up to that point.
  */
-function markMoving(frames: FrameLoop, session: Session, then: () => void): void {
+function markFirstMovingFrame(frames: FrameLoop, session: Session, onMoved: () => void): void {
   const root = document.documentElement;
   let firstUs: number | null = null;
-  const off = frames.on('after', () => {
+  const unsubscribe = frames.on('after', () => {
     firstUs ??= session.playhead.us;
-    if (session.playhead.us === firstUs && !wantsStillness()) return;
+    if (session.playhead.us === firstUs && !prefersReducedMotion()) return;
     root.dataset['moving'] = 'true';
-    off();
-    then();
+    unsubscribe();
+    onMoved();
   });
 }

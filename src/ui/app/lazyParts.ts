@@ -4,26 +4,26 @@
  */
 import type { App } from '../state/context/app';
 import { loadLinkCodec } from '../state/persistence/opening';
-import { loadWriting } from '../features/lesson-editor/openEditor';
-import { loadCompare } from '../features/compare/comparing';
-import { lazyPart } from '../components/lazyPart';
-import { loadLessons } from '../features/lesson/learning';
-import { loadPresent } from '../features/present/presenting';
-import { fetchingAhead } from '../lib/staleParts';
-import { loadTimeSheet } from '../features/playback/Transport';
+import { loadLessonEditor } from '../features/lesson-editor/openEditor';
+import { loadComparisonPage } from '../features/compare/comparing';
+import { createLazyComponent } from '../components/lazyPart';
+import { loadLessonPlayer } from '../features/lesson/learning';
+import { loadPresentationMode } from '../features/present/presenting';
+import { prefetchChunks } from '../lib/staleParts';
+import { loadPlaybackDialog } from '../features/playback/Transport';
 import { loadActMenu } from '../features/stage/Stage';
 
-const parts = {
+const loaders = {
   menu: loadActMenu,
   panels: () => import('../features/inspector/Panels'),
   timeline: () => import('../features/timeline/Timeline'),
   dialogs: () => import('./Dialogs'),
-  time: loadTimeSheet,
+  time: loadPlaybackDialog,
   link: loadLinkCodec,
-  present: loadPresent,
-  lesson: loadLessons,
-  writing: loadWriting,
-  compare: loadCompare,
+  present: loadPresentationMode,
+  lesson: loadLessonPlayer,
+  writing: loadLessonEditor,
+  compare: loadComparisonPage,
   atRest: () => import('./atRest'),
   export: () => import('../features/export/ExportSheet'),
   charts: () => import('../features/export/charts'),
@@ -31,31 +31,31 @@ const parts = {
 };
 
 /** The speaker notes window is a separate page. */
-export const loadNotes = () => import('../features/present/NotesPage');
+export const loadSpeakerNotesPage = () => import('../features/present/NotesPage');
 
-export const Timeline = lazyPart(async () => (await parts.timeline()).Timeline);
-export const Panels = lazyPart(async () => (await parts.panels()).Panels);
-export const Dialogs = lazyPart(async () => (await parts.dialogs()).Dialogs);
-export const PresentBar = lazyPart(async () => (await parts.present()).PresentBar);
-export const LessonDock = lazyPart(async () => (await parts.lesson()).LessonDock);
-export const WritingDock = lazyPart(async () => (await parts.writing()).WritingDock);
-export const SideBySide = lazyPart(async () => (await parts.compare()).SideBySide);
-export const PromisesSheet = lazyPart(async () => (await parts.compare()).PromisesSheet);
-export const AnswersSheet = lazyPart(async () => (await parts.answers()).AnswersSheet);
-export const ExportSheet = lazyPart(async () => (await parts.export()).ExportSheet);
+export const Timeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
+export const Panels = createLazyComponent(async () => (await loaders.panels()).InspectorPanels);
+export const Dialogs = createLazyComponent(async () => (await loaders.dialogs()).Dialogs);
+export const PresentBar = createLazyComponent(async () => (await loaders.present()).PresentationToolbar);
+export const LessonDock = createLazyComponent(async () => (await loaders.lesson()).LessonDock);
+export const WritingDock = createLazyComponent(async () => (await loaders.writing()).LessonEditorDock);
+export const SideBySide = createLazyComponent(async () => (await loaders.compare()).ComparisonPage);
+export const GuaranteesDialog = createLazyComponent(async () => (await loaders.compare()).GuaranteesDialog);
+export const AnswersDialog = createLazyComponent(async () => (await loaders.answers()).GradingDialog);
+export const ExportDialog = createLazyComponent(async () => (await loaders.export()).ExportDialog);
 
 /** Prefetches all lazy modules when the browser is idle. */
 export function prefetchWhenIdle(app: App): void {
   const fetchAll = async (): Promise<void> => {
-    await fetchingAhead(Object.values(parts));
+    await prefetchChunks(Object.values(loaders));
     // If this fails, the next page load tries again.
-    const last = await parts.atRest().catch(() => null);
-    await last?.restWith(app);
+    const idleSetup = await loaders.atRest().catch(() => null);
+    await idleSetup?.setUpPrintingAndOffline(app);
   };
-  const begin = (): void => void fetchAll();
-  const wait = (): void => {
-    if ('requestIdleCallback' in window) window.requestIdleCallback(begin, { timeout: 5000 });
-    else setTimeout(begin, 2000);
+  const startPrefetch = (): void => void fetchAll();
+  const waitForIdle = (): void => {
+    if ('requestIdleCallback' in window) window.requestIdleCallback(startPrefetch, { timeout: 5000 });
+    else setTimeout(startPrefetch, 2000);
   };
-  setTimeout(wait, 1500);
+  setTimeout(waitForIdle, 1500);
 }

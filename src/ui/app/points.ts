@@ -1,5 +1,5 @@
 /** Enables captions for the highlight (`point`) of a scenario. Every entry point imports this module. */
-import { tellPoints } from '../../narration/point';
-import { pointEvent } from '../../session/point';
+import { installHighlights } from '../../narration/point';
+import { findHighlightEvent } from '../../session/point';
 
-tellPoints(pointEvent);
+installHighlights(findHighlightEvent);

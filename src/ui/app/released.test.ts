@@ -1,17 +1,17 @@
 /** Titles, positions and links that release 0.1.0 stored. The links were created by that release: never regenerate them. */
 import { expect, it } from 'vitest';
-import { loadDocument, loadLink } from '../../scenario/load';
+import { loadScenarioDocument, loadScenarioLink } from '../../scenario/load';
 import { findVersionWarning } from '../../scenario/versionWarning';
 import { withVersions } from '../../scenario/versions';
 import { createSession } from '../../session/createSession';
 import { findLessonByTitle, findTaskByTitle } from '../../lessons/formerTitles';
-import { grade, lessonNamedIn } from '../../lessons/grading';
-import { shelf } from '../../lessons/library';
+import { startGrading, findAnsweredLessonTitle } from '../../lessons/grading';
+import { loadLessonCatalog } from '../../lessons/library';
 import { readSolutions } from '../../lessons/solutions';
-import { readPlaces } from '../state/stores/places';
-import { readDraft } from '../features/lesson-editor/draft';
+import { parseLessonProgress } from '../state/stores/places';
+import { parseDraft } from '../features/lesson-editor/draft';
 
-const lessons = await shelf();
+const lessons = await loadLessonCatalog();
 
 /** Lesson ID, lesson title, scene index (as in stored progress) and task title. */
 const TASKS = [
@@ -70,14 +70,14 @@ it.each([
   { link: UNSOLVED_ANSWER, index: 8, solved: false },
   { link: SOLVED_BULLY_ANSWER, index: 3, solved: true },
 ])('grades an answer to a renamed task (solved: $solved)', async ({ link, index, solved }) => {
-  const lesson = await findLessonByTitle(lessons, lessonNamedIn(link))!.load();
-  const grading = grade(lesson, link);
-  while (!grading.goOn());
+  const lesson = await findLessonByTitle(lessons, findAnsweredLessonTitle(link))!.load();
+  const grading = startGrading(lesson, link);
+  while (!grading.advance());
   expect(grading.answers).toMatchObject([{ task: lesson.scenes[index]?.scene.title, solved }]);
 });
 
 it('keeps an action behind the Bully timeout that it followed', async () => {
-  const loaded = await loadLink(CRASH_AFTER_TIMEOUT);
+  const loaded = await loadScenarioLink(CRASH_AFTER_TIMEOUT);
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const { scenario, algorithm, at, made, saved } = loaded.value;
   const session = createSession(scenario, algorithm, at?.event, () => []);
@@ -89,18 +89,18 @@ it('keeps an action behind the Bully timeout that it followed', async () => {
   expect(session.reigns).toHaveLength(2);
   expect(findVersionWarning(loaded.value)?.problem).toContain('older version');
 
-  const file = await loadDocument(withVersions(saved!.scenario, made!), 'file');
+  const file = await loadScenarioDocument(withVersions(saved!.scenario, made!), 'file');
   expect(file.ok && file.value.scenario).toEqual(scenario);
 });
 
 it('reads stored progress and a stored draft', () => {
-  const [place] = readPlaces('[{"id":"course/1-start-here","at":8,"of":18,"tried":{"0":true}}]');
+  const [place] = parseLessonProgress('[{"id":"course/1-start-here","at":8,"of":18,"tried":{"0":true}}]');
   const { scenes = [] } = lessons.find(({ id }) => id === place?.id) ?? {};
   expect(scenes[place!.at]?.task).toBeDefined();
   expect(place?.tried).toEqual({ 0: true });
   expect(scenes[0]?.ask).toBeDefined();
 
-  const draft = readDraft(
+  const draft = parseDraft(
     '{"keys":["a"],"lesson":{"v":1,"title":"Week 3","scenes":[{"title":"Crash","scenario":"bully/leader-crashes"}]}}',
   );
   expect(draft).toEqual({

@@ -18,27 +18,27 @@ export function Announcer({
   readonly playing: boolean;
 }): ReactNode {
   const { t } = useTranslation();
-  const [said, setSaid] = useState('');
+  const [announcement, setAnnouncement] = useState('');
   const lastMs = useRef(-Infinity);
   const [next, setNext] = useState(text);
   if (text !== null && text !== next) setNext(text);
   useEffect(() => {
     if (next === null) return;
-    const speak = (): void => {
+    const announce = (): void => {
       lastMs.current = performance.now();
-      setSaid(next);
+      setAnnouncement(next);
     };
     const waitMs = playing ? lastMs.current + ANNOUNCE_EVERY_MS - performance.now() : 0;
     if (waitMs <= 0) {
-      speak();
+      announce();
       return;
     }
-    const timer = window.setTimeout(speak, waitMs);
+    const timer = window.setTimeout(announce, waitMs);
     return () => window.clearTimeout(timer);
   }, [next, playing]);
   return (
     <div className="visually-hidden" role="status" aria-label={t('caption.region')}>
-      {said}
+      {announcement}
     </div>
   );
 }

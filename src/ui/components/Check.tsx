@@ -2,16 +2,16 @@
 import type { ReactNode } from 'react';
 import './check.css';
 
-interface CheckProps {
+interface CheckboxProps {
   readonly label: string;
-  readonly isOn: boolean;
-  readonly onTurn: (on: boolean) => void;
+  readonly checked: boolean;
+  readonly onChange: (on: boolean) => void;
 }
 
-export function Check({ label, isOn, onTurn }: CheckProps): ReactNode {
+export function Checkbox({ label, checked, onChange }: CheckboxProps): ReactNode {
   return (
     <label className="export__check">
-      <input type="checkbox" checked={isOn} onChange={({ target }) => onTurn(target.checked)} />
+      <input type="checkbox" checked={checked} onChange={({ target }) => onChange(target.checked)} />
       {label}
     </label>
   );

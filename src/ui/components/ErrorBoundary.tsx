@@ -6,13 +6,13 @@
 import type { ReactNode } from 'react';
 import { Component, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { tryFailedParts } from './lazyPart';
-import { Press } from './Press';
+import { resetFailedLazyComponents } from './lazyPart';
+import { Button } from './Press';
 
 interface Props {
   readonly children: ReactNode;
   /** Rendered after an error. Calling `retry` renders the children again. */
-  readonly instead: (again: () => void, error: unknown) => ReactNode;
+  readonly fallback: (retry: () => void, error: unknown) => ReactNode;
 }
 
 interface State {
@@ -28,48 +28,48 @@ export class ErrorBoundary extends Component<Props, State> {
   }
 
   override render(): ReactNode {
-    const again = (): void => {
-      tryFailedParts();
+    const retry = (): void => {
+      resetFailedLazyComponents();
       this.setState({ failed: false, error: null });
     };
-    if (this.state.failed) return this.props.instead(again, this.state.error);
+    if (this.state.failed) return this.props.fallback(retry, this.state.error);
     return this.props.children;
   }
 }
 
-interface PartProps {
+interface SectionBoundaryProps {
   /** Selects the i18n key `part.<name>`, which names the section in the error message. */
   readonly name: string;
   readonly children: ReactNode;
   /** A simpler version of the section, shown next to the error message. */
-  readonly plain?: ReactNode;
+  readonly fallbackContent?: ReactNode;
   /** If set, the error message has a Close button that calls this. */
   readonly onClose?: () => void;
 }
 
 /** An error boundary for one section of the page, with a standard message and a retry button. */
-export function Part({ name, children, plain, onClose }: PartProps): ReactNode {
+export function SectionBoundary({ name, children, fallbackContent, onClose }: SectionBoundaryProps): ReactNode {
   const { t } = useTranslation();
   return (
     <ErrorBoundary
-      instead={(again) => (
+      fallback={(retry) => (
         <div className="failed" role="alert">
           <p>{t('part.failed', { part: t(`part.${name}`) })}</p>
-          <Press className="button--outlined" label={t('part.again')} onPress={again}>
+          <Button className="button--outlined" label={t('part.again')} onPress={retry}>
             {t('part.again')}
-          </Press>
+          </Button>
           {onClose !== undefined && (
-            <Press
+            <Button
               label={t('notice.close')}
               onPress={() => {
                 onClose();
-                again();
+                retry();
               }}
             >
               {t('notice.close')}
-            </Press>
+            </Button>
           )}
-          {plain}
+          {fallbackContent}
         </div>
       )}
     >
@@ -79,7 +79,7 @@ export function Part({ name, children, plain, onClose }: PartProps): ReactNode {
 }
 
 /** Returns a function that rethrows an error in the nearest error boundary. */
-export function useFail(): (error: unknown) => void {
+export function useThrowToBoundary(): (error: unknown) => void {
   const [, set] = useState<null>(null);
   const [fail] = useState(() => (error: unknown) => {
     set(() => {

@@ -18,7 +18,7 @@ import {
   Text,
 } from 'react-aria-components';
 import { getViewportRect } from '../lib/cssZoom';
-import { FOOT_BELOW_PX } from './placed';
+import { BOTTOM_SHEET_BREAKPOINT_PX } from './placed';
 import './menu.css';
 
 export interface MenuProps {
@@ -126,7 +126,7 @@ export function MenuChoices<Id extends string>(props: MenuChoicesProps<Id>): Rea
 
 /** An item that opens its children as a menu beside it, or below it on a narrow screen. */
 export function Submenu({ label, children }: MenuSectionProps): ReactNode {
-  const isNarrow = window.innerWidth < FOOT_BELOW_PX;
+  const isNarrow = window.innerWidth < BOTTOM_SHEET_BREAKPOINT_PX;
   return (
     <SubmenuTrigger>
       <AriaMenuItem className="menu__item" textValue={label}>

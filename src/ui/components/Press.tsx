@@ -6,7 +6,7 @@ import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Shortcut } from '../lib/keys';
 
-export interface PressProps {
+export interface ButtonProps {
   /** The accessible name. */
   readonly label: string;
   readonly onPress: () => void;
@@ -15,13 +15,13 @@ export interface PressProps {
   /** Shown next to the icon. Without children, the button is icon-only. */
   readonly children?: ReactNode;
   /** A short label shown under the icon on phones, which have no hover tooltips. */
-  readonly word?: string;
+  readonly iconLabel?: string;
   /** The keyboard shortcut for the same action. */
   readonly shortcut?: Shortcut;
   /** The tooltip text. Defaults to `label`. */
   readonly tip?: string;
   /** Why the button is disabled, or null if it is enabled. */
-  readonly reason?: string | null;
+  readonly disabledReason?: string | null;
   readonly pressed?: boolean;
   readonly expanded?: boolean;
   readonly className?: string;
@@ -30,30 +30,30 @@ export interface PressProps {
   readonly submits?: boolean;
 }
 
-export function Press(props: PressProps): ReactNode {
-  const { label, onPress, icon: Icon, iconSize = 20, children, shortcut, reason = null } = props;
+export function Button(props: ButtonProps): ReactNode {
+  const { label, onPress, icon: Icon, iconSize = 20, children, shortcut, disabledReason = null } = props;
   const tip = [props.tip ?? label, shortcut && `(${shortcut.shown})`].filter(Boolean).join(' ');
-  const shown = reason === null ? tip : `${tip}. ${reason}`;
+  const tooltip = disabledReason === null ? tip : `${tip}. ${disabledReason}`;
   const icon = children === undefined;
   return (
     <button
-      type={props.submits === true && reason === null ? 'submit' : 'button'}
+      type={props.submits === true && disabledReason === null ? 'submit' : 'button'}
       className={['button', icon && 'button--icon', props.className].filter(Boolean).join(' ')}
       {...(icon && { 'aria-label': label })}
       {...(shortcut !== undefined && { 'aria-keyshortcuts': shortcut.aria })}
       {...(props.pressed !== undefined && { 'aria-pressed': props.pressed })}
       {...(props.expanded !== undefined && { 'aria-expanded': props.expanded })}
-      {...(reason !== null && { 'aria-disabled': true, 'aria-description': reason })}
-      {...((icon || shown !== label) && { 'data-tip': shown })}
+      {...(disabledReason !== null && { 'aria-disabled': true, 'aria-description': disabledReason })}
+      {...((icon || tooltip !== label) && { 'data-tip': tooltip })}
       onClick={() => {
-        if (reason === null) onPress();
+        if (disabledReason === null) onPress();
       }}
     >
       {Icon !== undefined && <Icon size={iconSize} aria-hidden />}
       {children}
-      {icon && props.word !== undefined && (
+      {icon && props.iconLabel !== undefined && (
         <span className="button__word" aria-hidden>
-          {props.word}
+          {props.iconLabel}
         </span>
       )}
     </button>

@@ -5,47 +5,47 @@
 import type { ComponentType, ReactNode } from 'react';
 import { createElement, use } from 'react';
 import { createStore } from 'zustand/vanilla';
-import { reloadOnce } from '../lib/staleParts';
+import { reloadPageOnce } from '../lib/staleParts';
 
 /**
  * Counts the lazy components that have loaded. Subscribe to force a render: React retries Suspense
  * at low priority, so on a slow machine a dialog would never open during playback.
  */
-export const arrivals = createStore<{ readonly count: number }>(() => ({ count: 0 }));
+export const lazyLoadStore = createStore<{ readonly count: number }>(() => ({ count: 0 }));
 
-const failed = new Set<() => void>();
+const failedLoadResets = new Set<() => void>();
 
 /** Makes every component that failed to load try again on its next render. */
-export function tryFailedParts(): void {
-  for (const forget of failed) forget();
-  failed.clear();
+export function resetFailedLazyComponents(): void {
+  for (const reset of failedLoadResets) reset();
+  failedLoadResets.clear();
 }
 
 /**
  * Wraps the component that `load` resolves to. Render it inside `Suspense` and an `ErrorBoundary`.
  */
-export function lazyPart<P extends object>(
+export function createLazyComponent<P extends object>(
   load: () => Promise<ComponentType<P>>,
 ): (props: P) => ReactNode {
-  let part: Promise<ComponentType<P>> | null = null;
-  let known: ComponentType<P> | null = null;
-  const ask = (): Promise<ComponentType<P>> => {
-    const asked = load();
-    asked.then(
+  let promise: Promise<ComponentType<P>> | null = null;
+  let loaded: ComponentType<P> | null = null;
+  const startLoading = (): Promise<ComponentType<P>> => {
+    const loading = load();
+    loading.then(
       (component) => {
-        known = component;
-        arrivals.setState(({ count }) => ({ count: count + 1 }));
+        loaded = component;
+        lazyLoadStore.setState(({ count }) => ({ count: count + 1 }));
       },
       () => {
-        failed.add(() => (part = null));
-        reloadOnce();
+        failedLoadResets.add(() => (promise = null));
+        reloadPageOnce();
       },
     );
-    return asked;
+    return loading;
   };
-  return function Part(props: P): ReactNode {
-    if (known !== null) return createElement(known, props);
-    part ??= ask();
-    return createElement(use(part), props);
+  return function LazyComponent(props: P): ReactNode {
+    if (loaded !== null) return createElement(loaded, props);
+    promise ??= startLoading();
+    return createElement(use(promise), props);
   };
 }

@@ -4,58 +4,58 @@
  */
 import type { RefObject } from 'react';
 import { useLayoutEffect, useRef } from 'react';
-import type { Belongs } from '../../scene/placeBox';
-import { fits, placeBox, placeList } from '../../scene/placeBox';
+import type { PopoverAnchor } from '../../scene/placeBox';
+import { isPopoverPositionValid, placePopover, placeScrollablePopover } from '../../scene/placeBox';
 import type { Point, Scene } from '../../scene/types';
 
 /**
  * Below this width, a popover becomes a bottom sheet. Must match the breakpoint in the stylesheets.
  */
-export const FOOT_BELOW_PX = 640;
+export const BOTTOM_SHEET_BREAKPOINT_PX = 640;
 /** The tabs take this space at the right edge of the cluster view unless a panel covers them. */
-const TABS_PX = 44;
+const EDGE_TABS_WIDTH_PX = 44;
 
 /** Returns the width that is not covered by the panel or the edge tabs. */
-export function freeWidth(scene: Scene, width: number): number {
-  return width === scene.width && window.innerWidth >= FOOT_BELOW_PX ? width - TABS_PX : width;
+export function getAvailableWidth(scene: Scene, width: number): number {
+  return width === scene.width && window.innerWidth >= BOTTOM_SHEET_BREAKPOINT_PX ? width - EDGE_TABS_WIDTH_PX : width;
 }
 
-export interface PlaceProps {
+export interface PopoverPlacementOptions {
   readonly scene: () => Scene | null;
   /** The width of the cluster view, minus any open panel. */
   readonly width: number;
   /** Must change whenever the anchor changes. */
-  readonly subject: string;
+  readonly anchorKey: string;
   /** Must change whenever the popover's size changes. */
-  readonly inside: string;
-  readonly belongs: (scene: Scene) => Belongs;
+  readonly contentKey: string;
+  readonly getAnchor: (scene: Scene) => PopoverAnchor;
   /** Whether the popover may shrink and scroll in order to fit next to its anchor. */
-  readonly scrolls: boolean;
+  readonly canScroll: boolean;
 }
 
-export function usePlaced(box: RefObject<HTMLElement | null>, props: PlaceProps): void {
-  const { scene, width, subject, inside, belongs, scrolls } = props;
+export function usePopoverPlacement(box: RefObject<HTMLElement | null>, props: PopoverPlacementOptions): void {
+  const { scene, width, anchorKey, contentKey, getAnchor, canScroll } = props;
   const placed = useRef<{ readonly subject: string; readonly at: Point } | null>(null);
   useLayoutEffect(() => {
-    const [element, now] = [box.current, scene()];
-    if (element === null || now === null || subject === '') return;
+    const [element, currentScene] = [box.current, scene()];
+    if (element === null || currentScene === null || anchorKey === '') return;
     element.style.visibility = 'visible';
-    const foot = window.innerWidth < FOOT_BELOW_PX;
+    const isBottomSheet = window.innerWidth < BOTTOM_SHEET_BREAKPOINT_PX;
     element.style.left = '';
     element.style.top = '';
     element.style.maxHeight = '';
-    if (foot) return;
+    if (isBottomSheet) return;
     const size = { w: element.offsetWidth, h: element.offsetHeight };
-    const room = { width: freeWidth(now, width), height: now.height };
-    const owner = belongs(now);
-    const last = placed.current?.subject === subject ? placed.current.at : null;
-    const stays = last !== null && fits(owner, { ...last, ...size }, room);
-    const best = scrolls ? placeList : placeBox;
-    const at = stays ? { ...last, h: size.h } : { h: size.h, ...best(now, owner, size, room) };
-    placed.current = { subject, at };
+    const bounds = { width: getAvailableWidth(currentScene, width), height: currentScene.height };
+    const anchor = getAnchor(currentScene);
+    const last = placed.current?.subject === anchorKey ? placed.current.at : null;
+    const canStay = last !== null && isPopoverPositionValid(anchor, { ...last, ...size }, bounds);
+    const findPosition = canScroll ? placeScrollablePopover : placePopover;
+    const at = canStay ? { ...last, h: size.h } : { h: size.h, ...findPosition(currentScene, anchor, size, bounds) };
+    placed.current = { subject: anchorKey, at };
     element.style.left = `${at.x}px`;
     element.style.top = `${at.y}px`;
     if (at.h < size.h) element.style.maxHeight = `${at.h}px`;
     // oxlint-disable-next-line react/exhaustive-deps -- asked anew with each of the others
-  }, [box, scene, width, subject, inside, scrolls]);
+  }, [box, scene, width, anchorKey, contentKey, canScroll]);
 }

@@ -1,14 +1,14 @@
 /** Helpers for copying share links, with a fallback for browsers that block the Clipboard API. */
 
 /** Returns the page's absolute URL with the given fragment. */
-export function addressOf(fragment: string): string {
+export function getUrlWithFragment(fragment: string): string {
   return window.location.href.split('#')[0] + fragment;
 }
 
 /**
  * Returns false if the browser blocks copying. The text is then left selected for the user to copy.
  */
-export async function copyFrom(
+export async function copyFieldToClipboard(
   field: HTMLInputElement | HTMLTextAreaElement | null,
 ): Promise<boolean> {
   try {

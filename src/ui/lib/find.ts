@@ -6,7 +6,7 @@ import type { SearchResult } from 'minisearch';
 import MiniSearch from 'minisearch';
 
 /** The searchable text of an item. */
-export interface Findable {
+export interface SearchDocument {
   readonly title: string;
   /** Additional keywords, which rank lower than the title. */
   readonly more?: string;
@@ -15,16 +15,16 @@ export interface Findable {
 }
 
 /** Typo tolerance and stemming do not apply to words shorter than this. */
-const LONG = 4;
+const MIN_FUZZY_LENGTH = 4;
 
 /** Maps `fence`, `fenced` and `fencing` to the same term. */
 function stem(word: string): string {
-  const plain = word.toLowerCase();
-  return plain.length > LONG ? plain.replace(/(ing|ed|es|e|s)$/, '') : plain;
+  const lowercase = word.toLowerCase();
+  return lowercase.length > MIN_FUZZY_LENGTH ? lowercase.replace(/(ing|ed|es|e|s)$/, '') : lowercase;
 }
 
 /** A fuzzy match counts as half a term. */
-function found({ terms, queryTerms }: SearchResult): number {
+function countMatchedTerms({ terms, queryTerms }: SearchResult): number {
   return queryTerms.reduce(
     (sum, typed) => sum + (terms.some((term) => term.startsWith(typed)) ? 1 : 0.5),
     0,
@@ -35,29 +35,29 @@ function found({ terms, queryTerms }: SearchResult): number {
  * Returns a search function over `items`. An empty query returns all items in order. If
  * `matchAllTerms` is false, items that match the most terms come first.
  */
-export function finder<T>(
-  lines: readonly T[],
-  read: (line: T) => Findable,
-  every = true,
+export function createFuzzySearch<T>(
+  items: readonly T[],
+  toDocument: (item: T) => SearchDocument,
+  matchAllTerms = true,
 ): (typed: string) => readonly T[] {
-  const index = new MiniSearch<Findable & { readonly id: number }>({
+  const index = new MiniSearch<SearchDocument & { readonly id: number }>({
     fields: ['title', 'more'],
     processTerm: stem,
     searchOptions: {
-      combineWith: every ? 'AND' : 'OR',
+      combineWith: matchAllTerms ? 'AND' : 'OR',
       // In the library, a match in the title outweighs any number of matches in the description.
-      boost: { title: every ? 4 : 100 },
+      boost: { title: matchAllTerms ? 4 : 100 },
       prefix: true,
-      fuzzy: (word) => (word.length >= LONG ? 0.25 : false),
-      boostDocument: (id) => all[Number(id)]?.weight ?? 1,
+      fuzzy: (word) => (word.length >= MIN_FUZZY_LENGTH ? 0.25 : false),
+      boostDocument: (id) => documents[Number(id)]?.weight ?? 1,
     },
   });
-  const all = lines.map((line, id) => ({ ...read(line), id }));
-  index.addAll(all);
+  const documents = items.map((item, id) => ({ ...toDocument(item), id }));
+  index.addAll(documents);
   return (typed) => {
-    if (typed.trim() === '') return lines;
+    if (typed.trim() === '') return items;
     const hits = index.search(typed);
-    if (!every) hits.sort((a, b) => found(b) - found(a) || b.score - a.score);
-    return hits.flatMap(({ id }) => lines[Number(id)] ?? []);
+    if (!matchAllTerms) hits.sort((a, b) => countMatchedTerms(b) - countMatchedTerms(a) || b.score - a.score);
+    return hits.flatMap(({ id }) => items[Number(id)] ?? []);
   };
 }

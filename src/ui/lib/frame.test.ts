@@ -3,24 +3,24 @@
  * spent in a hidden tab.
  */
 import { describe, expect, it } from 'vitest';
-import type { Frame } from './frame';
-import { createFrameLoop, LONGEST_FRAME_MS } from './frame';
+import type { FrameTiming } from './frame';
+import { createFrameLoop, MAX_FRAME_MS } from './frame';
 
 /** Creates a frame loop whose frames are triggered manually. */
-function browser() {
+function createFakeBrowser() {
   let nowMs = 1000;
   let hidden = false;
-  let asked: ((wallMs: number) => void) | null = null;
+  let pendingCallback: ((wallMs: number) => void) | null = null;
   let onVisibility = (): void => undefined;
   let requests = 0;
   const reported: unknown[] = [];
   const loop = createFrameLoop({
     request: (callback) => {
-      asked = callback;
+      pendingCallback = callback;
       return ++requests;
     },
     cancel: () => {
-      asked = null;
+      pendingCallback = null;
     },
     hidden: () => hidden,
     report: (error) => void reported.push(error),
@@ -35,8 +35,8 @@ function browser() {
     /** Advances time by `ms` and runs the requested frame. Returns false if none was requested. */
     paint(ms: number): boolean {
       nowMs += ms;
-      const run = asked;
-      asked = null;
+      const run = pendingCallback;
+      pendingCallback = null;
       run?.(nowMs);
       return run !== null;
     },
@@ -49,7 +49,7 @@ function browser() {
 
 describe("the frame loop", () => {
   it("runs the player, picture and after phases in order, once per frame", () => {
-    const { loop, paint } = browser();
+    const { loop, paint } = createFakeBrowser();
     const ran: string[] = [];
     loop.on('after', () => void ran.push('after'));
     loop.on('picture', () => void ran.push('picture'));
@@ -59,13 +59,13 @@ describe("the frame loop", () => {
   });
 
   it("continues after a callback throws, and reports the error to its handler", () => {
-    const { loop, paint, reported } = browser();
-    const told: unknown[] = [];
+    const { loop, paint, reported } = createFakeBrowser();
+    const errors: unknown[] = [];
     let ran = 0;
     const throws = (why: string) => () => {
       throw new Error(why);
     };
-    loop.on('picture', throws('owned'), (error) => void told.push(error));
+    loop.on('picture', throws('owned'), (error) => void errors.push(error));
     loop.on('picture', throws('nobody’s'));
     loop.on('picture', () => {
       ran += 1;
@@ -74,12 +74,12 @@ describe("the frame loop", () => {
     paint(16);
     paint(16);
     expect(ran).toBe(2);
-    expect(told.map(String)).toEqual(['Error: owned']);
+    expect(errors.map(String)).toEqual(['Error: owned']);
     expect(reported.map(String)).toEqual(['Error: nobody’s', 'Error: nobody’s']);
   });
 
   it("goes idle when no frame is requested, and resumes on invalidate", () => {
-    const { loop, paint } = browser();
+    const { loop, paint } = createFakeBrowser();
     loop.on('picture', () => false);
     expect(paint(16)).toBe(true);
     expect(paint(16)).toBe(false);
@@ -90,10 +90,10 @@ describe("the frame loop", () => {
   });
 
   it("measures the time between frames, excluding idle time", () => {
-    const { loop, paint } = browser();
+    const { loop, paint } = createFakeBrowser();
     let left = 2;
     const frames: number[] = [];
-    loop.on('player', ({ elapsedMs }: Frame) => {
+    loop.on('player', ({ elapsedMs }: FrameTiming) => {
       frames.push(elapsedMs);
       return --left > 0;
     });
@@ -106,7 +106,7 @@ describe("the frame loop", () => {
   });
 
   it("caps a long frame at 100 ms", () => {
-    const { loop, paint } = browser();
+    const { loop, paint } = createFakeBrowser();
     const frames: number[] = [];
     loop.on('player', ({ elapsedMs }) => {
       frames.push(elapsedMs);
@@ -114,11 +114,11 @@ describe("the frame loop", () => {
     });
     paint(16);
     paint(4000);
-    expect(frames).toEqual([0, LONGEST_FRAME_MS]);
+    expect(frames).toEqual([0, MAX_FRAME_MS]);
   });
 
   it('stops in a hidden tab and does not catch up', () => {
-    const { loop, paint, hide } = browser();
+    const { loop, paint, hide } = createFakeBrowser();
     const frames: number[] = [];
     loop.on('player', ({ elapsedMs }) => {
       frames.push(elapsedMs);
@@ -134,7 +134,7 @@ describe("the frame loop", () => {
   });
 
   it("stops calling a callback after it is removed", () => {
-    const { loop, paint } = browser();
+    const { loop, paint } = createFakeBrowser();
     let count = 0;
     const off = loop.on('picture', () => void (count += 1));
     paint(16);

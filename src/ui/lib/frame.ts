@@ -4,7 +4,7 @@
  * hidden.
  */
 
-export interface Frame {
+export interface FrameTiming {
   /** The browser's timestamp for this frame. Only differences between timestamps are meaningful. */
   readonly wallMs: number;
   /**
@@ -14,16 +14,16 @@ export interface Frame {
   readonly elapsedMs: number;
 }
 
-type FrameFailed = ((error: unknown) => void) | undefined;
+type FrameErrorHandler = ((error: unknown) => void) | undefined;
 
 /** Return true to request another frame. */
-export type FrameCallback = (frame: Frame) => boolean | void;
+export type FrameCallback = (frame: FrameTiming) => boolean | void;
 
 /**
  * Phases run in this order: `player` moves the playhead, `picture` draws, and `after` reports what
  * was drawn.
  */
-export type FrameStage = 'player' | 'picture' | 'after';
+export type FramePhase = 'player' | 'picture' | 'after';
 
 export interface FrameLoop {
   /**
@@ -31,7 +31,7 @@ export interface FrameLoop {
    * removed and `onError` is called. Without `onError`, the browser reports the error. Other
    * callbacks still run.
    */
-  on(stage: FrameStage, callback: FrameCallback, failed?: (error: unknown) => void): () => void;
+  on(phase: FramePhase, callback: FrameCallback, onError?: (error: unknown) => void): () => void;
   /** Requests one frame, even while paused. Repeated calls are cheap. */
   invalidate(): void;
   /** Stops the loop permanently. */
@@ -39,7 +39,7 @@ export interface FrameLoop {
 }
 
 /** The browser APIs that the loop uses, so that tests can replace them. */
-export interface FramePort {
+export interface FrameScheduler {
   request(callback: (wallMs: number) => void): number;
   cancel(handle: number): void;
   hidden(): boolean;
@@ -52,12 +52,12 @@ export interface FramePort {
 /**
  * Caps the elapsed time of one frame, so that playback does not jump after the tab was suspended.
  */
-export const LONGEST_FRAME_MS = 100;
+export const MAX_FRAME_MS = 100;
 
-const STAGES: readonly FrameStage[] = ['player', 'picture', 'after'];
+const PHASES: readonly FramePhase[] = ['player', 'picture', 'after'];
 
-export function createFrameLoop(port: FramePort): FrameLoop {
-  const callbacks: Record<FrameStage, Map<FrameCallback, FrameFailed>> = {
+export function createFrameLoop(scheduler: FrameScheduler): FrameLoop {
+  const callbacks: Record<FramePhase, Map<FrameCallback, FrameErrorHandler>> = {
     player: new Map(),
     picture: new Map(),
     after: new Map(),
@@ -67,33 +67,33 @@ export function createFrameLoop(port: FramePort): FrameLoop {
   let closed = false;
 
   const schedule = (): void => {
-    if (handle === null && !closed && !port.hidden()) handle = port.request(run);
+    if (handle === null && !closed && !scheduler.hidden()) handle = scheduler.request(run);
   };
   const run = (wallMs: number): void => {
     handle = null;
     const elapsedMs =
-      lastMs === null ? 0 : Math.min(LONGEST_FRAME_MS, Math.max(0, wallMs - lastMs));
+      lastMs === null ? 0 : Math.min(MAX_FRAME_MS, Math.max(0, wallMs - lastMs));
     lastMs = wallMs;
-    let again = false;
-    for (const stage of STAGES) {
-      for (const [callback, failed] of callbacks[stage]) {
+    let needsNextFrame = false;
+    for (const phase of PHASES) {
+      for (const [callback, onError] of callbacks[phase]) {
         try {
-          if (callback({ wallMs, elapsedMs }) === true) again = true;
+          if (callback({ wallMs, elapsedMs }) === true) needsNextFrame = true;
         } catch (error) {
-          if (failed === undefined) port.report?.(error);
+          if (onError === undefined) scheduler.report?.(error);
           else {
-            callbacks[stage].delete(callback);
-            failed(error);
+            callbacks[phase].delete(callback);
+            onError(error);
           }
         }
       }
     }
-    if (again) schedule();
+    if (needsNextFrame) schedule();
     else if (handle === null) lastMs = null;
   };
-  const stopWatching = port.onVisibility(() => {
-    if (port.hidden()) {
-      if (handle !== null) port.cancel(handle);
+  const stopWatching = scheduler.onVisibility(() => {
+    if (scheduler.hidden()) {
+      if (handle !== null) scheduler.cancel(handle);
       handle = null;
       lastMs = null;
     } else {
@@ -102,22 +102,22 @@ export function createFrameLoop(port: FramePort): FrameLoop {
   });
 
   return {
-    on(stage, callback, failed) {
-      callbacks[stage].set(callback, failed);
+    on(phase, callback, onError) {
+      callbacks[phase].set(callback, onError);
       schedule();
-      return () => callbacks[stage].delete(callback);
+      return () => callbacks[phase].delete(callback);
     },
     invalidate: schedule,
     close() {
       closed = true;
-      if (handle !== null) port.cancel(handle);
+      if (handle !== null) scheduler.cancel(handle);
       handle = null;
       stopWatching();
     },
   };
 }
 
-export function browserFrames(): FramePort {
+export function createBrowserFrameScheduler(): FrameScheduler {
   return {
     request: (callback) => requestAnimationFrame(callback),
     cancel: (handle) => cancelAnimationFrame(handle),

@@ -4,7 +4,7 @@
  */
 
 /** The keys that trigger an action, in tinykeys syntax. */
-export interface Keyed {
+export interface KeyBindings {
   /** Buttons show the first key. The Shortcuts dialog shows the first two. */
   readonly keys: readonly string[];
   /** Additional keys that work but are not displayed. */
@@ -18,12 +18,12 @@ export interface Shortcut {
   /** The label used on buttons and in the Shortcuts dialog. */
   readonly shown: string;
   /** A second key for the same action, shown only in the Shortcuts dialog. */
-  readonly also: string;
+  readonly alternative: string;
   /** The value for `aria-keyshortcuts`. */
   readonly aria: string;
 }
 
-const SHOWN: { readonly [key: string]: string } = {
+const KEY_LABELS: { readonly [key: string]: string } = {
   $mod: 'Ctrl',
   ArrowLeft: '←',
   ArrowRight: '→',
@@ -34,24 +34,24 @@ const SHOWN: { readonly [key: string]: string } = {
 };
 
 /** Splits a binding into the keys that are pressed together. */
-function parts(binding: string): readonly string[] {
+function splitBinding(binding: string): readonly string[] {
   return binding
     .split(/\+(?=.)/)
     .map((key) => (key.length === 1 ? key.toUpperCase() : key.replace('Digit', '')));
 }
 
-function written(binding: string): string {
-  return parts(binding)
-    .map((key) => SHOWN[key] ?? key)
+function formatBinding(binding: string): string {
+  return splitBinding(binding)
+    .map((key) => KEY_LABELS[key] ?? key)
     .join(' ');
 }
 
-export function shortcutOf({ keys, shown }: Keyed): Shortcut {
+export function formatShortcut({ keys, shown }: KeyBindings): Shortcut {
   const [first = '', second = ''] = keys;
   return {
-    shown: shown ?? written(first),
-    also: shown === undefined ? written(second) : '',
-    aria: keys.map((key) => parts(key).join('+').replace('$mod', 'Control')).join(' '),
+    shown: shown ?? formatBinding(first),
+    alternative: shown === undefined ? formatBinding(second) : '',
+    aria: keys.map((key) => splitBinding(key).join('+').replace('$mod', 'Control')).join(' '),
   };
 }
 
@@ -59,53 +59,53 @@ export function shortcutOf({ keys, shown }: Keyed): Shortcut {
  * True for a character key with no modifier except Shift. Users must be able to disable these (WCAG
  * 2.1.4).
  */
-export function isSingle(binding: string): boolean {
+export function isSingleKeyShortcut(binding: string): boolean {
   return /^(Shift\+)?(.|Digit\d|Numpad\w+)$/.test(binding);
 }
 
 /** The details of a key press that `shouldIgnoreShortcut` needs. */
-export interface Pressed {
+export interface KeyPress {
   readonly key: string;
   readonly defaultPrevented: boolean;
   readonly isComposing: boolean;
   /** True if the focused element or one of its ancestors matches the selector. */
-  readonly within: (selector: string) => boolean;
+  readonly isFocusWithin: (selector: string) => boolean;
 }
 
-const FIELDS =
+const INPUT_SELECTOR =
   'input:not([type=checkbox]):not([type=radio]), textarea, select:not([data-chosen]), [contenteditable=true], [role=slider], [role=listbox], [role=menu], [role=combobox], [role=textbox], [role=spinbutton]';
-const ARROWED = '[role=tablist], [role=radiogroup], [role=grid], [role=tree]';
-const PRESSED =
+const ARROW_NAVIGATION_SELECTOR = '[role=tablist], [role=radiogroup], [role=grid], [role=tree]';
+const ACTIVATABLE_SELECTOR =
   'input[type=checkbox], input[type=radio], button, a[href], summary, [role=tab], [role=switch], [role=option]';
 
 /** True if the focused element should handle this key press instead of the page. */
-export function keysRest(press: Pressed): boolean {
+export function shouldIgnoreShortcut(press: KeyPress): boolean {
   if (press.defaultPrevented || press.isComposing) return true;
-  if (press.key === 'Escape') return press.within('[role=dialog], [role=alertdialog], dialog');
-  if (press.within('[role=dialog], [role=alertdialog], dialog') || press.within(FIELDS))
+  if (press.key === 'Escape') return press.isFocusWithin('[role=dialog], [role=alertdialog], dialog');
+  if (press.isFocusWithin('[role=dialog], [role=alertdialog], dialog') || press.isFocusWithin(INPUT_SELECTOR))
     return true;
-  if (press.key === ' ' || press.key === 'Enter') return press.within(PRESSED);
-  const scrolls = /^(Arrow|Page|Home|End)/.test(press.key);
-  return scrolls && (press.within(ARROWED) || press.within('[data-scrolls]'));
+  if (press.key === ' ' || press.key === 'Enter') return press.isFocusWithin(ACTIVATABLE_SELECTOR);
+  const isNavigationKey = /^(Arrow|Page|Home|End)/.test(press.key);
+  return isNavigationKey && (press.isFocusWithin(ARROW_NAVIGATION_SELECTOR) || press.isFocusWithin('[data-scrolls]'));
 }
 
 /**
  * Builds the key map for tinykeys. `shouldIgnore` and `areSingleKeysEnabled` are checked on every
  * key press.
  */
-export function bindings<A extends Keyed>(
-  acts: readonly A[],
-  go: (act: A, binding: string) => void,
-  rests: (event: KeyboardEvent) => boolean,
-  singles: () => boolean,
+export function createKeyBindingMap<A extends KeyBindings>(
+  actions: readonly A[],
+  run: (action: A, binding: string) => void,
+  shouldIgnore: (event: KeyboardEvent) => boolean,
+  areSingleKeysEnabled: () => boolean,
 ): { [keys: string]: (event: KeyboardEvent) => void } {
   const map: { [keys: string]: (event: KeyboardEvent) => void } = {};
-  for (const act of acts) {
-    for (const binding of [...act.keys, ...(act.aliases ?? [])]) {
+  for (const action of actions) {
+    for (const binding of [...action.keys, ...(action.aliases ?? [])]) {
       map[binding] = (event) => {
-        if (rests(event) || (isSingle(binding) && !singles())) return;
+        if (shouldIgnore(event) || (isSingleKeyShortcut(binding) && !areSingleKeysEnabled())) return;
         event.preventDefault();
-        go(act, binding);
+        run(action, binding);
       };
     }
   }

@@ -1,7 +1,7 @@
 /** Generates the seed of a new run. */
 
 /** Six digits: short enough to say aloud. */
-export function drawSeed(): string {
+export function generateSeed(): string {
   const [word] = crypto.getRandomValues(new Uint32Array(1));
   return String((word ?? 0) % 1_000_000);
 }

@@ -3,35 +3,35 @@
  * that touches storage, because merely touching it may throw (private windows, blocked sites, embedded frames).
  */
 
-export type Slot = 'theme' | 'singleKeys' | 'plainLabels' | 'work' | 'kept' | 'lessons' | 'name';
+export type StorageKey = 'theme' | 'singleKeys' | 'plainLabels' | 'work' | 'kept' | 'lessons' | 'name';
 
-const nameOf = (slot: Slot): string => `conclave.${slot}`;
+const toPrefixedKey = (key: StorageKey): string => `conclave.${key}`;
 
 /** Returns null if the value is missing or storage is unavailable. */
-export function recall(slot: Slot): string | null {
+export function readLocalStorage(key: StorageKey): string | null {
   try {
-    return window.localStorage.getItem(nameOf(slot));
+    return window.localStorage.getItem(toPrefixedKey(key));
   } catch {
     return null;
   }
 }
 
 /** Returns false if storage is full or unavailable. */
-export function remember(slot: Slot, value: string): boolean {
+export function writeLocalStorage(key: StorageKey, value: string): boolean {
   try {
-    window.localStorage.setItem(nameOf(slot), value);
+    window.localStorage.setItem(toPrefixedKey(key), value);
     return true;
   } catch {
     return false;
   }
 }
 
-const LEAVING = 'conclave.leaving';
+const RESUME_KEY = 'conclave.leaving';
 
 /** Saves a link to the current position as the page unloads. Applies to this tab only. */
-export function noteLeaving(address: string, fragment: string): void {
+export function saveResumeFragment(address: string, fragment: string): void {
   try {
-    window.sessionStorage.setItem(LEAVING, JSON.stringify([address, fragment]));
+    window.sessionStorage.setItem(RESUME_KEY, JSON.stringify([address, fragment]));
   } catch {
     // A reload then plays from the start. The run itself is still in the URL.
   }
@@ -40,55 +40,55 @@ export function noteLeaving(address: string, fragment: string): void {
 /**
  * Returns and clears the link saved when this tab last left `address`, or null if there is none.
  */
-export function takeLeaving(address: string): string | null {
+export function takeResumeFragment(address: string): string | null {
   try {
-    const noted: unknown = JSON.parse(window.sessionStorage.getItem(LEAVING) ?? 'null');
-    window.sessionStorage.removeItem(LEAVING);
-    if (!Array.isArray(noted) || noted[0] !== address) return null;
-    return typeof noted[1] === 'string' ? noted[1] : null;
+    const saved: unknown = JSON.parse(window.sessionStorage.getItem(RESUME_KEY) ?? 'null');
+    window.sessionStorage.removeItem(RESUME_KEY);
+    if (!Array.isArray(saved) || saved[0] !== address) return null;
+    return typeof saved[1] === 'string' ? saved[1] : null;
   } catch {
     return null;
   }
 }
 
-const RELOADED = 'conclave.reloaded';
+const RELOADED_KEY = 'conclave.reloaded';
 
 /** True if this tab has already reloaded because of a missing chunk. */
-export function isReloadTried(): boolean {
+export function hasTriedReload(): boolean {
   try {
-    return window.sessionStorage.getItem(RELOADED) !== null;
+    return window.sessionStorage.getItem(RELOADED_KEY) !== null;
   } catch {
     return true;
   }
 }
 
 /** Sets or clears the reload flag. Returns false if storage is unavailable. */
-export function noteReload(tried: boolean): boolean {
+export function setReloadTried(tried: boolean): boolean {
   try {
-    if (tried) window.sessionStorage.setItem(RELOADED, 'yes');
-    else window.sessionStorage.removeItem(RELOADED);
+    if (tried) window.sessionStorage.setItem(RELOADED_KEY, 'yes');
+    else window.sessionStorage.removeItem(RELOADED_KEY);
     return true;
   } catch {
     return false;
   }
 }
 
-const PRESENTING = 'conclave.presenting';
+const PRESENTING_KEY = 'conclave.presenting';
 
 /** Saves what this tab is presenting as the page unloads. Null clears it. */
-export function notePresenting(what: string | null): void {
+export function savePresentationState(state: string | null): void {
   try {
-    if (what === null) window.sessionStorage.removeItem(PRESENTING);
-    else window.sessionStorage.setItem(PRESENTING, what);
+    if (state === null) window.sessionStorage.removeItem(PRESENTING_KEY);
+    else window.sessionStorage.setItem(PRESENTING_KEY, state);
   } catch {
     // A reload then shows the normal page, and the user has to reopen the lesson.
   }
 }
 
 /** Returns what this tab was presenting when the page unloaded, or null. */
-export function recallPresenting(): string | null {
+export function readPresentationState(): string | null {
   try {
-    return window.sessionStorage.getItem(PRESENTING);
+    return window.sessionStorage.getItem(PRESENTING_KEY);
   } catch {
     return null;
   }

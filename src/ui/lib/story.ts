@@ -6,23 +6,23 @@ import type { i18n as I18n } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { Algorithm, Phrase } from '../../engine/protocol';
 import type { Translate } from '../../narration/words';
-import { NAMESPACE, say } from '../../narration/words';
-import { spaceOf } from '../../i18n/words';
+import { NARRATION_NAMESPACE, formatPhrase } from '../../narration/words';
+import { getAlgorithmNamespace } from '../../i18n/words';
 
-const PREFIX = `${NAMESPACE}:`;
+const PREFIX = `${NARRATION_NAMESPACE}:`;
 
 /**
  * Looks up prefixed keys in the narration namespace, and all other keys in the algorithm's
  * namespace.
  */
-export function translator(i18n: I18n, algorithm: Algorithm): Translate {
+export function createPhraseTranslator(i18n: I18n, algorithm: Algorithm): Translate {
   return (key, values) =>
     key.startsWith(PREFIX)
-      ? i18n.t(key.slice(PREFIX.length), { ns: NAMESPACE, ...values })
-      : i18n.t(key, { ns: spaceOf(algorithm), ...values });
+      ? i18n.t(key.slice(PREFIX.length), { ns: NARRATION_NAMESPACE, ...values })
+      : i18n.t(key, { ns: getAlgorithmNamespace(algorithm), ...values });
 }
 
-export function useWords(algorithm: Algorithm): (phrase: Phrase) => string {
+export function usePhraseFormatter(algorithm: Algorithm): (phrase: Phrase) => string {
   const { i18n } = useTranslation();
-  return (phrase) => say(phrase, translator(i18n, algorithm));
+  return (phrase) => formatPhrase(phrase, createPhraseTranslator(i18n, algorithm));
 }

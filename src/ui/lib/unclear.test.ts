@@ -2,34 +2,34 @@
 import type { TFunction } from 'i18next';
 import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
-import { texts } from '../../narration/texts';
-import { page } from '../../i18n/en/page';
-import { startWords } from '../../i18n/words';
+import { narrationTexts } from '../../narration/texts';
+import { pageTexts } from '../../i18n/en/page';
+import { initTranslations } from '../../i18n/words';
 import type * as Unclear from './unclear';
 
 let t: TFunction;
-let unclear: typeof Unclear;
+let ambiguousNumbers: typeof Unclear;
 beforeAll(async () => {
-  startWords(page, texts);
-  unclear = await import('./unclear');
+  initTranslations(pageTexts, narrationTexts);
+  ambiguousNumbers = await import('./unclear');
   // Another test may have reinitialized i18next after this module was loaded.
-  const { typedTexts } = await import('../../i18n/en/typed');
-  i18next.addResourceBundle('en', 'page', typedTexts, true, true);
+  const { ambiguousNumberTexts } = await import('../../i18n/en/typed');
+  i18next.addResourceBundle('en', 'page', ambiguousNumberTexts, true, true);
   t = i18next.t;
 });
 
 it("reports both meanings of an ambiguous number", () => {
-  const asked = '“1,5” could mean 1.5 or 15. Enter the value you intended.';
-  expect(unclear.askedOf(t, '20', ' 1,5 ')).toBe(asked);
-  expect(unclear.askedOf(t, '1,5 s')).toBe(
+  const message = '“1,5” could mean 1.5 or 15. Enter the value you intended.';
+  expect(ambiguousNumbers.getAmbiguousNumberError(t, '20', ' 1,5 ')).toBe(message);
+  expect(ambiguousNumbers.getAmbiguousNumberError(t, '1,5 s')).toBe(
     '“1,5 s” could mean 1.5 or 15. Enter the value you intended.',
   );
-  expect(unclear.askedOf(t, '1,500', '1500 ms', 'soon', '')).toBeNull();
+  expect(ambiguousNumbers.getAmbiguousNumberError(t, '1,500', '1500 ms', 'soon', '')).toBeNull();
 });
 
 it("reports a comma that could also separate two list items", () => {
-  expect(unclear.askedOfList(t, '0, 1,500')).toBe(
+  expect(ambiguousNumbers.getAmbiguousListError(t, '0, 1,500')).toBe(
     '“1,500” could mean 1500 or 1, 500. Enter the value you intended.',
   );
-  expect(unclear.askedOfList(t, '0,50,100, x')).toBeNull();
+  expect(ambiguousNumbers.getAmbiguousListError(t, '0,50,100, x')).toBeNull();
 });

@@ -3,27 +3,27 @@
  * shows why monitors need monitoring too. Start reading at the worker's handlers; see README.md.
  */
 import type { Workload } from '../types';
-import { face } from './presentation/visuals';
-import { figures, listOngoing } from './metrics';
-import { otherNodes, params, resolveParams } from './protocol/params';
-import { presets } from './scenarios';
+import { presentation } from './presentation/visuals';
+import { computeMetrics, listOngoingMetrics } from './metrics';
+import { createApiNodes, paramSpecs, resolveParams } from './protocol/params';
+import { scenarios } from './scenarios';
 import { guards, rules } from './presentation/rules';
-import { apiPart, workerPart } from './protocol/worker';
+import { apiServerLayer, workerLayer } from './protocol/worker';
 
 export const workload: Workload = {
   id: 'orchestrator',
   version: 1,
   idea: 'Workers monitor and restart API servers, and the elected leader monitors the workers.',
-  params,
-  app: workerPart,
-  kinds: { api: { parts: { app: apiPart }, order: ['app'] } },
-  otherNodes,
+  params: paramSpecs,
+  app: workerLayer,
+  kinds: { api: { parts: { app: apiServerLayer }, order: ['app'] } },
+  otherNodes: createApiNodes,
   resolveParams,
-  figures,
+  metrics: computeMetrics,
   levels: ['apiUptime', 'apisUp'],
-  ongoing: listOngoing,
+  ongoing: listOngoingMetrics,
   rules,
-  face,
-  presets,
+  presentation,
+  presets: scenarios,
   guards,
 };

@@ -2,7 +2,7 @@
 import type { Fact, NodeId, Micros, WorldView } from '../../engine/protocol';
 
 /** Returns the total time up to `us` in which a node was crashed or switched off. */
-function downUs(node: NodeId, facts: readonly Fact[], us: Micros): Micros {
+function computeDowntimeUs(node: NodeId, facts: readonly Fact[], us: Micros): Micros {
   let total = 0;
   let since: Micros | null = null;
   for (const fact of facts) {
@@ -20,7 +20,7 @@ function downUs(node: NodeId, facts: readonly Fact[], us: Micros): Micros {
 }
 
 /** Counts the restarts that no command caused. */
-function respawned(facts: readonly Fact[]): number {
+function countRespawns(facts: readonly Fact[]): number {
   const commanded = new Set(facts.flatMap((fact) => (fact.fact === 'command' ? [fact.event] : [])));
   return facts.filter((fact) => fact.fact === 'up' && !commanded.has(fact.event)).length;
 }
@@ -30,24 +30,24 @@ function respawned(facts: readonly Fact[]): number {
  * is the remaining time. `apisUp` counts the API servers that are up now. `respawns` counts
  * automatic restarts of any node.
  */
-export function figures(
+export function computeMetrics(
   world: WorldView,
   facts: readonly Fact[],
   us: Micros,
 ): { readonly [name: string]: number } {
   const apis = world.ids.filter((id) => world.node(id).kind === 'api');
-  const down = apis.reduce((total, id) => total + downUs(id, facts, us), 0);
-  const whole = apis.length * us;
+  const down = apis.reduce((total, id) => total + computeDowntimeUs(id, facts, us), 0);
+  const totalUs = apis.length * us;
   return {
-    apiUptime: whole === 0 ? 1 : Math.round((10_000 * (whole - down)) / whole) / 10_000,
+    apiUptime: totalUs === 0 ? 1 : Math.round((10_000 * (totalUs - down)) / totalUs) / 10_000,
     apiDownMs: down / 1000,
     apisUp: apis.filter((id) => world.node(id).up).length,
-    respawns: respawned(facts),
+    respawns: countRespawns(facts),
   };
 }
 
 /** API downtime keeps growing while any API server is crashed or switched off. */
-export function listOngoing(world: WorldView): readonly string[] {
+export function listOngoingMetrics(world: WorldView): readonly string[] {
   const isDown = world.ids.some((id) => {
     const { kind, up, role } = world.node(id);
     return kind === 'api' && (!up || role === 'switchedOff');

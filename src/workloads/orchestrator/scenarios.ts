@@ -1,9 +1,9 @@
 /** Built-in orchestrator scenarios: different crashes, and which node detects them. */
 import type { Json, Preset } from '../../engine/protocol';
 
-type Some = { readonly [key: string]: Json };
+type JsonObject = { readonly [key: string]: Json };
 
-function preset(id: string, commands: Json, workload: Some = {}, scenario: Some = {}): Preset {
+function createPreset(id: string, commands: Json, workload: JsonObject = {}, scenario: JsonObject = {}): Preset {
   return {
     id,
     title: `orchestrator.preset.${id}.title`,
@@ -22,14 +22,14 @@ function preset(id: string, commands: Json, workload: Some = {}, scenario: Some 
   };
 }
 
-const LEADER_DIES: Json = [
+const LEADER_CRASHES: Json = [
   { atMs: 1000, do: 'crash', node: 'n1' },
   { atMs: 1100, do: 'crash', node: 'a1' },
   { atMs: 3000, do: 'crash', node: 'n2' },
   { atMs: 3100, do: 'crash', node: 'a2' },
 ];
 
-const TWO_DIE: Json = [
+const MAJORITY_CRASHES: Json = [
   { atMs: 1000, do: 'crash', node: ['n1', 'n2'] },
   { atMs: 1100, do: 'crash', node: ['a1', 'a2', 'a3'] },
 ];
@@ -38,17 +38,17 @@ const TWO_DIE: Json = [
  * A ring that starts an election only when a leader fails. With no initial leader, it never elects
  * one.
  */
-const NOBODY_ASKS: Some = { algorithm: 'ring', params: { initiators: 'detector' }, initial: {} };
+const NO_ELECTION: JsonObject = { algorithm: 'ring', params: { initiators: 'detector' }, initial: {} };
 
-export const presets: readonly Preset[] = [
-  preset('respawn', [{ atMs: 1000, do: 'crash', node: 'a2' }]),
-  preset('worker', [
+export const scenarios: readonly Preset[] = [
+  createPreset('respawn', [{ atMs: 1000, do: 'crash', node: 'a2' }]),
+  createPreset('worker', [
     { atMs: 1000, do: 'crash', node: 'n2' },
     { atMs: 1020, do: 'crash', node: 'a2' },
   ]),
-  preset('leader', LEADER_DIES),
-  preset('no-election', LEADER_DIES, { elect: false }, NOBODY_ASKS),
-  preset('bad-leader', [{ atMs: 2500, do: 'crash', node: 'leader' }], { wrong: 1 }),
-  preset('majority-gone', TWO_DIE),
-  preset('one-of-two', TWO_DIE, {}, { algorithm: 'bully', initial: { leader: 'n3' } }),
+  createPreset('leader', LEADER_CRASHES),
+  createPreset('no-election', LEADER_CRASHES, { elect: false }, NO_ELECTION),
+  createPreset('bad-leader', [{ atMs: 2500, do: 'crash', node: 'leader' }], { wrong: 1 }),
+  createPreset('majority-gone', MAJORITY_CRASHES),
+  createPreset('one-of-two', MAJORITY_CRASHES, {}, { algorithm: 'bully', initial: { leader: 'n3' } }),
 ];

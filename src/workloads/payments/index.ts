@@ -4,31 +4,31 @@
  * server's handlers; see README.md.
  */
 import type { Workload } from '../types';
-import { customerPart } from './protocol/customer';
-import { face } from './presentation/visuals';
-import { figures } from './metrics';
-import { otherNodes, params, resolveParams } from './protocol/params';
-import { presets } from './scenarios';
-import { bankPart, databasePart } from './protocol/resources';
+import { customerLayer } from './protocol/customer';
+import { presentation } from './presentation/visuals';
+import { computeMetrics } from './metrics';
+import { createPaymentNodes, paramSpecs, resolveParams } from './protocol/params';
+import { scenarios } from './scenarios';
+import { bankLayer, databaseLayer } from './protocol/resources';
 import { guards, rules } from './presentation/rules';
-import { serverPart } from './protocol/server';
+import { serverLayer } from './protocol/server';
 
 export const workload: Workload = {
   id: 'payments',
   version: 2,
   idea: 'Several servers process payments through one bank, and each invoice must be charged exactly once.',
-  params,
-  app: serverPart,
+  params: paramSpecs,
+  app: serverLayer,
   kinds: {
-    customer: { parts: { app: customerPart }, order: ['app'] },
-    bank: { parts: { app: bankPart }, order: ['app'] },
-    database: { parts: { app: databasePart }, order: ['app'] },
+    customer: { parts: { app: customerLayer }, order: ['app'] },
+    bank: { parts: { app: bankLayer }, order: ['app'] },
+    database: { parts: { app: databaseLayer }, order: ['app'] },
   },
-  otherNodes,
+  otherNodes: createPaymentNodes,
   resolveParams,
-  figures,
+  metrics: computeMetrics,
   rules,
-  face,
-  presets,
+  presentation,
+  presets: scenarios,
   guards,
 };

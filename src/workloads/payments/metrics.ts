@@ -1,16 +1,16 @@
 /** Payments metrics, computed from the actual state of the bank and the customers. */
 import type { WorldView } from '../../engine/protocol';
-import { total } from '../shared/counts';
+import { sumCounts } from '../shared/counts';
 import type { BankState, CustomerState } from './protocol/types';
 
 /** Every charge of an invoice after the first is a duplicate. */
-export const beyondFirst = (times: number): number => Math.max(0, times - 1);
+export const countDuplicateCharges = (times: number): number => Math.max(0, times - 1);
 
 /**
  * Totals for the whole run: `charges` and `doubleCharges` at the bank, `invoices` created, invoices
  * `paid`, and charges `refused`.
  */
-export function figures(world: WorldView): { readonly [name: string]: number } {
+export function computeMetrics(world: WorldView): { readonly [name: string]: number } {
   let charges = 0;
   let doubleCharges = 0;
   let refused = 0;
@@ -20,8 +20,8 @@ export function figures(world: WorldView): { readonly [name: string]: number } {
     const { kind, state } = world.node(id);
     if (kind === 'bank') {
       const bank = state as BankState;
-      charges += total(bank.stable.charges);
-      doubleCharges += total(bank.stable.charges, beyondFirst);
+      charges += sumCounts(bank.stable.charges);
+      doubleCharges += sumCounts(bank.stable.charges, countDuplicateCharges);
       refused += bank.refusals;
     } else if (kind === 'customer') {
       const customer = state as CustomerState;

@@ -4,9 +4,9 @@
  */
 import type { Json, Preset } from '../../engine/protocol';
 
-type Some = { readonly [key: string]: Json };
+type JsonObject = { readonly [key: string]: Json };
 
-function preset(id: string, workload: Some, scenario: Some): Preset {
+function createPreset(id: string, workload: JsonObject, scenario: JsonObject): Preset {
   return {
     id,
     title: `payments.preset.${id}.title`,
@@ -27,13 +27,13 @@ function preset(id: string, workload: Some, scenario: Some): Preset {
 /**
  * The leader pauses for one second between its check and its charge. The order arrived at 210 ms.
  */
-const PAUSED: Some = {
+const PAUSED: JsonObject = {
   commands: [{ atMs: 240, do: 'pause', node: 'n1', forMs: 1000 }],
   untilMs: 3000,
 };
 
 /** The leader sends its charge and crashes before the reply arrives. */
-const CRASHED: Some = {
+const CRASHED: JsonObject = {
   commands: [
     { atMs: 255, do: 'crash', node: 'n1' },
     { atMs: 1500, do: 'restart', node: 'n1' },
@@ -45,17 +45,17 @@ const CRASHED: Some = {
  * A ring that starts an election only when a leader fails. With no initial leader, it never elects
  * one.
  */
-const NOBODY_ASKS: Some = { algorithm: 'ring', params: { initiators: 'detector' }, initial: {} };
+const NO_ELECTION: JsonObject = { algorithm: 'ring', params: { initiators: 'detector' }, initial: {} };
 
-export const presets: readonly Preset[] = [
-  preset('no-election', { elect: false }, { ...NOBODY_ASKS, untilMs: 2000 }),
-  preset('leader', {}, { commands: [{ atMs: 1150, do: 'crash', node: 'leader' }] }),
-  preset('twice', {}, PAUSED),
-  preset('fenced-bank', { fence: 'bank' }, PAUSED),
-  preset('fenced-database', { fence: 'database' }, PAUSED),
-  preset('idempotent', { idempotency: true }, PAUSED),
-  preset('crash-between', { fence: 'bank' }, CRASHED),
-  preset(
+export const scenarios: readonly Preset[] = [
+  createPreset('no-election', { elect: false }, { ...NO_ELECTION, untilMs: 2000 }),
+  createPreset('leader', {}, { commands: [{ atMs: 1150, do: 'crash', node: 'leader' }] }),
+  createPreset('twice', {}, PAUSED),
+  createPreset('fenced-bank', { fence: 'bank' }, PAUSED),
+  createPreset('fenced-database', { fence: 'database' }, PAUSED),
+  createPreset('idempotent', { idempotency: true }, PAUSED),
+  createPreset('crash-between', { fence: 'bank' }, CRASHED),
+  createPreset(
     'granted-token',
     { fence: 'bank', everyMs: 400, workMs: 700 },
     {
@@ -67,7 +67,7 @@ export const presets: readonly Preset[] = [
       untilMs: 11_000,
     },
   ),
-  preset(
+  createPreset(
     'rank-token',
     { fence: 'bank' },
     {

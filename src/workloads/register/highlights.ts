@@ -2,9 +2,9 @@
  * The highlight of each register scenario: the event that the scenario demonstrates, and its
  * caption.
  */
-import type { Points } from '../../scenario/types';
+import type { PresetHighlights } from '../../scenario/types';
 
-export const points: Points = {
+export const highlights: PresetHighlights = {
   calm: {
     when: 'applies',
     rule: 'app:RL6',

@@ -4,28 +4,28 @@
  * README.md.
  */
 import type { Workload } from '../types';
-import { face } from './presentation/visuals';
-import { figures, listOngoing } from './metrics';
-import { otherNodes, params, resolveParams } from './protocol/params';
-import { presets } from './scenarios';
+import { presentation } from './presentation/visuals';
+import { computeMetrics, listOngoingMetrics } from './metrics';
+import { createUserNodes, paramSpecs, resolveParams } from './protocol/params';
+import { scenarios } from './scenarios';
 import { guards, rules } from './presentation/rules';
-import { serverPart } from './protocol/server';
-import { userPart } from './protocol/user';
+import { serverLayer } from './protocol/server';
+import { userLayer } from './protocol/user';
 
 export const workload: Workload = {
   id: 'register',
   version: 1,
   idea: 'Users read and write one replicated value. A partition forces a choice between consistency and availability.',
-  params,
-  app: serverPart,
-  kinds: { user: { parts: { app: userPart }, order: ['app'] } },
-  otherNodes,
+  params: paramSpecs,
+  app: serverLayer,
+  kinds: { user: { parts: { app: userLayer }, order: ['app'] } },
+  otherNodes: createUserNodes,
   resolveParams,
-  figures,
+  metrics: computeMetrics,
   levels: ['waitMs'],
-  ongoing: listOngoing,
+  ongoing: listOngoingMetrics,
   rules,
-  face,
-  presets,
+  presentation,
+  presets: scenarios,
   guards,
 };

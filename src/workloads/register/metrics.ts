@@ -1,36 +1,36 @@
 /** Register metrics: completed operations, stale reads, latency and unavailability. */
 import type { NodeId, WorldView } from '../../engine/protocol';
 import { toArray } from '../../lib/list';
-import { misfits } from '../../lib/linearize';
-import type { Operation } from '../../lib/linearize';
+import { findNonLinearizableReads } from '../../lib/linearize';
+import type { RegisterOperation } from '../../lib/linearize';
 import type { UserState } from './protocol/types';
 
 /**
  * Returns all users' operations in simulation time. Users record local clock readings, so the
  * result is exact only if no clock drifted or jumped.
  */
-function history(world: WorldView): readonly Operation[] {
-  const operations: Operation[] = [];
-  for (const id of usersOf(world)) {
+function collectOperations(world: WorldView): readonly RegisterOperation[] {
+  const operations: RegisterOperation[] = [];
+  for (const id of listUsers(world)) {
     const { state, clock, up } = world.node(id);
-    const ahead = clock.localUs - world.us;
+    const clockOffsetUs = clock.localUs - world.us;
     const { seen, open } = state as UserState;
     for (const { kind, value, from, to } of toArray(seen)) {
-      operations.push({ kind, value, from: from - ahead, to: to === null ? null : to - ahead });
+      operations.push({ kind, value, from: from - clockOffsetUs, to: to === null ? null : to - clockOffsetUs });
     }
     if (up && open?.kind === 'write') {
-      operations.push({ kind: 'write', value: open.value, from: open.from - ahead, to: null });
+      operations.push({ kind: 'write', value: open.value, from: open.from - clockOffsetUs, to: null });
     }
   }
   return operations;
 }
 
-function usersOf(world: WorldView): readonly NodeId[] {
+function listUsers(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === 'user');
 }
 
 /** Returns the mean latency of the answered operations, or 0 if there are none. */
-function meanWaitMs(answered: readonly Operation[]): number {
+function computeMeanWaitMs(answered: readonly RegisterOperation[]): number {
   const waited = answered.reduce((sum, { from, to }) => sum + (to ?? from) - from, 0);
   return answered.length === 0 ? 0 : Math.round(waited / answered.length / 100) / 10;
 }
@@ -40,12 +40,12 @@ function meanWaitMs(answered: readonly Operation[]): number {
  * counts reads that violate linearizability. `failed` counts unanswered operations, and
  * `unavailableMs` is the total time spent waiting for them.
  */
-export function figures(world: WorldView): { readonly [name: string]: number } {
-  const operations = history(world);
+export function computeMetrics(world: WorldView): { readonly [name: string]: number } {
+  const operations = collectOperations(world);
   const answered = operations.filter(({ to }) => to !== null);
   let failed = 0;
   let vainUs = 0;
-  for (const id of usersOf(world)) {
+  for (const id of listUsers(world)) {
     const user = world.node(id).state as UserState;
     failed += user.failed;
     vainUs += user.vainUs;
@@ -53,16 +53,16 @@ export function figures(world: WorldView): { readonly [name: string]: number } {
   return {
     reads: answered.filter(({ kind }) => kind === 'read').length,
     writes: answered.filter(({ kind }) => kind === 'write').length,
-    staleReads: misfits(operations, 0).length,
-    waitMs: meanWaitMs(answered),
+    staleReads: findNonLinearizableReads(operations, 0).length,
+    waitMs: computeMeanWaitMs(answered),
     failed,
     unavailableMs: vainUs / 1000,
   };
 }
 
 /** The register is still unavailable if a live user's latest operation timed out. */
-export function listOngoing(world: WorldView): readonly string[] {
-  const isFailing = usersOf(world).some((id) => {
+export function listOngoingMetrics(world: WorldView): readonly string[] {
+  const isFailing = listUsers(world).some((id) => {
     const { up, state } = world.node(id);
     return up && (state as UserState).hasLastFailed;
   });

@@ -1,9 +1,9 @@
 /** Built-in register scenarios, which compare read modes under a partition and under load. */
 import type { Json, Preset } from '../../engine/protocol';
 
-type Some = { readonly [key: string]: Json };
+type JsonObject = { readonly [key: string]: Json };
 
-function preset(id: string, workload: Some, commands: Json, scenario: Some = {}): Preset {
+function createPreset(id: string, workload: JsonObject, commands: Json, scenario: JsonObject = {}): Preset {
   return {
     id,
     title: `register.preset.${id}.title`,
@@ -24,25 +24,25 @@ function preset(id: string, workload: Some, commands: Json, scenario: Some = {})
 }
 
 /** Isolates the leader and one user from all other nodes. */
-const SPLIT: Json = [
+const ISOLATE_LEADER: Json = [
   { atMs: 1000, do: 'partition', groups: [['leader', 'u1'], ['rest']] },
   { atMs: 3000, do: 'heal' },
 ];
 
 /** A read-heavy load that exceeds one server's capacity. */
-const MANY = { clients: 4, readRatio: 0.9, workMs: 45 } as const;
+const HEAVY_READ_LOAD = { clients: 4, readRatio: 0.9, workMs: 45 } as const;
 
-export const presets: readonly Preset[] = [
-  preset('calm', { reads: 'readIndex' }, []),
-  preset('raft-split', { reads: 'readIndex' }, SPLIT),
-  preset('bully-split', { reads: 'readIndex' }, SPLIT, {
+export const scenarios: readonly Preset[] = [
+  createPreset('calm', { reads: 'readIndex' }, []),
+  createPreset('raft-split', { reads: 'readIndex' }, ISOLATE_LEADER),
+  createPreset('bully-split', { reads: 'readIndex' }, ISOLATE_LEADER, {
     algorithm: 'bully',
     initial: { leader: 'n3' },
     params: { pingEveryMs: 200 },
   }),
-  preset('leader-reads', { reads: 'leader' }, SPLIT),
-  preset('lease', { reads: 'lease' }, SPLIT),
-  preset(
+  createPreset('leader-reads', { reads: 'leader' }, ISOLATE_LEADER),
+  createPreset('lease', { reads: 'lease' }, ISOLATE_LEADER),
+  createPreset(
     'lease-drift',
     { reads: 'lease', clients: 12, everyMs: 200, readRatio: 0.75 },
     [
@@ -56,9 +56,9 @@ export const presets: readonly Preset[] = [
     ],
     { seed: '4', clocks: { n1: { ppm: -500_000 } } },
   ),
-  preset('bottleneck', { reads: 'leader', ...MANY }, [], { nodes: 5 }),
-  preset('relieved', { reads: 'local', ...MANY }, [], { nodes: 5 }),
-  preset('local', { reads: 'local' }, [], {
+  createPreset('bottleneck', { reads: 'leader', ...HEAVY_READ_LOAD }, [], { nodes: 5 }),
+  createPreset('relieved', { reads: 'local', ...HEAVY_READ_LOAD }, [], { nodes: 5 }),
+  createPreset('local', { reads: 'local' }, [], {
     network: { delayMs: [5, 10], links: { 'n1>n3': { delayMs: 120 } } },
   }),
 ];

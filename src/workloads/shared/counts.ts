@@ -3,32 +3,32 @@
  * copies only one chunk and the list of chunks, even with thousands of invoices.
  */
 
-const CHUNK = 64;
+const CHUNK_SIZE = 64;
 
-export type Counts = readonly (readonly number[])[];
+export type ChunkedCounts = readonly (readonly number[])[];
 
-export const NONE: Counts = [];
+export const EMPTY_COUNTS: ChunkedCounts = [];
 
 /** `position` is zero-based. */
-export function countAt(counts: Counts, position: number): number {
-  return counts[Math.floor(position / CHUNK)]?.[position % CHUNK] ?? 0;
+export function getCountAt(counts: ChunkedCounts, position: number): number {
+  return counts[Math.floor(position / CHUNK_SIZE)]?.[position % CHUNK_SIZE] ?? 0;
 }
 
 /** Returns a copy with the counter at `position` increased by one. */
-export function counted(counts: Counts, position: number): Counts {
-  const at = Math.floor(position / CHUNK);
+export function incrementCountAt(counts: ChunkedCounts, position: number): ChunkedCounts {
+  const at = Math.floor(position / CHUNK_SIZE);
   const chunks = counts.slice();
   while (chunks.length <= at) chunks.push([]);
   const chunk = (chunks[at] ?? []).slice();
-  while (chunk.length <= position % CHUNK) chunk.push(0);
-  chunk[position % CHUNK] = countAt(counts, position) + 1;
+  while (chunk.length <= position % CHUNK_SIZE) chunk.push(0);
+  chunk[position % CHUNK_SIZE] = getCountAt(counts, position) + 1;
   chunks[at] = chunk;
   return chunks;
 }
 
 /** Sums all counters, applying `transform` to each first. */
-export function total(counts: Counts, of: (count: number) => number = (count) => count): number {
+export function sumCounts(counts: ChunkedCounts, transform: (count: number) => number = (count) => count): number {
   let sum = 0;
-  for (const chunk of counts) for (const count of chunk) sum += of(count);
+  for (const chunk of counts) for (const count of chunk) sum += transform(count);
   return sum;
 }

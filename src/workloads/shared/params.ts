@@ -1,26 +1,26 @@
 /** Helpers for declaring workload parameters and reading their values. */
-import type { OtherNode, ParamSpec, Micros } from '../../engine/protocol';
-import type { Given } from '../types';
+import type { NonCandidateNode, ParamSpec, Micros } from '../../engine/protocol';
+import type { ScenarioParams } from '../types';
 
 /** Four hours: the longest duration that a scenario may specify. */
-const LONGEST_MS = 14_400_000;
+const MAX_DURATION_MS = 14_400_000;
 
 /** Declares a duration in milliseconds. `prefix` is the workload's translation key prefix. */
-export function time(prefix: string, name: string, ms: number, source: string): ParamSpec {
+export function createDurationParam(prefix: string, name: string, ms: number, source: string): ParamSpec {
   return {
     name,
     unit: 'ms',
     shape: 'number',
     default: ms,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     source,
     help: `${prefix}.param.${name}`,
   };
 }
 
 /** Both bounds are inclusive. */
-export function count(
+export function createCountParam(
   prefix: string,
   name: string,
   value: number,
@@ -39,7 +39,7 @@ export function count(
   };
 }
 
-export function flag(prefix: string, name: string, value: boolean, source: string): ParamSpec {
+export function createFlagParam(prefix: string, name: string, value: boolean, source: string): ParamSpec {
   return {
     name,
     unit: 'flag',
@@ -51,7 +51,7 @@ export function flag(prefix: string, name: string, value: boolean, source: strin
 }
 
 /** The first choice is the default. */
-export function choice(
+export function createChoiceParam(
   prefix: string,
   name: string,
   choices: readonly string[],
@@ -69,7 +69,7 @@ export function choice(
 }
 
 /** Converts a parameter from milliseconds to whole microseconds. */
-export function usOf(given: Given, name: string): Micros {
+export function readDurationUs(given: ScenarioParams, name: string): Micros {
   return Math.round(Number(given[name]) * 1000);
 }
 
@@ -77,10 +77,10 @@ export function usOf(given: Given, name: string): Micros {
  * Creates nodes of one kind, named with a letter and a number from 1. Returns none if the
  * unvalidated count is invalid.
  */
-export function numbered(letter: string, kind: string, value: unknown, max: number): OtherNode[] {
-  const many = Number(value);
-  const isKnown = Number.isSafeInteger(many) && many >= 0 && many <= max;
-  return Array.from({ length: isKnown ? many : 0 }, (_, at) => ({
+export function createNumberedNodes(letter: string, kind: string, value: unknown, max: number): NonCandidateNode[] {
+  const nodeCount = Number(value);
+  const isValidCount = Number.isSafeInteger(nodeCount) && nodeCount >= 0 && nodeCount <= max;
+  return Array.from({ length: isValidCount ? nodeCount : 0 }, (_, at) => ({
     id: `${letter}${at + 1}`,
     kind,
   }));

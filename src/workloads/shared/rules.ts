@@ -1,7 +1,7 @@
 /** Adapts a workload's rule table so that it can be merged with the rules of any algorithm. */
-import type { Face, Guards, Step } from '../../engine/protocol';
-import { guardsOf, pseudocodeOf, sentencesOf, textsOf } from '../../sdk/ruleTable';
-import type { Common, RuleTable } from '../../sdk/ruleTable';
+import type { Presentation, RuleConditionTable, Step } from '../../engine/protocol';
+import { buildGuards, buildPseudocode, buildCaptionFunctions, buildCaptionTexts } from '../../sdk/ruleTable';
+import type { CommonValuesGetter, RuleTable } from '../../sdk/ruleTable';
 
 /**
  * An algorithm may use the same rule ID as a workload (Ring and payments both have PD1). On a candidate, only
@@ -15,26 +15,26 @@ function isWorkloadRule(id: string, { node, world }: Step): boolean {
  * Builds a workload's pseudocode, conditions, captions and texts. Text keys start with the
  * workload's ID.
  */
-export function describeRules(workload: string, table: RuleTable, common?: Common) {
+export function buildWorkloadRules(workload: string, table: RuleTable, common?: CommonValuesGetter) {
   // i18next would read the colon as a namespace separator.
   const toKey = (key: string): string => `${workload}.${key.replace('app:', '')}`;
-  const guards: Guards = Object.fromEntries(
-    Object.entries(guardsOf(table)).map(([id, explain]) => [
+  const guards: RuleConditionTable = Object.fromEntries(
+    Object.entries(buildGuards(table)).map(([id, explain]) => [
       id,
       (step: Step) => (isWorkloadRule(id, step) ? explain(step) : null),
     ]),
   );
-  const sentences: Face['sentences'] = Object.fromEntries(
-    Object.entries(sentencesOf(table, common)).map(([id, say]) => [
+  const sentences: Presentation['sentences'] = Object.fromEntries(
+    Object.entries(buildCaptionFunctions(table, common)).map(([id, getCaption]) => [
       id,
       (step: Step) => {
-        const phrase = isWorkloadRule(id, step) ? say(step) : null;
+        const phrase = isWorkloadRule(id, step) ? getCaption(step) : null;
         return phrase && { ...phrase, key: toKey(phrase.key) };
       },
     ]),
   );
   const ruleTexts = Object.fromEntries(
-    Object.entries(textsOf(table)).map(([key, text]) => [toKey(key), text]),
+    Object.entries(buildCaptionTexts(table)).map(([key, text]) => [toKey(key), text]),
   );
-  return { rules: pseudocodeOf(table), guards, sentences, ruleTexts };
+  return { rules: buildPseudocode(table), guards, sentences, ruleTexts };
 }

@@ -4,21 +4,21 @@
  */
 import type { Preset } from '../../engine/protocol';
 import { loadProperties } from '../../properties/registry';
-import { loadDocument } from '../../scenario/load';
+import { loadScenarioDocument } from '../../scenario/load';
 import { runToEnd } from '../../session/runToEnd';
-import { summarise } from '../../session/summary';
+import { buildRunSummary } from '../../session/summary';
 import type { Summary } from '../../session/summary';
 
-export async function outcomeOf(presets: readonly Preset[], id: string): Promise<Summary> {
+export async function summarizePreset(presets: readonly Preset[], id: string): Promise<Summary> {
   const preset = presets.find((one) => one.id === id);
-  return outcomeOfDocument(preset?.scenario);
+  return summarizeDocument(preset?.scenario);
 }
 
 /** Runs a scenario document to its end and returns the summary. */
-export async function outcomeOfDocument(document: unknown): Promise<Summary> {
-  const loaded = await loadDocument(document, 'link');
+export async function summarizeDocument(document: unknown): Promise<Summary> {
+  const loaded = await loadScenarioDocument(document, 'link');
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const { scenario, algorithm } = loaded.value;
   await loadProperties(algorithm.id, algorithm.workload?.id);
-  return summarise(runToEnd(scenario, algorithm));
+  return buildRunSummary(runToEnd(scenario, algorithm));
 }

@@ -1,19 +1,19 @@
 /** Golden traces of workloads: a run as text, so that any change in behavior shows up as a readable diff. */
 import type { Fact, Step } from '../../engine/protocol';
 import { Kernel } from '../../engine/kernel';
-import { goldenTrace } from '../../engine/testing/golden';
+import { formatGoldenTrace } from '../../engine/testing/golden';
 import { Trace } from '../../engine/trace';
-import { assemble } from '../../scenario/assemble';
-import { loadDocument } from '../../scenario/load';
+import { buildRunSpec } from '../../scenario/assemble';
+import { loadScenarioDocument } from '../../scenario/load';
 
 /** Runs a scenario document to its end. `onStep` sees each step while its world is still current. */
-export async function playDocument(
+export async function runDocument(
   document: unknown,
   onStep: (step: Step) => void,
 ): Promise<readonly Fact[]> {
-  const loaded = await loadDocument(document, 'link');
+  const loaded = await loadScenarioDocument(document, 'link');
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
-  const spec = assemble(loaded.value.scenario, loaded.value.algorithm);
+  const spec = buildRunSpec(loaded.value.scenario, loaded.value.algorithm);
   const kernel = new Kernel(spec);
   const facts: Fact[] = [];
   const trace = new Trace(spec.actors.map(({ id }) => id));
@@ -26,7 +26,7 @@ export async function playDocument(
  * Returns the trace of a workload on three Raft nodes with an established leader and few
  * heartbeats.
  */
-export async function traceOnRaft(scenario: object): Promise<string> {
+export async function recordTraceOnRaft(scenario: object): Promise<string> {
   const document = {
     v: 2,
     algorithm: 'raft',
@@ -38,6 +38,6 @@ export async function traceOnRaft(scenario: object): Promise<string> {
     ...scenario,
   };
   const steps: Step[] = [];
-  const facts = await playDocument(document, (step) => steps.push(step));
-  return goldenTrace(steps, facts);
+  const facts = await runDocument(document, (step) => steps.push(step));
+  return formatGoldenTrace(steps, facts);
 }

@@ -3,35 +3,35 @@
  * and split brain.
  */
 import type { Step } from '../../../engine/protocol';
-import type { RunFacts } from '../../../properties/types';
-import { Roles, applied, sight, together } from '../../../fuzz/coverage/lookouts';
-import type { Lookout, Sights } from '../../../fuzz/coverage/types';
+import type { RunInfo } from '../../../properties/types';
+import { RoleTracker, hasAppliedRule, createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/lookouts';
+import type { CoverageObserver, AlgorithmCoverage } from '../../../fuzz/coverage/types';
 
 /** True if the highest node restarts in this step while another node is the leader. */
-function isDeposed(run: RunFacts, step: Step): boolean {
+function isHighestPreemptingLeader(run: RunInfo, step: Step): boolean {
   const ranked = run.candidates.slice().sort((a, b) => run.rank(b) - run.rank(a));
-  const isBack = step.event.kind === 'restart' && step.node === ranked[0];
-  return isBack && step.world.seats.some(({ node }) => node !== step.node);
+  const isHighestRestart = step.event.kind === 'restart' && step.node === ranked[0];
+  return isHighestRestart && step.world.leaderships.some(({ node }) => node !== step.node);
 }
 
-const ofBully: Lookout = (run, saw) => {
-  const roles = new Roles();
+const bullyObserver: CoverageObserver = (run, reportGoal) => {
+  const roles = new RoleTracker();
   return (step, facts) => {
-    if (isDeposed(run, step)) saw('highest-returns');
+    if (isHighestPreemptingLeader(run, step)) reportGoal('highest-returns');
     for (const fact of facts) roles.note(fact);
-    const asking = run.candidates.filter((id) => roles.of(id) === 'electing');
-    if (facts.length > 0 && asking.length > 1) saw('elections-at-once');
-    const late = applied(step, 'OK2') && roles.of(step.node) === 'leader';
-    if (late) saw('answer-too-late');
+    const electing = run.candidates.filter((id) => roles.of(id) === 'electing');
+    if (facts.length > 0 && electing.length > 1) reportGoal('elections-at-once');
+    const isLateOk = hasAppliedRule(step, 'OK2') && roles.of(step.node) === 'leader';
+    if (isLateOk) reportGoal('answer-too-late');
   };
 };
 
-export const sights: Sights = {
-  lookouts: [together, ofBully],
+export const coverageGoals: AlgorithmCoverage = {
+  lookouts: [observeTwoLeaders, bullyObserver],
   own: [
-    sight('elections-at-once', 'Two nodes hold elections at the same time'),
-    sight('highest-returns', 'The highest node restarts while another node is the coordinator'),
-    sight('answer-too-late', 'An OK reaches a node that has already declared itself coordinator'),
-    sight('two-leaders', 'Two leaders at the same time'),
+    createCoverageGoal('elections-at-once', 'Two nodes hold elections at the same time'),
+    createCoverageGoal('highest-returns', 'The highest node restarts while another node is the coordinator'),
+    createCoverageGoal('answer-too-late', 'An OK reaches a node that has already declared itself coordinator'),
+    createCoverageGoal('two-leaders', 'Two leaders at the same time'),
   ],
 };

@@ -4,21 +4,21 @@
  * stores nothing) and clock jumps (which do not move timers).
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { originalCells } from './faultExperimentsGarciaMolina';
+import { garciaMolinaFaultExperiments } from './faultExperimentsGarciaMolina';
 import {
-  attempts,
-  breaks,
-  depositions,
-  leadersNow,
-  ledTogether,
+  countElectionAttempts,
+  violatesProperty,
+  countStepDowns,
+  getSelfDeclaredLeaders,
+  hadSplitBrain,
 } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** IDs of the properties that must hold under any fault. */
-const ALWAYS = ['B4'];
+const INVARIANTS = ['B4'];
 
 /** Five nodes with n5 as the initial leader. A short ping interval keeps the runs short. */
-function five(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
+function createFiveNodeScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
   return {
     v: 2,
     algorithm: 'bully',
@@ -31,70 +31,70 @@ function five(seed: string, untilMs: number, commands: readonly Command[]): Scen
   };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'bully', properties: ALWAYS, unbroken: ALWAYS, ...rest };
+function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'bully', properties: INVARIANTS, unbroken: INVARIANTS, ...rest };
 }
 
 /** Crashes the highest node to trigger an election. */
-const CRASH: Command = { atMs: [300, 400], do: 'crash', node: 'n5' };
+const CRASH_HIGHEST: Command = { atMs: [300, 400], do: 'crash', node: 'n5' };
 
-const torn = cell({
+const partition = createExperiment({
   id: 'bully/partition',
   what: 'Each side of the partition elects its own coordinator (B5).',
   fault: 'the network is partitioned',
   properties: ['B4', 'B5'],
   unbroken: ['B4', 'B5'],
   scenario: (seed, isFaulty) =>
-    five(
+    createFiveNodeScenario(
       seed,
       1500,
       isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n5', 'any'], ['rest']] }] : [],
     ),
-  isSeen: (run) => leadersNow(run).length > 1,
+  isSeen: (run) => getSelfDeclaredLeaders(run).length > 1,
 });
 
-const slow = cell({
+const slowReplies = createExperiment({
   id: 'bully/delay-over-wait',
   what: 'Two coordinators coexist for longer than one message delay (B3).',
   fault: 'replies take longer than the timeout',
   properties: ['B3', 'B4'],
   scenario: (seed, isFaulty) => ({
-    ...five(seed, 2000, [CRASH]),
+    ...createFiveNodeScenario(seed, 2000, [CRASH_HIGHEST]),
     network: { delayMs: isFaulty ? [40, 90] : [5, 15] },
   }),
-  isSeen: (run) => breaks(run, 'B3'),
+  isSeen: (run) => violatesProperty(run, 'B3'),
 });
 
-const shortWait = cell({
+const shortOkTimeout = createExperiment({
   id: 'bully/short-wait',
   what: 'Two nodes declare themselves coordinator because the OK arrives after the timeout.',
   fault: 'the OK timeout is 20 ms and messages take 12 to 15 ms (control: a 50 ms timeout)',
   scenario: (seed, isFaulty) => ({
-    ...five(seed, 1500, [CRASH]),
+    ...createFiveNodeScenario(seed, 1500, [CRASH_HIGHEST]),
     network: { delayMs: [12, 15] },
     params: { pingEveryMs: 200, okWaitMs: isFaulty ? 20 : 50 },
   }),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const paused = cell({
+const pausedCoordinator = createExperiment({
   id: 'bully/pause',
   what: 'The paused coordinator is replaced without knowing it, so two coordinators coexist for longer than one message delay (B3).',
   fault: 'the coordinator pauses for 0.6 s',
   properties: ['B3', 'B4'],
   scenario: (seed, isFaulty) =>
-    five(seed, 1500, isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 600 }] : []),
-  isSeen: (run) => breaks(run, 'B3'),
+    createFiveNodeScenario(seed, 1500, isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 600 }] : []),
+  isSeen: (run) => violatesProperty(run, 'B3'),
 });
 
-const unheard = cell({
+const lostAnnouncement = createExperiment({
   id: 'bully/announcement-lost',
   what: 'A new coordinator is elected, but one node never finds out.',
   fault: 'COORDINATOR messages to n1 are dropped',
   scenario: (seed, isFaulty) =>
-    five(seed, 1500, [
+    createFiveNodeScenario(seed, 1500, [
       ...(isFaulty ? [{ atMs: 100, do: 'block', types: ['COORDINATOR'], to: 'n1' } as const] : []),
-      CRASH,
+      CRASH_HIGHEST,
     ]),
   isSeen: ({ facts, kernel: { view } }) => {
     const isDeclared = facts.some(
@@ -104,26 +104,26 @@ const unheard = cell({
   },
 });
 
-const oneWay = cell({
+const oneWayLinkFailure = createExperiment({
   id: 'bully/one-way-cut',
   what: 'A node that cannot hear from the coordinator keeps starting new elections.',
   fault: 'the network link from n5 to n1 is down, and all other links are up',
   scenario: (seed, isFaulty) =>
-    five(
+    createFiveNodeScenario(
       seed,
       3000,
       isFaulty ? [{ atMs: [200, 400], do: 'cut', from: 'n5', to: 'n1', oneWay: true }] : [],
     ),
-  isSeen: (run) => attempts(run, 1_000_000) > 5 && attempts(run, 2_500_000) > 0,
+  isSeen: (run) => countElectionAttempts(run, 1_000_000) > 5 && countElectionAttempts(run, 2_500_000) > 0,
 });
 
-const returns = cell({
+const highestRestarts = createExperiment({
   id: 'bully/highest-loops',
   what: 'A healthy coordinator is replaced every time the highest node restarts.',
   fault: 'n5 restarts twice (control: it stays down)',
   scenario: (seed, isFaulty) =>
-    five(seed, 2500, [
-      CRASH,
+    createFiveNodeScenario(seed, 2500, [
+      CRASH_HIGHEST,
       ...(isFaulty
         ? ([
             { atMs: [1000, 1100], do: 'restart', node: 'n5' },
@@ -132,48 +132,48 @@ const returns = cell({
           ] as const)
         : []),
     ]),
-  isSeen: (run) => depositions(run, 0, 'n4') > 1,
+  isSeen: (run) => countStepDowns(run, 0, 'n4') > 1,
 });
 
 /** Makes the clocks of n1 to n3, which wait for an OK, run fast by `ppm` parts per million. */
-function hasty(ppm: number): NonNullable<Scenario['clocks']> {
+function createFastClocks(ppm: number): NonNullable<Scenario['clocks']> {
   return { n1: { ppm }, n2: { ppm }, n3: { ppm } };
 }
 
-const drift = cell({
+const clockDrift = createExperiment({
   id: 'bully/clocks-apart',
   what: 'Two nodes declare themselves coordinator because a fast clock makes the timeout expire early.',
   fault: 'some clocks run 50% fast (control: 0.1% fast)',
   scenario: (seed, isFaulty) => ({
-    ...five(seed, 1500, [CRASH]),
+    ...createFiveNodeScenario(seed, 1500, [CRASH_HIGHEST]),
     network: { delayMs: [12, 22] },
-    clocks: hasty(isFaulty ? 500_000 : 1_000),
+    clocks: createFastClocks(isFaulty ? 500_000 : 1_000),
   }),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const lossy = cell({
+const messageLoss = createExperiment({
   id: 'bully/loss',
   what: 'A lost reply is mistaken for a crash, which results in two coordinators.',
   fault: '10% of messages are lost',
   scenario: (seed, isFaulty) => ({
-    ...five(seed, 3000, []),
+    ...createFiveNodeScenario(seed, 3000, []),
     params: { pingEveryMs: 60 },
     network: { delayMs: [5, 15], loss: isFaulty ? 0.1 : 0 },
   }),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
 /** The fault experiments of both Bully variants. */
-export const cells: readonly Cell[] = [
-  torn,
-  slow,
-  shortWait,
-  paused,
-  unheard,
-  oneWay,
-  returns,
-  drift,
-  lossy,
-  ...originalCells,
+export const faultExperiments: readonly FaultExperiment[] = [
+  partition,
+  slowReplies,
+  shortOkTimeout,
+  pausedCoordinator,
+  lostAnnouncement,
+  oneWayLinkFailure,
+  highestRestarts,
+  clockDrift,
+  messageLoss,
+  ...garciaMolinaFaultExperiments,
 ];

@@ -6,19 +6,19 @@
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import {
-  attempts,
-  breaks,
-  depositions,
-  leadersNow,
-  ledTogether,
+  countElectionAttempts,
+  violatesProperty,
+  countStepDowns,
+  getSelfDeclaredLeaders,
+  hadSplitBrain,
 } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** IDs of the properties that must hold under any fault. */
-const ALWAYS = ['B9'];
+const INVARIANTS = ['B9'];
 
 /** Five nodes with n5 as the initial coordinator, which polls the other nodes frequently. */
-function five(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
+function createFiveNodeScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
   return {
     v: 2,
     algorithm: 'bully',
@@ -31,61 +31,61 @@ function five(seed: string, untilMs: number, commands: readonly Command[]): Scen
   };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'bully', properties: ALWAYS, unbroken: ALWAYS, ...rest };
+function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'bully', properties: INVARIANTS, unbroken: INVARIANTS, ...rest };
 }
 
-const CRASH: Command = { atMs: [300, 400], do: 'crash', node: 'n5' };
+const CRASH_HIGHEST: Command = { atMs: [300, 400], do: 'crash', node: 'n5' };
 
-const torn = cell({
+const partition = createExperiment({
   id: 'bully/original-partition',
   what: 'Each side of the partition elects its own coordinator (B5).',
   fault: 'the network is partitioned',
   properties: ['B5', 'B9'],
   unbroken: ['B5', 'B9'],
   scenario: (seed, isFaulty) =>
-    five(
+    createFiveNodeScenario(
       seed,
       2500,
       isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n5', 'any'], ['rest']] }] : [],
     ),
-  isSeen: (run) => leadersNow(run).length > 1,
+  isSeen: (run) => getSelfDeclaredLeaders(run).length > 1,
 });
 
-const slow = cell({
+const slowReplies = createExperiment({
   id: 'bully/original-delay-over-wait',
   what: 'A live node is assumed to be down, so two nodes disagree about the coordinator (B7).',
   fault: 'replies take longer than the call timeout',
   properties: ['B7', 'B9'],
   scenario: (seed, isFaulty) => ({
-    ...five(seed, 3000, [CRASH]),
+    ...createFiveNodeScenario(seed, 3000, [CRASH_HIGHEST]),
     network: { delayMs: isFaulty ? [15, 60] : [5, 15] },
   }),
-  isSeen: (run) => breaks(run, 'B7'),
+  isSeen: (run) => violatesProperty(run, 'B7'),
 });
 
-const paused = cell({
+const pausedCoordinator = createExperiment({
   id: 'bully/original-pause',
   what: 'The paused coordinator cannot be halted, which results in two coordinators.',
   fault: 'the coordinator pauses for one second',
   scenario: (seed, isFaulty) =>
-    five(seed, 2500, isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 1000 }] : []),
-  isSeen: (run) => ledTogether(run),
+    createFiveNodeScenario(seed, 2500, isFaulty ? [{ atMs: [300, 500], do: 'pause', node: 'n5', forMs: 1000 }] : []),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const lossy = cell({
+const messageLoss = createExperiment({
   id: 'bully/original-loss',
   what: 'A lost Halt leaves a node following its old coordinator after a new one has taken over (B7).',
   fault: 'n5 crashes and 10% of messages are lost (control: the crash alone)',
   properties: ['B7', 'B9'],
   scenario: (seed, isFaulty) => ({
-    ...five(seed, 3000, [CRASH]),
+    ...createFiveNodeScenario(seed, 3000, [CRASH_HIGHEST]),
     network: { delayMs: [5, 15], loss: isFaulty ? 0.1 : 0 },
   }),
-  isSeen: (run) => breaks(run, 'B7'),
+  isSeen: (run) => violatesProperty(run, 'B7'),
 });
 
-const drift = cell({
+const clockDrift = createExperiment({
   id: 'bully/original-clocks-apart',
   what: 'A fast clock makes a call time out before the reply arrives, which results in two coordinators (B7).',
   fault: 'some clocks run 50% fast (control: 0.1% fast)',
@@ -93,34 +93,34 @@ const drift = cell({
   scenario: (seed, isFaulty) => {
     const ppm = isFaulty ? 500_000 : 1_000;
     return {
-      ...five(seed, 2500, [CRASH]),
+      ...createFiveNodeScenario(seed, 2500, [CRASH_HIGHEST]),
       network: { delayMs: [14, 22] },
       clocks: { n2: { ppm }, n3: { ppm } },
     };
   },
-  isSeen: (run) => breaks(run, 'B7'),
+  isSeen: (run) => violatesProperty(run, 'B7'),
 });
 
-const oneWay = cell({
+const oneWayLinkFailure = createExperiment({
   id: 'bully/original-one-way-cut',
   what: 'A node that cannot hear from the coordinator keeps starting new elections.',
   fault: 'the network link from n5 to n1 is down, and all other links are up',
   scenario: (seed, isFaulty) =>
-    five(
+    createFiveNodeScenario(
       seed,
       4000,
       isFaulty ? [{ atMs: [200, 400], do: 'cut', from: 'n5', to: 'n1', oneWay: true }] : [],
     ),
-  isSeen: (run) => attempts(run, 1_000_000) > 5 && attempts(run, 3_000_000) > 0,
+  isSeen: (run) => countElectionAttempts(run, 1_000_000) > 5 && countElectionAttempts(run, 3_000_000) > 0,
 });
 
-const returns = cell({
+const highestRestarts = createExperiment({
   id: 'bully/original-highest-loops',
   what: 'A healthy coordinator is halted every time the highest node restarts.',
   fault: 'n5 restarts twice (control: it stays down)',
   scenario: (seed, isFaulty) =>
-    five(seed, 4000, [
-      CRASH,
+    createFiveNodeScenario(seed, 4000, [
+      CRASH_HIGHEST,
       ...(isFaulty
         ? ([
             { atMs: [1500, 1600], do: 'restart', node: 'n5' },
@@ -129,7 +129,7 @@ const returns = cell({
           ] as const)
         : []),
     ]),
-  isSeen: (run) => depositions(run, 0, 'n4') > 1,
+  isSeen: (run) => countStepDowns(run, 0, 'n4') > 1,
 });
 
-export const originalCells: readonly Cell[] = [torn, slow, paused, lossy, drift, oneWay, returns];
+export const garciaMolinaFaultExperiments: readonly FaultExperiment[] = [partition, slowReplies, pausedCoordinator, messageLoss, clockDrift, oneWayLinkFailure, highestRestarts];

@@ -3,149 +3,149 @@
  * algorithm from the textbook.
  */
 import type { Context, MessageContext } from '../../../engine/protocol';
-import { originalMutants } from './mutantsGarciaMolina';
+import { garciaMolinaMutants } from './mutantsGarciaMolina';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { disguised, everywhere, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
-import type { Change } from '../../../fuzz/mutation/wrap';
+import { overrideContext, wrapHandlerContexts, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
+import type { LayerMutation } from '../../../fuzz/mutation/wrap';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-const TYPES = ['ELECTION', 'OK', 'COORDINATOR', 'PING', 'PONG'];
+const MESSAGE_TYPES = ['ELECTION', 'OK', 'COORDINATOR', 'PING', 'PONG'];
 
-const mutant = createMutantFactory('bully');
+const createMutant = createMutantFactory('bully');
 
-function below(ctx: Context): readonly string[] {
+function getLowerNodes(ctx: Context): readonly string[] {
   return ctx.peers.filter((peer) => ctx.rank(peer) < ctx.rank(ctx.self));
 }
 
-const answerIgnored = onMessage('OK', () => (_s, _m, ctx) => ctx.rule('OK2'));
+const ignoresOk = wrapMessageHandler('OK', () => (_s, _m, ctx) => ctx.rule('OK2'));
 
-const lowerAccepted = onMessage('COORDINATOR', (handle) => (s, m, ctx) => {
-  handle(s, m, disguised<MessageContext>(ctx, { rank: () => 0 }));
+const acceptsLowerCoordinator = wrapMessageHandler('COORDINATOR', (handle) => (s, m, ctx) => {
+  handle(s, m, overrideContext<MessageContext>(ctx, { rank: () => 0 }));
 });
 
-const lowerIgnored = onMessage('COORDINATOR', (handle) => (s, m, ctx) => {
+const ignoresLowerCoordinator = wrapMessageHandler('COORDINATOR', (handle) => (s, m, ctx) => {
   if (ctx.rank(ctx.from) > ctx.rank(ctx.self)) handle(s, m, ctx);
 });
 
 /** Also sends the first ELECTION message of an election to the nodes with lower IDs. */
-const asksEverybody = everywhere(TYPES, (ctx) => {
+const sendsElectionToAll = wrapHandlerContexts(MESSAGE_TYPES, (ctx) => {
   let hasAsked = false;
-  return disguised(ctx, {
+  return overrideContext(ctx, {
     send: (to, message) => {
       ctx.send(to, message);
       if (message.type !== 'ELECTION' || hasAsked) return;
       hasAsked = true;
-      for (const node of below(ctx)) ctx.send(node, message);
+      for (const node of getLowerNodes(ctx)) ctx.send(node, message);
     },
   });
 });
 
-const answersAnnouncements = onMessage('COORDINATOR', (handle) => (s, m, ctx) => {
+const repliesOkToCoordinator = wrapMessageHandler('COORDINATOR', (handle) => (s, m, ctx) => {
   handle(s, m, ctx);
   ctx.reply({ type: 'OK' });
 });
 
-const hardlyWaits = everywhere(TYPES, (ctx) =>
-  disguised(ctx, {
+const shortensOkTimeout = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
+  overrideContext(ctx, {
     setTimer: (name, us, key) => {
       ctx.setTimer(name, name === 'okWait' ? Math.floor(us / 8) : us, key);
     },
   }),
 );
 
-const tellsNobody = onTimer('okWait', (handle) => (s, ctx, key) => {
-  const mute = disguised(ctx, {
+const skipsAnnouncement = wrapTimerHandler('okWait', (handle) => (s, ctx, key) => {
+  const mutedContext = overrideContext(ctx, {
     send: (to, message) => {
       if (message.type !== 'COORDINATOR') ctx.send(to, message);
     },
   });
-  handle(s, mute, key);
+  handle(s, mutedContext, key);
 });
 
-const answersAndSleeps = onMessage('ELECTION', () => (_s, _m, ctx) => ctx.reply({ type: 'OK' }));
+const repliesWithoutElecting = wrapMessageHandler('ELECTION', () => (_s, _m, ctx) => ctx.reply({ type: 'OK' }));
 
-const neverSuspects = everywhere(TYPES, (ctx) =>
-  disguised(ctx, {
+const neverSuspects = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
+  overrideContext(ctx, {
     setTimer: (name, us, key) => {
       if (name !== 'pingWait') ctx.setTimer(name, us, key);
     },
   }),
 );
 
-const waitsForEver = everywhere(TYPES, (ctx) =>
-  disguised(ctx, {
+const omitsCoordinatorTimeout = wrapHandlerContexts(MESSAGE_TYPES, (ctx) =>
+  overrideContext(ctx, {
     setTimer: (name, us, key) => {
       if (name !== 'coordWait') ctx.setTimer(name, us, key);
     },
   }),
 );
 
-const returnsInSilence: Change = (part) => ({
+const restartsSilently: LayerMutation = (part) => ({
   ...part,
-  onRestart: (s, ctx) => part.onRestart(s, disguised(ctx, { send: () => undefined })),
+  onRestart: (s, ctx) => part.onRestart(s, overrideContext(ctx, { send: () => undefined })),
 });
 
 export const mutants: readonly Mutant[] = [
-  mutant(
+  createMutant(
     'answer-ignored',
     'A node ignores OK and continues as if no higher node were alive.',
     ['B3', 'B4'],
-    answerIgnored,
+    ignoresOk,
   ),
-  mutant('lower-accepted', 'A node accepts a coordinator with a lower ID.', ['B4'], lowerAccepted),
-  mutant(
+  createMutant('lower-accepted', 'A node accepts a coordinator with a lower ID.', ['B4'], acceptsLowerCoordinator),
+  createMutant(
     'lower-ignored',
     'A node ignores COORDINATOR from a lower node instead of starting an election.',
     ['B4'],
-    lowerIgnored,
+    ignoresLowerCoordinator,
   ),
-  mutant(
+  createMutant(
     'asks-everybody',
     'A node also sends ELECTION to nodes with lower IDs.',
     ['B4'],
-    asksEverybody,
+    sendsElectionToAll,
   ),
-  mutant(
+  createMutant(
     'answers-announcements',
     'A node replies to COORDINATOR with an unsolicited OK.',
     ['B4'],
-    answersAnnouncements,
+    repliesOkToCoordinator,
   ),
-  mutant(
+  createMutant(
     'hardly-waits',
     'A node waits for only an eighth of the OK timeout.',
     ['B3', 'B4'],
-    hardlyWaits,
+    shortensOkTimeout,
   ),
-  mutant(
+  createMutant(
     'tells-nobody',
     'The winner becomes the coordinator without sending COORDINATOR.',
     ['B1', 'B2', 'liveness'],
-    tellsNobody,
+    skipsAnnouncement,
   ),
-  mutant(
+  createMutant(
     'answers-and-sleeps',
     'A node replies OK but does not start its own election.',
     ['B1', 'B2', 'B4', 'liveness'],
-    answersAndSleeps,
+    repliesWithoutElecting,
   ),
-  mutant(
+  createMutant(
     'never-suspects',
     'Followers never detect that the coordinator has crashed.',
     ['B1', 'B2', 'B4', 'liveness'],
     neverSuspects,
   ),
-  mutant(
+  createMutant(
     'waits-for-ever',
     'A node that has received an OK waits forever for COORDINATOR.',
     ['B2', 'B4', 'liveness'],
-    waitsForEver,
+    omitsCoordinatorTimeout,
   ),
-  mutant(
+  createMutant(
     'returns-in-silence',
     'A node sends no messages when it restarts.',
     ['B1', 'B2', 'liveness'],
-    returnsInSilence,
+    restartsSilently,
   ),
-  ...originalMutants,
+  ...garciaMolinaMutants,
 ];

@@ -2,16 +2,16 @@
  * Explains why a node won the election in either Bully variant: it has the highest ID, or no higher
  * node replied.
  */
-import type { Face } from '../../../engine/protocol';
+import type { Presentation } from '../../../engine/protocol';
 
-export const electedBy: NonNullable<Face['electedBy']> = ({ node, world, began }) => {
+export const getElectionReason: NonNullable<Presentation['electedBy']> = ({ node, world, began }) => {
   const { priority } = world.node(node);
-  const isTop = world.candidates.every((id) => world.node(id).priority <= priority);
-  if (isTop) return 'elected.top';
+  const isHighest = world.candidates.every((id) => world.node(id).priority <= priority);
+  if (isHighest) return 'elected.top';
   return began ? null : 'elected.noneAbove';
 };
 
-export const electedTexts = {
+export const electionReasonTexts = {
   'elected.top': 'it has the highest ID',
   'elected.noneAbove': 'no node with a higher ID replied',
 };

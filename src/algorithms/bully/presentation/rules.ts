@@ -2,20 +2,20 @@
  * The rule table of the textbook Bully algorithm: pseudocode, conditions and captions. `i` is the
  * node itself and `j` is the sender. The handlers decide which rule applies.
  */
-import type { Json, Micros, NodeId, Step, Values } from '../../../engine/protocol';
-import { shown } from '../../../sdk/conditions';
-import type { Condition, Rules, Told } from '../../../sdk/ruleTable';
+import type { Json, Micros, NodeId, Step, ConditionValues } from '../../../engine/protocol';
+import { formatPseudocodeValue } from '../../../sdk/conditions';
+import type { RuleCondition, TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
 import {
-  describe,
-  expectValue,
+  createRuleCondition,
+  createEqualsCondition,
   HAS_INITIAL_LEADER,
   NO_INITIAL_LEADER,
 } from '../../shared/conditions';
 import { appliesRule } from '../../shared/deviations';
-import { createPingingRules } from '../../shared/pingingRules';
+import { createPingRules } from '../../shared/pingingRules';
 import type { BullyParams, BullyState } from '../protocol/types';
 
-type BullyStep = Told<BullyState, BullyParams>;
+type BullyStep = RuleContext<BullyState, BullyParams>;
 
 const TEXTBOOK = 'Coulouris et al., elections, bully algorithm';
 
@@ -28,15 +28,15 @@ const ON_COORDINATOR = { group: 'On COORDINATOR from j', source: TEXTBOOK };
 
 // Conditions
 
-const toUpperCase = (status: Json | undefined): string => shown(status).toUpperCase();
-const expectStatus = (status: string): Condition => expectValue('status', status, toUpperCase);
-const withStatus = (text: string): Condition => describe(text, ({ status }) => toUpperCase(status));
+const toUpperCase = (status: Json | undefined): string => formatPseudocodeValue(status).toUpperCase();
+const expectStatus = (status: string): RuleCondition => createEqualsCondition('status', status, toUpperCase);
+const withStatus = (text: string): RuleCondition => createRuleCondition(text, ({ status }) => toUpperCase(status));
 
-const withIncumbent = (text: string): Condition =>
-  describe(text, ({ leader, incumbent }) => `leader ${shown(leader)}; ${shown(incumbent)}`);
+const withIncumbent = (text: string): RuleCondition =>
+  createRuleCondition(text, ({ leader, incumbent }) => `leader ${formatPseudocodeValue(leader)}; ${formatPseudocodeValue(incumbent)}`);
 
 const withAnnouncement =
-  (text: string): Condition =>
+  (text: string): RuleCondition =>
   ({ status, announcedUs, nowUs }, step) => {
     const age =
       announcedUs === null ? 'never' : `${(Number(nowUs) - Number(announcedUs)) / 1000} ms ago`;
@@ -47,10 +47,10 @@ const withAnnouncement =
 // Placeholder values for captions
 
 /** Node lists longer than this are shortened to their first and last node. */
-const NAMES_MAX = 4;
+const MAX_LISTED_NODES = 4;
 
 function formatNodes(nodes: readonly NodeId[]): string {
-  return nodes.length <= NAMES_MAX ? nodes.join(', ') : `${nodes[0]} … ${nodes.at(-1)}`;
+  return nodes.length <= MAX_LISTED_NODES ? nodes.join(', ') : `${nodes[0]} … ${nodes.at(-1)}`;
 }
 
 const roundToMs = (us: Micros): number => (us < 1000 ? us / 1000 : Math.round(us / 100) / 10);
@@ -64,7 +64,7 @@ function findRecipients({ effects }: Step, type: string): readonly NodeId[] {
 }
 
 /** Placeholder values that are available to every caption. */
-export function common({ step, before, params }: BullyStep): Values {
+export function getCommonCaptionValues({ step, before, params }: BullyStep): ConditionValues {
   // The first timeout of a run may be shorter than the configured one.
   const okWait = step.effects.find(
     (effect) => effect.do === 'setTimer' && effect.name === 'okWait',
@@ -102,14 +102,14 @@ function getWaitedMs({ before, after }: BullyStep): number {
   return roundToMs(Math.max(0, nowUs - before.waitingSinceUs));
 }
 
-function describeSuspicion({ step, before }: BullyStep): Values {
+function describeSuspicion({ step, before }: BullyStep): ConditionValues {
   if (before.leader === null) return { case: 'busy' };
   // The length of the wait is known only if the timer was not fired manually.
   const cause = before.awaitingPong && !step.byHand ? 'silent' : 'suspects';
   return { case: `${before.leader === step.node ? 'self' : cause}.${getOutcome(step)}` };
 }
 
-function describeIgnoredOk({ step, before }: BullyStep): Values {
+function describeIgnoredOk({ step, before }: BullyStep): ConditionValues {
   const { world, node, from } = step;
   if (before.status === 'waiting') return { case: 'again' };
   if (node === null || from === null || before.leader !== node) return { case: 'follower' };
@@ -124,19 +124,19 @@ function describeIgnoredOk({ step, before }: BullyStep): Values {
   };
 }
 
-function describeAnnouncement({ step, before, after }: BullyStep): Values {
+function describeAnnouncement({ step, before, after }: BullyStep): ConditionValues {
   if (before.leader === step.node) return { case: 'stepsDown' };
   if (before.leader === after.leader) return { case: 'again' };
   return { case: before.leader === null ? 'accepts' : 'switches', old: before.leader };
 }
 
-export const table: Rules<BullyState, BullyParams> = {
+export const bullyRules: TypedRuleTable<BullyState, BullyParams> = {
   ST1: {
     ...START,
     else: { of: 'ST3', if: NO_INITIAL_LEADER },
     if: 'i has the highest ID',
     lines: ['if i has the highest ID:', '  leader := i', '  send COORDINATOR to all other nodes'],
-    say: {
+    caption: {
       by: 'case',
       start:
         '{{node}} starts up. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
@@ -145,7 +145,7 @@ export const table: Rules<BullyState, BullyParams> = {
         '{{node}} restarts. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
       restartAlone: '{{node}} restarts. It is the only node, so it declares itself coordinator.',
     },
-    tell: ({ step }) => ({
+    getValues: ({ step }) => ({
       case: markIfAlone(step.event.kind === 'restart' ? 'restart' : 'start', step),
     }),
   },
@@ -153,39 +153,39 @@ export const table: Rules<BullyState, BullyParams> = {
     ...START,
     else: { of: 'ST1', if: 'some node has a higher ID than i' },
     lines: ['else: leader := none; start an election'],
-    say: {
+    caption: {
       by: 'event',
       restart:
         '{{node}} restarts and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs}} ms for an OK.',
       other:
         '{{node}} starts up and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs}} ms for an OK.',
     },
-    tell: ({ step }) => ({ event: step.event.kind }),
+    getValues: ({ step }) => ({ event: step.event.kind }),
   },
   ST3: {
     ...START,
     source: 'Scenario setup',
     if: HAS_INITIAL_LEADER,
     lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
-    say: {
+    caption: {
       by: 'leads',
       true: '{{node}} is already the coordinator when the run starts.',
       false: '{{node}} is already following {{leader}} when the run starts.',
     },
-    tell: ({ step, after }) => ({ leads: after.leader === step.node, leader: after.leader }),
+    getValues: ({ step, after }) => ({ leads: after.leader === step.node, leader: after.leader }),
   },
-  ...createPingingRules({
+  ...createPingRules({
     lines: [
       'every pingEvery ms, if i is a follower:',
       '  send PING to leader',
       '  start pingWait unless it is already running',
     ],
-    say: '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives within {{pingMs}} ms, it will suspect a crash.',
+    caption: '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives within {{pingMs}} ms, it will suspect a crash.',
   }),
   SU1: {
     ...DETECT,
     lines: ['when pingWait expires: start an election'],
-    say: {
+    caption: {
       by: 'case',
       'silent.asks':
         '{{node}} gets no PONG from {{leader}} within {{pingMs}} ms and suspects a crash. It sends ELECTION to every higher node ({{higher}}).',
@@ -202,24 +202,24 @@ export const table: Rules<BullyState, BullyParams> = {
       'self.winsAlone': '{{node}} is the only node and remains the coordinator.',
       busy: '{{node}} is already holding an election.',
     },
-    tell: describeSuspicion,
+    getValues: describeSuspicion,
   },
   SU2: {
     ...DETECT,
     source: `${TEXTBOOK}, best case (parameter: shortcut)`,
     if: [
-      expectValue('shortcut', true),
-      describe('only the suspected leader has a higher ID', ({ higherNodes, leader }) =>
-        `higher IDs: ${shown(higherNodes)}; leader ${shown(leader)}`),
+      createEqualsCondition('shortcut', true),
+      createRuleCondition('only the suspected leader has a higher ID', ({ higherNodes, leader }) =>
+        `higher IDs: ${formatPseudocodeValue(higherNodes)}; leader ${formatPseudocodeValue(leader)}`),
     ],
     lines: ['  if only the suspected leader has a higher ID: win immediately'],
-    say: {
+    caption: {
       by: 'case',
       wins: '{{node}} suspects {{leader}}, the only node with a higher ID. It skips the election and sends COORDINATOR to {{told}}.',
       winsAlone:
         '{{node}} suspects {{leader}}, the only node with a higher ID. It skips the election and declares itself coordinator.',
     },
-    tell: ({ step }) => ({ case: markIfAlone('wins', step) }),
+    getValues: ({ step }) => ({ case: markIfAlone('wins', step) }),
   },
   EL1: {
     ...ELECT,
@@ -251,20 +251,20 @@ export const table: Rules<BullyState, BullyParams> = {
       ),
     },
     lines: ['reply OK', 'start an election'],
-    say: {
+    caption: {
       by: 'case',
       asks: '{{node}} replies OK to {{from}} and takes over the election. It sends ELECTION to every node with a higher ID ({{higher}}).',
       wins: '{{node}} replies OK to {{from}}. It has the highest ID, so it sends COORDINATOR to {{told}}.',
       busy: '{{node}} replies OK to {{from}}. It is already holding an election of its own.',
     },
-    tell: ({ step }) => ({ case: getOutcome(step) }),
+    getValues: ({ step }) => ({ case: getOutcome(step) }),
   },
   ER2: {
     ...ON_ELECTION,
     source: 'Common optimization (parameter: incumbent)',
     if: withIncumbent('i is the leader and incumbent = coordinator'),
     lines: ['alternatively, if i is the leader: reply COORDINATOR'],
-    say: '{{node}} is already the coordinator, so it replies to {{from}} with COORDINATOR.',
+    caption: '{{node}} is already the coordinator, so it replies to {{from}} with COORDINATOR.',
   },
   ER3: {
     ...ON_ELECTION,
@@ -272,25 +272,25 @@ export const table: Rules<BullyState, BullyParams> = {
     else: { of: 'ER2', if: withIncumbent('i is not the leader, or incumbent = election') },
     if: withAnnouncement('status = NORMAL, and a leader was announced within the last okWait'),
     lines: ['or, if i announced or accepted a leader within the last okWait: only reply OK'],
-    say: {
+    caption: {
       by: 'leads',
       true: '{{node}} replies OK to {{from}}. It does not start an election, because it has just announced itself as coordinator.',
       false:
         '{{node}} replies OK to {{from}}. It does not start an election, because {{leader}} has just been announced as coordinator.',
     },
-    tell: ({ step, before }) => ({ leads: before.leader === step.node }),
+    getValues: ({ step, before }) => ({ leads: before.leader === step.node }),
   },
   OK1: {
     ...ON_OK,
     if: expectStatus('ELECTING'),
     lines: ['if status is ELECTING:', '  cancel okWait', '  status := WAITING; start coordWait'],
-    say: '{{node}} receives OK from {{from}}, which has a higher ID. It now waits {{coordMs}} ms for a COORDINATOR message.',
+    caption: '{{node}} receives OK from {{from}}, which has a higher ID. It now waits {{coordMs}} ms for a COORDINATOR message.',
   },
   OK2: {
     ...ON_OK,
     else: { of: 'OK1', if: withStatus('status = NORMAL or WAITING') },
     lines: ['else: ignore the OK (it is redundant or late)'],
-    say: {
+    caption: {
       by: 'case',
       again:
         '{{node}} receives another OK, from {{from}}, and keeps waiting for a COORDINATOR message.',
@@ -301,13 +301,13 @@ export const table: Rules<BullyState, BullyParams> = {
         'The OK from {{from}} arrives {{lateMs}} ms too late. Both {{node}} and {{from}} have declared themselves coordinator.',
       follower: '{{node}} ignores the OK from {{from}}, because it already has a coordinator.',
     },
-    tell: describeIgnoredOk,
+    getValues: describeIgnoredOk,
   },
   DL1: {
     group: 'When any timeout is reached',
     source: `${TEXTBOOK}: the timeout T is an upper bound, so a reply may take exactly T`,
     lines: ['handle the messages that arrive at this instant, then time out'],
-    say: '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
+    caption: '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
   },
   WN1: {
     group: 'When okWait expires',
@@ -318,7 +318,7 @@ export const table: Rules<BullyState, BullyParams> = {
       '  send COORDINATOR to every node with a lower ID',
       '  (or to all nodes, if announceTo = all)',
     ],
-    say: {
+    caption: {
       by: 'case',
       expired:
         '{{node}} receives no OK within {{okMs}} ms, so it declares itself coordinator and sends COORDINATOR to {{told}}.',
@@ -329,9 +329,9 @@ export const table: Rules<BullyState, BullyParams> = {
       forcedAlone:
         '{{node}} is forced to stop waiting for an OK and declares itself coordinator. There is no node with a lower ID to notify.',
     },
-    tell: (told) => ({
-      case: markIfAlone(told.step.byHand ? 'forced' : 'expired', told.step),
-      okMs: getWaitedMs(told),
+    getValues: (ruleStep) => ({
+      case: markIfAlone(ruleStep.step.byHand ? 'forced' : 'expired', ruleStep.step),
+      okMs: getWaitedMs(ruleStep),
     }),
   },
   CW1: {
@@ -339,20 +339,20 @@ export const table: Rules<BullyState, BullyParams> = {
     source: TEXTBOOK,
     if: expectStatus('WAITING'),
     lines: ['status := NORMAL; start a new election'],
-    say: {
+    caption: {
       by: 'case',
       expired:
         '{{node}} received an OK but no COORDINATOR message within {{coordMs}} ms. It resends ELECTION to every higher node ({{higher}}).',
       forced:
         '{{node}} is forced to stop waiting for a COORDINATOR message. It resends ELECTION to every higher node ({{higher}}).',
     },
-    tell: (told) => ({ case: told.step.byHand ? 'forced' : 'expired', coordMs: getWaitedMs(told) }),
+    getValues: (ruleStep) => ({ case: ruleStep.step.byHand ? 'forced' : 'expired', coordMs: getWaitedMs(ruleStep) }),
   },
   CO1: {
     ...ON_COORDINATOR,
     else: { of: 'CO2', if: 'ID of j >= ID of i' },
     lines: ['if j has a higher ID than i:', '  leader := j; status := NORMAL; cancel all timers'],
-    say: {
+    caption: {
       by: 'case',
       accepts:
         '{{node}} accepts {{from}} as coordinator, because {{from}} has a higher ID than {{node}}.',
@@ -362,19 +362,19 @@ export const table: Rules<BullyState, BullyParams> = {
       stepsDown:
         '{{node}} receives COORDINATOR from {{from}}, which has a higher ID, and steps down.',
     },
-    tell: describeAnnouncement,
+    getValues: describeAnnouncement,
   },
   CO2: {
     ...ON_COORDINATOR,
     source: `${TEXTBOOK}; this rule gives the algorithm its name`,
     if: 'ID of j < ID of i',
     lines: ['if j has a lower ID than i: start an election'],
-    say: {
+    caption: {
       by: 'case',
       asks: '{{node}} rejects {{from}} as coordinator, because its own ID is higher. It sends ELECTION to {{higher}}.',
       wins: '{{node}} rejects {{from}} as coordinator. It has the highest ID, so it sends COORDINATOR to {{told}}.',
       busy: '{{node}} rejects {{from}} as coordinator, because its own ID is higher. It is already holding an election.',
     },
-    tell: ({ step }) => ({ case: getOutcome(step) }),
+    getValues: ({ step }) => ({ case: getOutcome(step) }),
   },
 };

@@ -2,7 +2,7 @@
  * The English titles and descriptions of the built-in Bully scenarios. Both variants include all of
  * them, because every scenario is listed whichever variant is open.
  */
-export const presetTexts = {
+export const scenarioTexts = {
   'preset.leader-crashes.title': 'Leader crash',
   'preset.leader-crashes.watch':
     'The crash goes unnoticed until the next ping. Then all four followers suspect n5 at the same time and send ELECTION to the nodes with higher IDs. Only n4 receives no OK. After 50 ms it declares itself coordinator, and the other three accept it.',

@@ -1,7 +1,7 @@
 /** The English labels and help texts of textbook Bully. Step captions are in the rule table. */
-import { electedTexts } from './electedBy';
+import { electionReasonTexts } from './electedBy';
 
-const words = {
+const labels = {
   'role.leader': 'leader',
   'role.follower': 'follower',
   'role.electing': 'candidate',
@@ -21,7 +21,7 @@ const words = {
   'until.coordWait': 'time left to receive COORDINATOR',
 };
 
-const why = {
+const roleChangeReasons = {
   'why.highest': 'it has the highest ID',
   'why.silence': 'no node with a higher ID replied',
   'why.onlyDeadAbove': 'only the suspected coordinator has a higher ID',
@@ -35,7 +35,7 @@ const why = {
   'why.seated': 'the scenario starts with a coordinator in place',
 };
 
-const panel = {
+const helpTexts = {
   'param.okWaitMs':
     'How long a node waits for an OK before it declares itself coordinator. To be safe, this must be at least one round trip (two message delays).',
   'param.coordinatorWaitMs':
@@ -61,7 +61,7 @@ const panel = {
 };
 
 /** The algorithm's assumptions and its deviations from the textbook. The README has the details. */
-const about = {
+const aboutTexts = {
   'about.assumes.1':
     'The system is synchronous: message delays and processing times have known upper bounds, so a timeout proves that a node has crashed.',
   'about.assumes.2':
@@ -75,11 +75,11 @@ const about = {
 };
 
 /** All English texts of textbook Bully, by translation key. */
-export const en: { readonly [key: string]: string } = {
+export const englishTexts: { readonly [key: string]: string } = {
   toWin: 'A node wins if no node with a higher ID replies.',
-  ...words,
-  ...why,
-  ...electedTexts,
-  ...panel,
-  ...about,
+  ...labels,
+  ...roleChangeReasons,
+  ...electionReasonTexts,
+  ...helpTexts,
+  ...aboutTexts,
 };

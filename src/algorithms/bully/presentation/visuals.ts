@@ -4,44 +4,44 @@
  */
 import type {
   AnyMessage,
-  Face,
+  Presentation,
   Json,
-  MessageFace,
-  Ornament,
-  PartState,
+  MessageStyle,
+  Decoration,
+  LayerState,
 } from '../../../engine/protocol';
 import { appliesRule } from '../../shared/deviations';
-import { electedBy } from './electedBy';
-import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
-import { common, table } from './rules';
-import { en } from './texts';
+import { getElectionReason } from './electedBy';
+import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
+import { getCommonCaptionValues, bullyRules } from './rules';
+import { englishTexts } from './texts';
 import type { BullyParams, BullyState } from '../protocol/types';
 
-const ELECTION: MessageFace = {
+const ELECTION: MessageStyle = {
   word: 'word.election',
   initial: 'E',
   shape: 'request',
-  colour: 'ask',
+  color: 'ask',
 };
 /**
  * Styled as neutral: OK is neither a grant nor a rejection, and only means that a higher node takes
  * over the election.
  */
-const OK: MessageFace = { word: 'word.ok', initial: 'OK', shape: 'answer', colour: 'quiet' };
-const COORDINATOR: MessageFace = {
+const OK: MessageStyle = { word: 'word.ok', initial: 'OK', shape: 'answer', color: 'quiet' };
+const COORDINATOR: MessageStyle = {
   word: 'word.coordinator',
   initial: 'C',
   shape: 'announce',
-  colour: 'lead',
+  color: 'lead',
 };
-const PING: MessageFace = { word: 'word.ping', initial: 'PI', shape: 'routine', colour: 'quiet' };
-const PONG: MessageFace = { word: 'word.pong', initial: 'PO', shape: 'routine', colour: 'quiet' };
+const PING: MessageStyle = { word: 'word.ping', initial: 'PI', shape: 'routine', color: 'quiet' };
+const PONG: MessageStyle = { word: 'word.pong', initial: 'PO', shape: 'routine', color: 'quiet' };
 
 function isRoutine(message: AnyMessage): boolean {
   return message.type === 'PING' || message.type === 'PONG';
 }
 
-function ornaments(state: PartState): readonly Ornament[] {
+function getDecorations(state: LayerState): readonly Decoration[] {
   const { status } = state as BullyState;
   if (status === 'electing') return [{ kind: 'window', timer: 'okWait', label: 'until.okWait' }];
   if (status === 'waiting') {
@@ -50,22 +50,22 @@ function ornaments(state: PartState): readonly Ornament[] {
   return [];
 }
 
-function variables(state: PartState): ReturnType<Face['variables']> {
+function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as BullyState;
-  const one = (name: string, value: Json, durable = false) => {
+  const createVariable = (name: string, value: Json, durable = false) => {
     return { name, value, durable, help: `var.${name}` };
   };
   return [
-    one('id', s.stable.id, true),
-    one('status', s.status.toUpperCase()),
-    one('leader', s.leader),
-    one('awaitingPong', s.awaitingPong),
-    one('announcedMs', s.announcedUs === null ? null : s.announcedUs / 1000),
-    one('bids', s.bids),
+    createVariable('id', s.stable.id, true),
+    createVariable('status', s.status.toUpperCase()),
+    createVariable('leader', s.leader),
+    createVariable('awaitingPong', s.awaitingPong),
+    createVariable('announcedMs', s.announcedUs === null ? null : s.announcedUs / 1000),
+    createVariable('bids', s.bids),
   ];
 }
 
-export const face: Face = {
+export const presentation: Presentation = {
   roles: {
     leader: { glyph: 'crown', word: 'role.leader' },
     follower: { glyph: 'plain', word: 'role.follower' },
@@ -90,11 +90,11 @@ export const face: Face = {
     const { pingEveryUs, pingWaitUs } = params as BullyParams;
     return { routineUs: pingEveryUs, detectionUs: pingEveryUs + pingWaitUs };
   },
-  electedBy,
+  electedBy: getElectionReason,
   badge: () => null,
-  sentences: sentencesOf(table, common),
-  variables,
-  ornaments,
+  sentences: buildCaptionFunctions(bullyRules, getCommonCaptionValues),
+  variables: getVariables,
+  decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
@@ -103,5 +103,5 @@ export const face: Face = {
     { key: 'about.differs.2', appliesTo: (step) => appliesRule(step, 'ER3'), isRoutine: true },
   ],
   layout: 'circle',
-  texts: { en: { ...en, ...textsOf(table) } },
+  texts: { en: { ...englishTexts, ...buildCaptionTexts(bullyRules) } },
 };

@@ -4,11 +4,11 @@
  */
 import type { BullyParams } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
-import { breach, history, remembering } from '../../../properties/history';
-import type { History } from '../../../properties/history';
-import type { Breach, Property } from '../../../properties/types';
-import { handled, receivers, stepped } from './view';
-import type { Stepped } from './view';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { RewindableMap } from '../../../properties/history';
+import type { Violation, Property } from '../../../properties/types';
+import { isDeliveryOf, getRecipients, getNodeTransition } from './view';
+import type { NodeTransition } from './view';
 
 type Rank = (id: NodeId) => number;
 
@@ -16,12 +16,12 @@ type Rank = (id: NodeId) => number;
  * A node must not declare itself coordinator after a higher node has replied OK in the same
  * election.
  */
-function declares(step: Step, seen: Stepped, answered: History<NodeId, NodeId>): Breach | null {
-  const { node, before, after } = seen;
+function checkNoWinAfterOk(step: Step, transition: NodeTransition, answered: RewindableMap<NodeId, NodeId>): Violation | null {
+  const { node, before, after } = transition;
   const from = answered.get(node);
   const isNew = after.leader === node && before.leader !== node;
   if (!isNew || from === undefined) return null;
-  return breach(
+  return createViolation(
     step,
     `${node} declared itself coordinator even though ${from}, which has a higher ID, had replied OK`,
     [node, from],
@@ -29,20 +29,20 @@ function declares(step: Step, seen: Stepped, answered: History<NodeId, NodeId>):
 }
 
 /** Records which higher node has replied OK in each node's current election. */
-function noteAnswers(
+function trackOkReplies(
   step: Step,
-  seen: Stepped,
+  transition: NodeTransition,
   rank: Rank,
-  answered: History<NodeId, NodeId>,
+  answered: RewindableMap<NodeId, NodeId>,
 ): void {
-  const { node, before, after } = seen;
-  if (after.status === 'normal' || receivers(step, 'ELECTION').length > 0) answered.delete(node);
-  const isAnswer = handled(step, 'OK') && before.status === 'electing' && step.from !== null;
-  if (isAnswer && rank(step.from ?? '') > rank(node)) answered.set(node, step.from ?? '');
+  const { node, before, after } = transition;
+  if (after.status === 'normal' || getRecipients(step, 'ELECTION').length > 0) answered.delete(node);
+  const isOkReply = isDeliveryOf(step, 'OK') && before.status === 'electing' && step.from !== null;
+  if (isOkReply && rank(step.from ?? '') > rank(node)) answered.set(node, step.from ?? '');
 }
 
 /** The local time at which a node sent ELECTION, and how long it must wait for an OK. */
-interface Question {
+interface PendingElection {
   readonly localUs: Micros;
   readonly waitUs: Micros;
 }
@@ -51,25 +51,25 @@ interface Question {
  * A node must wait for the full OK timeout before declaring itself coordinator, unless the timer is
  * fired manually.
  */
-function waitsOut(step: Step, seen: Stepped, asked: History<NodeId, Question>): Breach | null {
-  const { node, before, after } = seen;
-  const question = asked.get(node);
+function checkFullTimeoutElapsed(step: Step, transition: NodeTransition, asked: RewindableMap<NodeId, PendingElection>): Violation | null {
+  const { node, before, after } = transition;
+  const pending = asked.get(node);
   const isNew = after.leader === node && before.status === 'electing';
-  if (!isNew || step.byHand || question === undefined) return null;
-  const waitedUs = step.world.node(node).clock.localUs - question.localUs;
-  if (waitedUs >= question.waitUs) return null;
-  const why = `${node} declared itself coordinator after waiting only ${waitedUs / 1000} ms instead of ${question.waitUs / 1000} ms`;
-  return breach(step, why, [node]);
+  if (!isNew || step.byHand || pending === undefined) return null;
+  const waitedUs = step.world.node(node).clock.localUs - pending.localUs;
+  if (waitedUs >= pending.waitUs) return null;
+  const why = `${node} declared itself coordinator after waiting only ${waitedUs / 1000} ms instead of ${pending.waitUs / 1000} ms`;
+  return createViolation(step, why, [node]);
 }
 
 /**
  * Records when each node sent ELECTION. The record is unusable if the node's clock is set, and is
  * skipped at startup because a scenario may shorten the first timers.
  */
-function noteQuestions(step: Step, seen: Stepped, asked: History<NodeId, Question>): void {
-  const { node, after } = seen;
+function trackPendingElections(step: Step, transition: NodeTransition, asked: RewindableMap<NodeId, PendingElection>): void {
+  const { node, after } = transition;
   if (after.status !== 'electing' || step.event.kind === 'start') asked.delete(node);
-  else if (receivers(step, 'ELECTION').length > 0) {
+  else if (getRecipients(step, 'ELECTION').length > 0) {
     const { okWaitUs } = step.params as BullyParams;
     asked.set(node, { localUs: step.world.node(node).clock.localUs, waitUs: okWaitUs });
   }
@@ -79,51 +79,51 @@ function noteQuestions(step: Step, seen: Stepped, asked: History<NodeId, Questio
  * Returns the timer that should be running and the message the node is waiting for, or null if the
  * node is not waiting.
  */
-function waitOf({ after }: Stepped): { readonly timer: string; readonly what: string } | null {
+function getExpectedTimer({ after }: NodeTransition): { readonly timer: string; readonly what: string } | null {
   if (after.status === 'electing') return { timer: 'okWait', what: 'an OK' };
   if (after.status === 'waiting') return { timer: 'coordWait', what: 'a COORDINATOR message' };
   return after.awaitingPong ? { timer: 'pingWait', what: 'a PONG' } : null;
 }
 
 /** A node that is waiting for a message must have a timeout running. */
-function waitsForEver(step: Step, seen: Stepped): Breach | null {
-  const wait = waitOf(seen);
-  const { node } = seen;
+function checkTimerIsRunning(step: Step, transition: NodeTransition): Violation | null {
+  const wait = getExpectedTimer(transition);
+  const { node } = transition;
   if (wait === null) return null;
   if (step.world.node(node).timers.some(({ name }) => name === wait.timer)) return null;
-  return breach(step, `${node} is waiting for ${wait.what} with no timeout`, [node]);
+  return createViolation(step, `${node} is waiting for ${wait.what} with no timeout`, [node]);
 }
 
 /** A node that replies OK must start its own election, unless a leader has just been announced. */
-function shirks(step: Step, { node, before, after }: Stepped): Breach | null {
+function checkTakesOverElection(step: Step, { node, before, after }: NodeTransition): Violation | null {
   const { from } = step;
-  if (!handled(step, 'ELECTION') || from === null || !receivers(step, 'OK').includes(from)) {
+  if (!isDeliveryOf(step, 'ELECTION') || from === null || !getRecipients(step, 'OK').includes(from)) {
     return null;
   }
-  const isAtIt = before.status !== 'normal' || after.status !== 'normal';
-  if (isAtIt || receivers(step, 'COORDINATOR').length > 0) return null;
+  const isInElection = before.status !== 'normal' || after.status !== 'normal';
+  if (isInElection || getRecipients(step, 'COORDINATOR').length > 0) return null;
   const { okWaitUs } = step.params as BullyParams;
   const sinceUs = step.world.node(node).clock.localUs - (before.announcedUs ?? 0);
   const isSettled = before.announcedUs !== null && sinceUs >= 0 && sinceUs <= okWaitUs;
   if (isSettled) return null;
-  return breach(step, `${node} replied OK to ${from} but did not take over the election`, [
+  return createViolation(step, `${node} replied OK to ${from} but did not take over the election`, [
     node,
     from,
   ]);
 }
 
 /** ELECTION may be sent only to higher nodes, and OK only to a lower node in reply to ELECTION. */
-function addresses(step: Step, { node }: Stepped, rank: Rank): Breach | null {
-  const asked = receivers(step, 'ELECTION').find((to) => rank(to) < rank(node));
+function checkRecipients(step: Step, { node }: NodeTransition, rank: Rank): Violation | null {
+  const asked = getRecipients(step, 'ELECTION').find((to) => rank(to) < rank(node));
   if (asked !== undefined)
-    return breach(step, `${node} sent ELECTION to ${asked}, which has a lower ID`, [node]);
-  const answered = receivers(step, 'OK');
+    return createViolation(step, `${node} sent ELECTION to ${asked}, which has a lower ID`, [node]);
+  const answered = getRecipients(step, 'OK');
   const wrong = answered.find((to) => rank(to) > rank(node));
   if (wrong !== undefined) {
-    return breach(step, `${node} replied OK to ${wrong}, which has a higher ID`, [node]);
+    return createViolation(step, `${node} replied OK to ${wrong}, which has a higher ID`, [node]);
   }
-  if (answered.length > 0 && !handled(step, 'ELECTION')) {
-    return breach(
+  if (answered.length > 0 && !isDeliveryOf(step, 'ELECTION')) {
+    return createViolation(
       step,
       `${node} sent OK to ${answered.join(', ')} without having received ELECTION`,
       [node],
@@ -133,29 +133,29 @@ function addresses(step: Step, { node }: Stepped, rank: Rank): Breach | null {
 }
 
 /** A node must respond to COORDINATOR from a lower node with an election, and never accept it. */
-function claims(step: Step, seen: Stepped, rank: Rank): Breach | null {
-  const { node, before, after } = seen;
+function checkRejectsLowerCoordinator(step: Step, transition: NodeTransition, rank: Rank): Violation | null {
+  const { node, before, after } = transition;
   const { from } = step;
-  if (!handled(step, 'COORDINATOR') || from === null || rank(from) > rank(node)) return null;
+  if (!isDeliveryOf(step, 'COORDINATOR') || from === null || rank(from) > rank(node)) return null;
   if (after.leader === from) {
-    return breach(
+    return createViolation(
       step,
       `${node} accepted ${from} as coordinator even though ${from} has a lower ID`,
       [node, from],
     );
   }
   const holdsElection = after.status !== 'normal';
-  const wonAtOnce = after.leader === node && receivers(step, 'COORDINATOR').includes(from);
+  const wonAtOnce = after.leader === node && getRecipients(step, 'COORDINATOR').includes(from);
   if (holdsElection || wonAtOnce) return null;
   const state = before.status === 'normal' ? 'did not start an election' : 'abandoned its election';
-  return breach(
+  return createViolation(
     step,
     `${node} received COORDINATOR from ${from}, which has a lower ID, but ${state}`,
     [node, from],
   );
 }
 
-export const conduct: Property = {
+export const nodeRulesProperty: Property = {
   id: 'B4',
   kind: 'MUST',
   claim:
@@ -163,26 +163,26 @@ export const conduct: Property = {
   assumes: '',
   source: 'Garcia-Molina 1982; Coulouris et al., bully algorithm',
   start: ({ rank }) => {
-    const answered = history<NodeId, NodeId>();
-    const asked = history<NodeId, Question>();
+    const answered = createRewindableMap<NodeId, NodeId>();
+    const asked = createRewindableMap<NodeId, PendingElection>();
     const forget = (fact: Fact): void => {
       if (fact.fact === 'crashed') answered.delete(fact.node);
       if (fact.fact === 'crashed' || fact.fact === 'clock') asked.delete(fact.node);
     };
-    return remembering([answered, asked], {
+    return createStatefulChecker([answered, asked], {
       see: (step, facts) => {
         facts.forEach(forget);
-        const seen = stepped(step);
-        if (seen === null) return null;
+        const transition = getNodeTransition(step);
+        if (transition === null) return null;
         const found =
-          declares(step, seen, answered) ??
-          waitsOut(step, seen, asked) ??
-          addresses(step, seen, rank) ??
-          claims(step, seen, rank) ??
-          shirks(step, seen) ??
-          waitsForEver(step, seen);
-        noteAnswers(step, seen, rank, answered);
-        noteQuestions(step, seen, asked);
+          checkNoWinAfterOk(step, transition, answered) ??
+          checkFullTimeoutElapsed(step, transition, asked) ??
+          checkRecipients(step, transition, rank) ??
+          checkRejectsLowerCoordinator(step, transition, rank) ??
+          checkTakesOverElection(step, transition) ??
+          checkTimerIsRunning(step, transition);
+        trackOkReplies(step, transition, rank, answered);
+        trackPendingElections(step, transition, asked);
         return found;
       },
     });

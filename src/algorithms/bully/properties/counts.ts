@@ -5,12 +5,12 @@
  */
 import type { BullyParams } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { breach, history, remembering } from '../../../properties/history';
-import type { Assumed, Breach, Property, RunFacts } from '../../../properties/types';
-import { assumedOf, surroundings } from './assumptions';
-import { receivers } from './view';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { AssumptionStatus, Violation, Property, RunInfo } from '../../../properties/types';
+import { checkAssumptions, createAssumptionTracker } from './assumptions';
+import { getRecipients } from './view';
 
-interface Count {
+interface ElectionCounts {
   readonly ELECTION: number;
   readonly OK: number;
   readonly COORDINATOR: number;
@@ -20,7 +20,7 @@ interface Count {
   readonly began: readonly NodeId[];
 }
 
-const NONE: Count = { ELECTION: 0, OK: 0, COORDINATOR: 0, lowest: Infinity, began: [] };
+const ZERO_COUNTS: ElectionCounts = { ELECTION: 0, OK: 0, COORDINATOR: 0, lowest: Infinity, began: [] };
 
 /**
  * `waiting`: before the crash. `counting`: after it. `over`: the count is complete or invalid, and
@@ -28,39 +28,39 @@ const NONE: Count = { ELECTION: 0, OK: 0, COORDINATOR: 0, lowest: Infinity, bega
  */
 type Phase = 'waiting' | 'counting' | 'over';
 
-function believers(world: WorldView, run: RunFacts, leader: NodeId): number {
+function countFollowers(world: WorldView, run: RunInfo, leader: NodeId): number {
   return run.candidates.filter((id) => world.node(id).belief.leader === leader).length;
 }
 
-function added(count: Count, step: Step, rank: RunFacts['rank']): Count {
+function addStepCounts(count: ElectionCounts, step: Step, rank: RunInfo['rank']): ElectionCounts {
   const { node } = step;
-  const sends = (type: string): number => receivers(step, type).length;
+  const sends = (type: string): number => getRecipients(step, type).length;
   const asked = sends('ELECTION');
-  const isBidder = node !== null && asked > 0;
+  const isInitiator = node !== null && asked > 0;
   return {
     ELECTION: count.ELECTION + asked,
     OK: count.OK + sends('OK'),
     COORDINATOR: count.COORDINATOR + sends('COORDINATOR'),
-    lowest: isBidder ? Math.min(count.lowest, rank(node)) : count.lowest,
-    began: isBidder ? [...count.began, node] : count.began,
+    lowest: isInitiator ? Math.min(count.lowest, rank(node)) : count.lowest,
+    began: isInitiator ? [...count.began, node] : count.began,
   };
 }
 
 /**
  * The expected message counts if every node below the crashed leader starts at most one election.
  */
-function expectedOf(run: RunFacts, lowest: number): Omit<Count, 'lowest' | 'began'> {
+function getExpectedCounts(run: RunInfo, lowest: number): Omit<ElectionCounts, 'lowest' | 'began'> {
   const n = run.candidates.length;
   const m = run.candidates.filter((id) => run.rank(id) > lowest).length;
   return { ELECTION: (m * (m + 1)) / 2, OK: (m * (m - 1)) / 2, COORDINATOR: n - 2 };
 }
 
-function compare(step: Step, count: Count, run: RunFacts): Breach | null {
-  const wanted = expectedOf(run, count.lowest);
+function checkCounts(step: Step, count: ElectionCounts, run: RunInfo): Violation | null {
+  const expected = getExpectedCounts(run, count.lowest);
   for (const type of ['ELECTION', 'OK', 'COORDINATOR'] as const) {
-    if (count[type] === wanted[type]) continue;
-    const why = `the election took ${count[type]} ${type} messages instead of ${wanted[type]} (elections were held by ${count.began.join(', ')})`;
-    return breach(step, why, count.began);
+    if (count[type] === expected[type]) continue;
+    const why = `the election took ${count[type]} ${type} messages instead of ${expected[type]} (elections were held by ${count.began.join(', ')})`;
+    return createViolation(step, why, count.began);
   }
   return null;
 }
@@ -68,11 +68,11 @@ function compare(step: Step, count: Count, run: RunFacts): Breach | null {
 /**
  * True if the facts include a restart, pause or link change, which the formulas do not allow for.
  */
-function isSpoilt(facts: readonly Fact[]): boolean {
+function invalidatesCount(facts: readonly Fact[]): boolean {
   return facts.some((fact) => ['up', 'paused', 'resumed', 'links'].includes(fact.fact));
 }
 
-export const messageCounts: Property = {
+export const messageCountProperty: Property = {
   id: 'B6',
   kind: 'COUNT',
   claim:
@@ -82,53 +82,53 @@ export const messageCounts: Property = {
     'Derived from the rules. The worst case is n² - n - 1 messages, which matches the O(n²) in Coulouris et al.',
   start: (run) => {
     const params = run.params as BullyParams;
-    const around = surroundings(params);
-    const at = history<'phase', Phase>();
-    const counted = history<'count', Count>();
-    const done = history<'us', Micros>();
+    const tracker = createAssumptionTracker(params);
+    const currentPhase = createRewindableMap<'phase', Phase>();
+    const counted = createRewindableMap<'count', ElectionCounts>();
+    const done = createRewindableMap<'us', Micros>();
     const ranked = run.candidates.slice().sort((a, b) => run.rank(b) - run.rank(a));
     const [highest, second] = ranked;
-    const isUsual = !params.shortcut && params.announceTo === 'lower';
+    const hasDefaultOptions = !params.shortcut && params.announceTo === 'lower';
 
     /**
      * Counting starts when the highest node crashes while all others follow it and no election
      * message is in flight.
      */
-    const isTheCrash = (step: Step, facts: readonly Fact[]): boolean => {
+    const isInitialCrash = (step: Step, facts: readonly Fact[]): boolean => {
       const crashed = facts.filter((fact) => fact.fact === 'crashed');
       const isHighest = crashed.length === 1 && crashed[0]?.node === highest;
-      if (!isHighest || around.afloat() > 0) return false;
-      return believers(step.world, run, highest ?? '') === run.candidates.length - 1;
+      if (!isHighest || tracker.countInFlight() > 0) return false;
+      return countFollowers(step.world, run, highest ?? '') === run.candidates.length - 1;
     };
-    const count = (step: Step, facts: readonly Fact[]): Breach | null => {
-      if (facts.some((fact) => fact.fact === 'crashed') || isSpoilt(facts)) {
-        at.set('phase', 'over');
+    const count = (step: Step, facts: readonly Fact[]): Violation | null => {
+      if (facts.some((fact) => fact.fact === 'crashed') || invalidatesCount(facts)) {
+        currentPhase.set('phase', 'over');
         return null;
       }
-      const now = added(counted.get('count') ?? NONE, step, run.rank);
-      const isTwice = new Set(now.began).size < now.began.length;
-      if (isTwice) at.set('phase', 'over');
+      const now = addStepCounts(counted.get('count') ?? ZERO_COUNTS, step, run.rank);
+      const hasRepeatedElection = new Set(now.began).size < now.began.length;
+      if (hasRepeatedElection) currentPhase.set('phase', 'over');
       counted.set('count', now);
-      const isNews = facts.some((fact) => fact.fact === 'belief') || around.afloat() === 0;
-      if (isTwice || !isNews || around.afloat() > 0 || now.COORDINATOR === 0) return null;
-      if (believers(step.world, run, second ?? '') < run.candidates.length - 1) return null;
-      at.set('phase', 'over');
+      const mayBeFinished = facts.some((fact) => fact.fact === 'belief') || tracker.countInFlight() === 0;
+      if (hasRepeatedElection || !mayBeFinished || tracker.countInFlight() > 0 || now.COORDINATOR === 0) return null;
+      if (countFollowers(step.world, run, second ?? '') < run.candidates.length - 1) return null;
+      currentPhase.set('phase', 'over');
       done.set('us', step.event.us);
-      return compare(step, now, run);
+      return checkCounts(step, now, run);
     };
-    return remembering([...around.memory, at, counted, done], {
+    return createStatefulChecker([...tracker.memory, currentPhase, counted, done], {
       see: (step, facts) => {
-        around.see(step);
-        const phase = at.get('phase') ?? 'waiting';
-        if (!isUsual || phase === 'over' || run.candidates.length < 3) return null;
+        tracker.see(step);
+        const phase = currentPhase.get('phase') ?? 'waiting';
+        if (!hasDefaultOptions || phase === 'over' || run.candidates.length < 3) return null;
         if (phase === 'counting') return count(step, facts);
-        if (isTheCrash(step, facts)) at.set('phase', 'counting');
-        else if (facts.some((fact) => fact.fact === 'crashed') || isSpoilt(facts)) {
-          at.set('phase', 'over');
+        if (isInitialCrash(step, facts)) currentPhase.set('phase', 'counting');
+        else if (facts.some((fact) => fact.fact === 'crashed') || invalidatesCount(facts)) {
+          currentPhase.set('phase', 'over');
         }
         return null;
       },
-      assumed: (ledger): Assumed => assumedOf(ledger, around),
+      assumed: (faultStats): AssumptionStatus => checkAssumptions(faultStats, tracker),
       occurred: () => done.get('us') !== undefined,
     });
   },

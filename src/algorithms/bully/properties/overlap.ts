@@ -4,14 +4,14 @@
  * announcement arrives.
  */
 import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
-import { breach, history, remembering } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
-import { ASSUMES, assumedOf, surroundings } from './assumptions';
-import { delayAllowedUs } from './view';
-import type { Params } from './view';
+import { ASSUMPTIONS_TEXT, checkAssumptions, createAssumptionTracker } from './assumptions';
+import { getMaxSafeDelayUs } from './view';
+import type { AnyBullyParams } from './view';
 
 /** A node that believes it is the leader, and the time since which it has believed so. */
-interface Leading {
+interface ActiveLeader {
   readonly node: NodeId;
   readonly since: Micros;
 }
@@ -24,72 +24,72 @@ interface Overlap {
   readonly atUs: Micros;
 }
 
-const NOBODY: readonly Leading[] = [];
+const NO_LEADERS: readonly ActiveLeader[] = [];
 
 /** Returns the leaders after applying the facts. The list normally has one entry. */
-function leadingAfter(
-  leading: readonly Leading[],
+function updateLeaders(
+  leaders: readonly ActiveLeader[],
   facts: readonly Fact[],
   us: Micros,
-): readonly Leading[] {
-  let now = leading;
+): readonly ActiveLeader[] {
+  let now = leaders;
   for (const fact of facts) {
     if (fact.fact !== 'belief' && fact.fact !== 'crashed') continue;
-    const leads = fact.fact === 'belief' && fact.leader === fact.node;
-    const led = now.some((one) => one.node === fact.node);
-    if (leads && !led) now = [...now, { node: fact.node, since: us }];
-    if (!leads && led) now = now.filter((one) => one.node !== fact.node);
+    const isLeader = fact.fact === 'belief' && fact.leader === fact.node;
+    const wasLeader = now.some((entry) => entry.node === fact.node);
+    if (isLeader && !wasLeader) now = [...now, { node: fact.node, since: us }];
+    if (!isLeader && wasLeader) now = now.filter((entry) => entry.node !== fact.node);
   }
   return now;
 }
 
 /** Returns the two leaders that have overlapped the longest as of this step. */
-function longestOverlap(leading: readonly Leading[], step: Step): Overlap | null {
+function findLongestOverlap(leaders: readonly ActiveLeader[], step: Step): Overlap | null {
   const { us, number } = step.event;
-  const [first, second] = leading.slice().sort((a, b) => a.since - b.since);
+  const [first, second] = leaders.slice().sort((a, b) => a.since - b.since);
   if (first === undefined || second === undefined) return null;
   return { pair: [first.node, second.node], us: us - second.since, event: number, atUs: us };
 }
 
-function claimBroken({ pair, us }: Overlap, limitUs: Micros): string {
+function describeOverlap({ pair, us }: Overlap, limitUs: Micros): string {
   return `${pair[0]} and ${pair[1]} were both coordinators for ${us / 1000} ms, longer than the ${limitUs / 1000} ms bound on message delay`;
 }
 
-export const shortOverlap: Property = {
+export const leaderOverlapProperty: Property = {
   id: 'B3',
   kind: 'IF',
   claim: 'Two coordinators never coexist for longer than one message delay.',
-  assumes: ASSUMES,
+  assumes: ASSUMPTIONS_TEXT,
   source:
     'Coulouris et al., bully algorithm: a restarted node with the highest ID announces itself immediately',
   start: (run) => {
-    const params = run.params as Params;
-    const allowedUs = delayAllowedUs(params);
-    const around = surroundings(params);
-    const who = history<'leads', readonly Leading[]>();
-    const longest = history<'overlap', Overlap>();
-    return remembering([...around.memory, who, longest], {
+    const params = run.params as AnyBullyParams;
+    const allowedUs = getMaxSafeDelayUs(params);
+    const tracker = createAssumptionTracker(params);
+    const currentLeaders = createRewindableMap<'leads', readonly ActiveLeader[]>();
+    const longest = createRewindableMap<'overlap', Overlap>();
+    return createStatefulChecker([...tracker.memory, currentLeaders, longest], {
       see: (step, facts) => {
-        around.see(step);
-        const before = who.get('leads') ?? NOBODY;
+        tracker.see(step);
+        const before = currentLeaders.get('leads') ?? NO_LEADERS;
         // Use the leaders from before the step, because an overlap that ends in this step lasted
         // until now.
-        const found = before.length < 2 ? null : longestOverlap(before, step);
+        const found = before.length < 2 ? null : findLongestOverlap(before, step);
         if (found !== null && found.us > (longest.get('overlap')?.us ?? 0)) {
           longest.set('overlap', found);
         }
-        if (facts.length > 0) who.set('leads', leadingAfter(before, facts, step.event.us));
+        if (facts.length > 0) currentLeaders.set('leads', updateLeaders(before, facts, step.event.us));
         if (found === null || found.us <= allowedUs) return null;
-        return breach(step, claimBroken(found, allowedUs), found.pair);
+        return createViolation(step, describeOverlap(found, allowedUs), found.pair);
       },
-      judge: (_world, ledger) => {
+      judge: (_world, faultStats) => {
         const found = longest.get('overlap');
-        const limitUs = ledger.delayUsMax;
+        const limitUs = faultStats.delayUsMax;
         if (found === undefined || found.us <= limitUs) return null;
-        const why = claimBroken(found, limitUs);
+        const why = describeOverlap(found, limitUs);
         return { event: found.event, us: found.atUs, why, nodes: found.pair };
       },
-      assumed: (ledger) => assumedOf(ledger, around),
+      assumed: (faultStats) => checkAssumptions(faultStats, tracker),
     });
   },
 };

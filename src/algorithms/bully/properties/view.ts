@@ -2,39 +2,39 @@
  * Helpers that Bully's property checkers use to read states and messages from a step, and to
  * compute time bounds. They do not depend on the handlers.
  */
-import type { BullyParams, BullyState, OriginalParams, OriginalState } from '../protocol/types';
+import type { BullyParams, BullyState, GarciaMolinaParams, GarciaMolinaState } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { Property } from '../../../properties/types';
 import { readStep } from '../../../properties/steps';
-import type { Stepped as SteppedNode } from '../../../properties/steps';
+import type { NodeTransition as SteppedNode } from '../../../properties/steps';
 import { checkOnlyIf } from '../../../properties/inactive';
 
 /** The parameters of either Bully variant. */
-export type Params = BullyParams | OriginalParams;
+export type AnyBullyParams = BullyParams | GarciaMolinaParams;
 
-export function isOriginal(params: object): params is OriginalParams {
+export function isGarciaMolinaVariant(params: object): params is GarciaMolinaParams {
   return 'variant' in params;
 }
 
 /** Wraps a property so that it is checked in only one Bully variant. */
-export function onlyIn(form: 'textbook' | 'original', property: Property): Property {
-  return checkOnlyIf((run) => isOriginal(run.params) === (form === 'original'), property);
+export function restrictToVariant(variant: 'textbook' | 'original', property: Property): Property {
+  return checkOnlyIf((run) => isGarciaMolinaVariant(run.params) === (variant === 'original'), property);
 }
 
 /**
  * Returns the Garcia-Molina node that ran in this step with its state before and after, or null if
  * no node ran.
  */
-export const steppedOriginal = readStep<OriginalState>;
+export const getGarciaMolinaTransition = readStep<GarciaMolinaState>;
 
 /** A node with its state before and after a step. */
-export type Stepped = SteppedNode<BullyState>;
+export type NodeTransition = SteppedNode<BullyState>;
 
 /** Returns null if no node ran in this step. */
-export const stepped = readStep<BullyState>;
+export const getNodeTransition = readStep<BullyState>;
 
 /** True if the step delivered a message of this type. */
-export function handled(step: Step, type: string): boolean {
+export function isDeliveryOf(step: Step, type: string): boolean {
   return step.event.kind === 'deliver' && step.message?.type === type;
 }
 
@@ -43,12 +43,12 @@ const ELECTION_TYPES: readonly string[] = ['ELECTION', 'OK', 'COORDINATOR']
   .concat(['HaltReply', 'NewCoordinatorReply', 'ReadyReply']);
 
 /** True for election messages, and false for pings and their replies. */
-export function isOfElection(type: string | undefined): boolean {
+export function isElectionMessageType(type: string | undefined): boolean {
   return type !== undefined && ELECTION_TYPES.includes(type);
 }
 
 /** The nodes to which the step sent a message of this type, without duplicates. */
-export function receivers(step: Step, type: string): readonly NodeId[] {
+export function getRecipients(step: Step, type: string): readonly NodeId[] {
   const found: NodeId[] = [];
   for (const effect of step.effects) {
     if (effect.do !== 'send' || effect.message.type !== type) continue;
@@ -58,7 +58,7 @@ export function receivers(step: Step, type: string): readonly NodeId[] {
 }
 
 /** Returns null if every node in the group is down. */
-export function highestLive(
+export function findHighestLiveNode(
   world: WorldView,
   group: readonly NodeId[],
   rank: (id: NodeId) => number,
@@ -71,7 +71,7 @@ export function highestLive(
 }
 
 /** The time it takes to call `nodes` nodes in sequence if every call times out. */
-function roundUs({ okWaitUs }: Params, nodes: number): Micros {
+function getCallRoundUs({ okWaitUs }: AnyBullyParams, nodes: number): Micros {
   return nodes * okWaitUs;
 }
 
@@ -79,9 +79,9 @@ function roundUs({ okWaitUs }: Params, nodes: number): Micros {
  * The longest time for which a leader crash can go undetected, plus 1% for slow clocks. The
  * Garcia-Molina variant makes its calls sequentially, so its bound depends on the number of nodes.
  */
-export function detectionUs(params: Params, nodes: number): Micros {
+export function getMaxDetectionUs(params: AnyBullyParams, nodes: number): Micros {
   const { pingEveryUs, pingWaitUs } = params;
-  const calls = isOriginal(params) ? roundUs(params, nodes + 1) : 0;
+  const calls = isGarciaMolinaVariant(params) ? getCallRoundUs(params, nodes + 1) : 0;
   return Math.ceil((pingEveryUs + pingWaitUs + calls) * 1.01);
 }
 
@@ -90,18 +90,18 @@ export function detectionUs(params: Params, nodes: number): Micros {
  * during the election. A Garcia-Molina election has four rounds of calls, and the coordinator's
  * next check may find that a node was left out.
  */
-export function settlingUs(params: Params, crashes: number, nodes: number): Micros {
+export function getMaxConvergenceUs(params: AnyBullyParams, crashes: number, nodes: number): Micros {
   const { okWaitUs, coordinatorWaitUs, pingEveryUs } = params;
-  const notice = detectionUs(params, nodes);
-  if (!isOriginal(params)) {
-    return notice + (crashes + 1) * (okWaitUs + coordinatorWaitUs) + delayAllowedUs(params);
+  const detectionTimeUs = getMaxDetectionUs(params, nodes);
+  if (!isGarciaMolinaVariant(params)) {
+    return detectionTimeUs + (crashes + 1) * (okWaitUs + coordinatorWaitUs) + getMaxSafeDelayUs(params);
   }
-  const election = 4 * roundUs(params, nodes);
-  const look = pingEveryUs + roundUs(params, nodes);
-  return (crashes + 1) * (notice + coordinatorWaitUs + look + 2 * election);
+  const electionUs = 4 * getCallRoundUs(params, nodes);
+  const checkUs = pingEveryUs + getCallRoundUs(params, nodes);
+  return (crashes + 1) * (detectionTimeUs + coordinatorWaitUs + checkUs + 2 * electionUs);
 }
 
 /** The longest message delay at which a round trip still fits within the reply timeout. */
-export function delayAllowedUs({ okWaitUs }: Params): Micros {
+export function getMaxSafeDelayUs({ okWaitUs }: AnyBullyParams): Micros {
   return Math.floor(okWaitUs / 2);
 }

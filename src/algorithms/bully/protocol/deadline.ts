@@ -5,12 +5,12 @@
  * set again for 0 ms, which queues it behind the messages that arrive at the same time.
  */
 import type { Context, MessageMap, Micros } from '../../../engine/protocol';
-import type { Waiting } from './types';
+import type { DeadlineState } from './types';
 
 type TimerContext<T extends string> = Pick<Context<MessageMap, T>, 'now' | 'setTimer' | 'rule'>;
 
 export function startWait<T extends string>(
-  s: Waiting,
+  s: DeadlineState,
   timer: T,
   us: Micros,
   ctx: TimerContext<T>,
@@ -20,12 +20,12 @@ export function startWait<T extends string>(
 }
 
 /** False for a timer that is fired early by a command, or late after a pause. */
-function isAtDeadline({ deadline }: Waiting, timer: string | undefined, localUs: Micros): boolean {
+function isAtDeadline({ deadline }: DeadlineState, timer: string | undefined, localUs: Micros): boolean {
   return deadline !== null && deadline.timer === timer && deadline.localUs === localUs;
 }
 
 /** Wraps the timeout handler of a wait, so that it runs after the messages that arrive at the deadline. */
-export function deferTimeout<S extends Waiting, T extends string, C extends TimerContext<T>>(
+export function deferTimeout<S extends DeadlineState, T extends string, C extends TimerContext<T>>(
   rule: string,
   timer: T,
   onTimeout: (s: S, ctx: C) => void,

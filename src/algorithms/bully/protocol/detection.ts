@@ -3,7 +3,7 @@
  * algorithm, so followers use the shared ping-based detector.
  */
 import { onPingDue } from '../../shared/pinging';
-import { above, becomeLeader, openBid, startElection } from './election';
+import { getHigherNodes, becomeLeader, recordAttempt, startElection } from './election';
 import type { BullyContext, BullyState } from './types';
 
 /** Pings the leader and, if that starts the ping timeout, records its deadline. */
@@ -22,13 +22,13 @@ export function onSuspect(s: BullyState, ctx: BullyContext): void {
   ctx.rule('SU1');
   const { leader } = s;
   const { shortcut } = ctx.params;
-  const higherNodes = above(ctx);
-  const onlyTheDeadOneIsAbove = higherNodes.length === 1 && higherNodes[0] === leader;
+  const higherNodes = getHigherNodes(ctx);
+  const isOnlyLeaderHigher = higherNodes.length === 1 && higherNodes[0] === leader;
   if (
     ctx.given('SU2', shortcut, { shortcut }) &&
-    ctx.when('SU2', onlyTheDeadOneIsAbove, { higherNodes, leader })
+    ctx.when('SU2', isOnlyLeaderHigher, { higherNodes, leader })
   ) {
-    openBid(s, ctx);
+    recordAttempt(s, ctx);
     becomeLeader(s, 'onlyDeadAbove', ctx);
     return;
   }

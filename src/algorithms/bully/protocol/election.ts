@@ -3,16 +3,16 @@
  * if none replies. Start reading at `startElection`.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { unwatch, watch } from '../../shared/pinging';
+import { stopPinging, startPinging } from '../../shared/pinging';
 import { startWait } from './deadline';
-import type { BullyContext, BullyMessageContext, BullyState, Coordinator } from './types';
+import type { BullyContext, BullyMessageContext, BullyState, CoordinatorMessage } from './types';
 
 /** The nodes with a higher ID than this node, in list order. */
-export function above(ctx: BullyContext): readonly NodeId[] {
+export function getHigherNodes(ctx: BullyContext): readonly NodeId[] {
   return ctx.peers.filter((peer) => ctx.rank(peer) > ctx.rank(ctx.self));
 }
 
-function below(ctx: BullyContext): readonly NodeId[] {
+function getLowerNodes(ctx: BullyContext): readonly NodeId[] {
   return ctx.peers.filter((peer) => ctx.rank(peer) < ctx.rank(ctx.self));
 }
 
@@ -22,14 +22,14 @@ function below(ctx: BullyContext): readonly NodeId[] {
  */
 export function startElection(s: BullyState, why: string, ctx: BullyContext): void {
   if (ctx.when('EL1', s.status !== 'normal', { status: s.status })) return;
-  const higherNodes = above(ctx);
+  const higherNodes = getHigherNodes(ctx);
   if (ctx.when('EL3', higherNodes.length === 0, { higherNodes })) {
-    openBid(s, ctx);
+    recordAttempt(s, ctx);
     becomeLeader(s, 'highest', ctx);
     return;
   }
   ctx.rule('EL2');
-  openBid(s, ctx);
+  recordAttempt(s, ctx);
   stopTimers(s, ctx);
   s.status = 'electing';
   s.leader = null;
@@ -45,7 +45,7 @@ export function startElection(s: BullyState, why: string, ctx: BullyContext): vo
  * announcement. Without this check, each such message would start another election, and the
  * measured message count at startup doubles with every added node.
  */
-function hasJustBeenDecided(s: BullyState, ctx: BullyContext): boolean {
+function wasLeaderJustAnnounced(s: BullyState, ctx: BullyContext): boolean {
   if (s.announcedUs === null) return false;
   const sinceUs = ctx.now - s.announcedUs;
   return sinceUs >= 0 && sinceUs <= ctx.params.okWaitUs; // Negative if the clock was set back.
@@ -59,7 +59,7 @@ export function onElection(s: BullyState, _m: object, ctx: BullyMessageContext):
     ctx.reply({ type: 'COORDINATOR', leader: ctx.self });
     return;
   }
-  const isLate = status === 'normal' && hasJustBeenDecided(s, ctx);
+  const isLate = status === 'normal' && wasLeaderJustAnnounced(s, ctx);
   if (ctx.when('ER3', isLate, { status, announcedUs, nowUs: ctx.now })) {
     ctx.reply({ type: 'OK' });
     return;
@@ -104,7 +104,7 @@ export function onCoordWait(s: BullyState, ctx: BullyContext): void {
   startElection(s, 'noAnnouncement', ctx);
 }
 
-export function onCoordinator(s: BullyState, m: Coordinator, ctx: BullyMessageContext): void {
+export function onCoordinator(s: BullyState, m: CoordinatorMessage, ctx: BullyMessageContext): void {
   const j = ctx.rank(m.leader);
   const i = ctx.rank(ctx.self);
   if (ctx.when('CO2', j < i, { j, i })) {
@@ -113,7 +113,7 @@ export function onCoordinator(s: BullyState, m: Coordinator, ctx: BullyMessageCo
   }
   ctx.rule('CO1');
   s.announcedUs = ctx.now;
-  follow(s, m.leader, 'announced', ctx);
+  followLeader(s, m.leader, 'announced', ctx);
 }
 
 /** Makes this node the leader and announces it with COORDINATOR. */
@@ -124,31 +124,31 @@ export function becomeLeader(s: BullyState, why: string, ctx: BullyContext): voi
   s.announcedUs = ctx.now;
   ctx.becomes('leader', why);
   ctx.believes(ctx.self, ctx.rank(ctx.self));
-  const told = ctx.params.announceTo === 'all' ? ctx.peers : below(ctx);
-  for (const node of told) ctx.send(node, { type: 'COORDINATOR', leader: ctx.self });
+  const recipients = ctx.params.announceTo === 'all' ? ctx.peers : getLowerNodes(ctx);
+  for (const node of recipients) ctx.send(node, { type: 'COORDINATOR', leader: ctx.self });
 }
 
 /** Accepts a leader and starts pinging it. */
-export function follow(s: BullyState, leader: NodeId, why: string, ctx: BullyContext): void {
+export function followLeader(s: BullyState, leader: NodeId, why: string, ctx: BullyContext): void {
   stopTimers(s, ctx);
   s.status = 'normal';
   s.leader = leader;
   ctx.becomes('follower', why);
   ctx.believes(leader, ctx.rank(leader));
-  watch(ctx);
+  startPinging(ctx);
 }
 
 /**
  * Gives this election an attempt number for the UI. Bully has no terms, so the number is derived
  * from the node's index and its election count. It is unique across nodes and is never sent.
  */
-export function openBid(s: BullyState, ctx: BullyContext): void {
+export function recordAttempt(s: BullyState, ctx: BullyContext): void {
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
   s.bids += 1;
 }
 
 function stopTimers(s: BullyState, ctx: BullyContext): void {
-  unwatch(s, ctx);
+  stopPinging(s, ctx);
   ctx.cancelTimer('okWait');
   ctx.cancelTimer('coordWait');
 }

@@ -1,23 +1,23 @@
 /** Maps each message and timer of textbook Bully to its handler. Start reading here. */
-import type { Part } from '../../../engine/protocol';
-import { MESSAGES } from './messages';
+import type { ProtocolLayer } from '../../../engine/protocol';
+import { MESSAGE_SCHEMAS } from './messages';
 import { onPing, onPong } from '../../shared/pinging';
 import { deferTimeout } from './deadline';
 import { onPingTimer, onSuspect } from './detection';
 import { onCoordinator, onCoordWait, onElection, onOk, onOkWait } from './election';
-import { onSeat, onStart } from './starting';
-import { copyState, init } from './state';
+import { onInitialState, onStart } from './starting';
+import { copyState, createState } from './state';
 import type { BullyMessages, BullyParams, BullyState, BullyTimer } from './types';
 
-export const bully: Part<BullyState, BullyMessages, BullyTimer, BullyParams> = {
-  messages: MESSAGES,
+export const bullyLayer: ProtocolLayer<BullyState, BullyMessages, BullyTimer, BullyParams> = {
+  messages: MESSAGE_SCHEMAS,
   timers: ['ping', 'pingWait', 'okWait', 'coordWait'],
   suspect: 'pingWait',
-  init,
+  init: createState,
   copyState,
   onStart,
   onRestart: onStart,
-  onSeat,
+  onInitialState,
   on: {
     ELECTION: onElection,
     OK: onOk,

@@ -4,7 +4,7 @@
  */
 import type { ElectionMessages } from '../../../engine/protocol';
 
-export const MESSAGES = {
+export const MESSAGE_SCHEMAS = {
   ELECTION: {},
   OK: {},
   COORDINATOR: {
@@ -16,22 +16,22 @@ export const MESSAGES = {
 } as const;
 
 /** The fields of every call and reply. The sender is part of the message envelope. */
-const CALL = { call: 'int' } as const;
+const CALL_FIELDS = { call: 'int' } as const;
 
-export const ORIGINAL_MESSAGES = {
-  AreYouThere: CALL,
-  AreYouThereReply: CALL,
-  AreYouNormal: CALL,
-  AreYouNormalReply: { ...CALL, normal: 'bool' },
-  Halt: CALL,
-  HaltReply: CALL,
-  NewCoordinator: CALL,
-  NewCoordinatorReply: CALL,
-  Ready: { ...CALL, d: { list: 'id' } },
-  ReadyReply: CALL,
+export const GARCIA_MOLINA_MESSAGE_SCHEMAS = {
+  AreYouThere: CALL_FIELDS,
+  AreYouThereReply: CALL_FIELDS,
+  AreYouNormal: CALL_FIELDS,
+  AreYouNormalReply: { ...CALL_FIELDS, normal: 'bool' },
+  Halt: CALL_FIELDS,
+  HaltReply: CALL_FIELDS,
+  NewCoordinator: CALL_FIELDS,
+  NewCoordinatorReply: CALL_FIELDS,
+  Ready: { ...CALL_FIELDS, d: { list: 'id' } },
+  ReadyReply: CALL_FIELDS,
 } as const;
 
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGES> = {
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGE_SCHEMAS> = {
   ELECTION: 'always',
   OK: 'always',
   COORDINATOR: 'always',
@@ -41,7 +41,7 @@ export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGES> = {
  * A follower also uses `AreYouThere` to ping its coordinator. Those pings do not count as election
  * messages.
  */
-export const ORIGINAL_ELECTION_MESSAGES: ElectionMessages<keyof typeof ORIGINAL_MESSAGES> = {
+export const GARCIA_MOLINA_ELECTION_MESSAGES: ElectionMessages<keyof typeof GARCIA_MOLINA_MESSAGE_SCHEMAS> = {
   AreYouThere: (_message, { after }) => (after as { stage?: string } | null)?.stage === 'higher',
   AreYouThereReply: 'reply',
   Halt: 'always',

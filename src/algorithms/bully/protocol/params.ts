@@ -3,42 +3,42 @@
  * handlers read.
  */
 import type { Json, ParamSpec } from '../../../engine/protocol';
-import type { BullyParams, OriginalParams } from './types';
+import type { BullyParams, GarciaMolinaParams } from './types';
 
 /** Four hours, the longest duration that a scenario may specify. */
-const LONGEST_MS = 14_400_000;
+const MAX_DURATION_MS = 14_400_000;
 
-function time(name: string, ms: number, source: string): ParamSpec {
+function createDurationParam(name: string, ms: number, source: string): ParamSpec {
   return {
     name,
     unit: 'ms',
     shape: 'number',
     default: ms,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     live: true,
     source,
     help: `param.${name}`,
   };
 }
 
-export const params: readonly ParamSpec[] = [
-  time(
+export const paramSpecs: readonly ParamSpec[] = [
+  createDurationParam(
     'okWaitMs',
     50,
     'Coulouris et al.: T = 2 × maximum delay + processing time. The default allows for 15 ms delays plus a margin',
   ),
-  time(
+  createDurationParam(
     'coordinatorWaitMs',
     150,
     'Coulouris et al.: at least T + message delay + processing time. The default is 3T',
   ),
-  time(
+  createDurationParam(
     'pingEveryMs',
     1000,
     'Conclave’s default. The algorithm does not specify a failure detector',
   ),
-  time('pingWaitMs', 50, 'Coulouris et al.: the same timeout T as for any other reply'),
+  createDurationParam('pingWaitMs', 50, 'Coulouris et al.: the same timeout T as for any other reply'),
   {
     name: 'shortcut',
     unit: 'flag',
@@ -71,17 +71,17 @@ export const params: readonly ParamSpec[] = [
 ];
 
 /** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
-export function resolveParams(given: { readonly [name: string]: Json }): BullyParams {
-  const us = (name: string, usual: number): number =>
-    Math.round(Number(given[name] ?? usual) * 1000);
+export function resolveParams(values: { readonly [name: string]: Json }): BullyParams {
+  const toMicros = (name: string, defaultMs: number): number =>
+    Math.round(Number(values[name] ?? defaultMs) * 1000);
   return {
-    okWaitUs: us('okWaitMs', 50),
-    coordinatorWaitUs: us('coordinatorWaitMs', 150),
-    pingEveryUs: us('pingEveryMs', 1000),
-    pingWaitUs: us('pingWaitMs', 50),
-    shortcut: given['shortcut'] === true,
-    announceTo: given['announceTo'] === 'all' ? 'all' : 'lower',
-    incumbent: given['incumbent'] === 'coordinator' ? 'coordinator' : 'election',
+    okWaitUs: toMicros('okWaitMs', 50),
+    coordinatorWaitUs: toMicros('coordinatorWaitMs', 150),
+    pingEveryUs: toMicros('pingEveryMs', 1000),
+    pingWaitUs: toMicros('pingWaitMs', 50),
+    shortcut: values['shortcut'] === true,
+    announceTo: values['announceTo'] === 'all' ? 'all' : 'lower',
+    incumbent: values['incumbent'] === 'coordinator' ? 'coordinator' : 'election',
   };
 }
 
@@ -89,18 +89,18 @@ export function resolveParams(given: { readonly [name: string]: Json }): BullyPa
  * The Garcia-Molina variant has only the timing parameters. The other options belong to the
  * textbook variant.
  */
-export const originalParams: readonly ParamSpec[] = [
-  time(
+export const garciaMolinaParamSpecs: readonly ParamSpec[] = [
+  createDurationParam(
     'okWaitMs',
     50,
     'Garcia-Molina: T = 2 × maximum delay + processing time. The default allows for 15 ms delays plus a margin',
   ),
-  time('coordinatorWaitMs', 150, 'Not specified in the paper. The default is three call timeouts'),
-  time('pingEveryMs', 1000, 'Not specified in the paper. Conclave uses one second'),
-  time('pingWaitMs', 50, 'Garcia-Molina: the same timeout T as for any other call'),
+  createDurationParam('coordinatorWaitMs', 150, 'Not specified in the paper. The default is three call timeouts'),
+  createDurationParam('pingEveryMs', 1000, 'Not specified in the paper. Conclave uses one second'),
+  createDurationParam('pingWaitMs', 50, 'Garcia-Molina: the same timeout T as for any other call'),
 ];
 
-export function resolveOriginal(given: { readonly [name: string]: Json }): OriginalParams {
-  const { okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs } = resolveParams(given);
+export function resolveGarciaMolinaParams(values: { readonly [name: string]: Json }): GarciaMolinaParams {
+  const { okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs } = resolveParams(values);
   return { variant: 'garcia-molina', okWaitUs, coordinatorWaitUs, pingEveryUs, pingWaitUs };
 }

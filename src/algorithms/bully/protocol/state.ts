@@ -1,9 +1,9 @@
 /** Creates and copies the state of a node in textbook Bully. */
-import type { Env } from '../../../engine/protocol';
+import type { NodeEnv } from '../../../engine/protocol';
 import type { BullyParams, BullyState } from './types';
 
 /** A new node knows its own ID and has no leader. */
-export function init(env: Env<BullyParams>): BullyState {
+export function createState(env: NodeEnv<BullyParams>): BullyState {
   return {
     stable: { id: env.self },
     status: 'normal',

@@ -5,19 +5,19 @@
  * in a Distributed Computing System", IEEE Trans. Computers C-31(1), 1982.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { MESSAGES, ORIGINAL_MESSAGES } from './messages';
+import type { MESSAGE_SCHEMAS, GARCIA_MOLINA_MESSAGE_SCHEMAS } from './messages';
 
 /**
  * `electing`: the node has sent ELECTION and is waiting for an OK. `waiting`: it has received an OK
  * and is waiting for COORDINATOR. `normal`: it is the leader or a follower.
  */
-export type Status = 'normal' | 'electing' | 'waiting';
+export type ElectionStatus = 'normal' | 'electing' | 'waiting';
 
 /** The state of a Bully node. Everything outside `stable` is lost in a crash. */
-export interface BullyState extends Waiting {
+export interface BullyState extends DeadlineState {
   /** The node's own ID is the only state that the algorithm needs on disk. */
   stable: { readonly id: NodeId };
-  status: Status;
+  status: ElectionStatus;
   /** The leader according to this node. Null exactly while the node is electing or waiting. */
   leader: NodeId | null;
   /** True while a follower is waiting for the leader to reply to a PING. */
@@ -41,7 +41,7 @@ export interface BullyState extends Waiting {
 }
 
 /** Tracks the deadline of the one message that a node is waiting for. See `deferTimeout`. */
-export interface Waiting {
+export interface DeadlineState {
   /**
    * The most recently started timeout and its deadline on the local clock. Null once the deadline
    * is reached.
@@ -49,8 +49,8 @@ export interface Waiting {
   deadline: { readonly timer: string; readonly localUs: Micros } | null;
 }
 
-export type BullyMessages = MessagesOf<typeof MESSAGES>;
-export type Coordinator = BullyMessages['COORDINATOR'];
+export type BullyMessages = MessagesOf<typeof MESSAGE_SCHEMAS>;
+export type CoordinatorMessage = BullyMessages['COORDINATOR'];
 
 /** When `pingWait` fires, the node suspects that the leader has crashed. */
 export type BullyTimer = 'ping' | 'pingWait' | 'okWait' | 'coordWait';
@@ -88,7 +88,7 @@ export type BullyMessageContext = MessageContext<BullyMessages, BullyTimer, Bull
  * The node states in Garcia-Molina's paper. The fourth state, DOWN, is represented by a crashed
  * node.
  */
-export type OriginalStatus = 'ELECTION' | 'REORGANIZATION' | 'NORMAL';
+export type GarciaMolinaStatus = 'ELECTION' | 'REORGANIZATION' | 'NORMAL';
 
 /**
  * The purpose of a node's current sequence of calls, or null if it is making none. `higher`: check
@@ -96,16 +96,16 @@ export type OriginalStatus = 'ELECTION' | 'REORGANIZATION' | 'NORMAL';
  * coordinator. `readying`: distribute the task. `checking`: run the coordinator's periodic check.
  * `asking`: check that the coordinator is alive.
  */
-export type Stage = 'higher' | 'halting' | 'informing' | 'readying' | 'checking' | 'asking' | null;
+export type CallStage = 'higher' | 'halting' | 'informing' | 'readying' | 'checking' | 'asking' | null;
 
 /**
  * The state of a Garcia-Molina node, using the paper's variable names. Everything outside `stable`
  * is lost in a crash.
  */
-export interface OriginalState extends Waiting {
+export interface GarciaMolinaState extends DeadlineState {
   stable: { readonly id: NodeId };
   /** The node's status. */
-  s: OriginalStatus;
+  s: GarciaMolinaStatus;
   /** The coordinator according to this node, or null if it knows of none. */
   c: NodeId | null;
   /**
@@ -119,7 +119,7 @@ export interface OriginalState extends Waiting {
   d: readonly NodeId[];
   /** The nodes that have acknowledged this candidate's Halt. */
   up: readonly NodeId[];
-  stage: Stage;
+  stage: CallStage;
   /** The nodes left to call in this stage. The first is the current callee. */
   calling: readonly NodeId[];
   /** The ID of the most recent call. A reply with a different ID is late. */
@@ -131,24 +131,24 @@ export interface OriginalState extends Waiting {
   bids: number;
 }
 
-export type OriginalMessages = MessagesOf<typeof ORIGINAL_MESSAGES>;
+export type GarciaMolinaMessages = MessagesOf<typeof GARCIA_MOLINA_MESSAGE_SCHEMAS>;
 /** A call or reply that carries only the call ID. */
-export type Call = OriginalMessages['Halt'];
-export type ReadyCall = OriginalMessages['Ready'];
-export type NormalAnswer = OriginalMessages['AreYouNormalReply'];
+export type CallMessage = GarciaMolinaMessages['Halt'];
+export type ReadyCall = GarciaMolinaMessages['Ready'];
+export type AreYouNormalReply = GarciaMolinaMessages['AreYouNormalReply'];
 
 /**
  * `callWait` is the call timeout. `pingWait` is the timeout for AreYouThere to the coordinator.
  * `silence` is the paper's timeout in NORMAL or REORGANIZATION, and `coordWait` its timeout in
  * ELECTION. `check` triggers the coordinator's periodic check.
  */
-export type OriginalTimer = 'callWait' | 'pingWait' | 'silence' | 'coordWait' | 'check';
+export type GarciaMolinaTimer = 'callWait' | 'pingWait' | 'silence' | 'coordWait' | 'check';
 
 /**
  * Resolved parameters of the Garcia-Molina variant. Durations are in microseconds on the node's
  * local clock.
  */
-export interface OriginalParams {
+export interface GarciaMolinaParams {
   readonly variant: 'garcia-molina';
   /** The call timeout, which is T in the paper. */
   readonly okWaitUs: Micros;
@@ -160,9 +160,9 @@ export interface OriginalParams {
   readonly pingWaitUs: Micros;
 }
 
-export type OriginalContext = Context<OriginalMessages, OriginalTimer, OriginalParams>;
-export type OriginalMessageContext = MessageContext<
-  OriginalMessages,
-  OriginalTimer,
-  OriginalParams
+export type GarciaMolinaContext = Context<GarciaMolinaMessages, GarciaMolinaTimer, GarciaMolinaParams>;
+export type GarciaMolinaMessageContext = MessageContext<
+  GarciaMolinaMessages,
+  GarciaMolinaTimer,
+  GarciaMolinaParams
 >;

@@ -4,21 +4,21 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
-import { variantFor } from '../../../engine/variants';
+import { selectVariant } from '../../../engine/variants';
 import type { Algorithm, Step } from '../../../engine/protocol';
-import { authority } from '../../../sdk/authority';
+import { findEffectiveLeader } from '../../../sdk/authority';
 import { algorithm } from '../index';
-import { bully } from '../protocol/layer';
-import { playPreset, playScenario } from './runs';
-import type { Played } from './runs';
+import { bullyLayer } from '../protocol/layer';
+import { startPreset, startScenario } from './runs';
+import type { TestRun } from './runs';
 import type { BullyMessageContext, BullyState } from '../protocol/types';
-import { examplesOf } from '../../../scenario/examples';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
 const base = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 
 describe("reordered COORDINATOR messages", () => {
   it("leave a node following a stale leader until its next ping goes unanswered", () => {
-    const run = playPreset('overtaken').to(280);
+    const run = startPreset('overtaken').to(280);
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n5', 'n3>n5', 'n4>n5', 'n5>n5']);
 
     run.to(270 + 1000 + 49);
@@ -33,19 +33,19 @@ describe("reordered COORDINATOR messages", () => {
   });
 
   it("would leave the node with a stale leader forever if every live node replied to pings (B1)", () => {
-    const polite = {
-      ...bully,
+    const alwaysReplies = {
+      ...bullyLayer,
       on: {
-        ...bully.on,
+        ...bullyLayer.on,
         PING: (_s: BullyState, _m: object, ctx: BullyMessageContext) => ctx.reply({ type: 'PONG' }),
       },
     };
     const changed: Algorithm = {
       ...algorithm,
-      kinds: { replica: { parts: { bully: polite }, order: ['bully'] } },
+      kinds: { replica: { parts: { bully: alwaysReplies }, order: ['bully'] } },
     };
-    const preset = examplesOf(algorithm).find((one) => one.id === 'overtaken');
-    const run = playScenario(preset?.scenario as unknown as Scenario, changed).to(60_000);
+    const preset = getAlgorithmPresets(algorithm).find((example) => example.id === 'overtaken');
+    const run = startScenario(preset?.scenario as unknown as Scenario, changed).to(60_000);
 
     expect(run.beliefs()[0]).toBe('n1>n4');
     expect(run.finding('B1')?.verdict).toBe('bug');
@@ -54,7 +54,7 @@ describe("reordered COORDINATOR messages", () => {
 
 describe('pings', () => {
   it("detect a crashed leader even when the ping interval is shorter than the ping timeout", () => {
-    const run = playScenario({
+    const run = startScenario({
       ...base,
       initial: { leader: 'n5' },
       params: { pingEveryMs: 20 },
@@ -65,33 +65,33 @@ describe('pings', () => {
   });
 
   it("never trigger an election in a healthy cluster", () => {
-    const run = playScenario({ ...base, initial: { leader: 'n5' } }).to(60_000);
+    const run = startScenario({ ...base, initial: { leader: 'n5' } }).to(60_000);
 
     expect(run.sends('ELECTION')).toEqual([]);
     expect(run.sends('PING')).toHaveLength(4 * 60);
-    expect(run.seated()).toEqual(['n5@0']);
+    expect(run.leaderships()).toEqual(['n5@0']);
   });
 });
 
 describe("effective leader", () => {
   it("is the leader that can reach the most nodes, while the other leader keeps its role", () => {
-    const run = playPreset('two-leaders').to(2000);
+    const run = startPreset('two-leaders').to(2000);
     const { view } = run.kernel;
 
-    expect(authority(view)).toEqual({ leader: 'n3', token: 3 });
-    expect(run.in('leader')).toEqual(['n3', 'n5']);
+    expect(findEffectiveLeader(view)).toEqual({ leader: 'n3', token: 3 });
+    expect(run.nodesInRole('leader')).toEqual(['n3', 'n5']);
   });
 
   it("is null while there is no established leader", () => {
-    expect(authority(playPreset('leader-crashes').to(1000).kernel.view)).toBeNull();
+    expect(findEffectiveLeader(startPreset('leader-crashes').to(1000).kernel.view)).toBeNull();
   });
 });
 
 describe("simultaneous startup", () => {
   it.each([1, 2, 3, 9, 25])("%i nodes elect the highest node", (nodes) => {
-    const run = playScenario({ ...base, nodes }).to(3000);
+    const run = startScenario({ ...base, nodes }).to(3000);
 
-    expect(run.in('leader')).toEqual([`n${nodes}`]);
+    expect(run.nodesInRole('leader')).toEqual([`n${nodes}`]);
     expect(new Set(run.beliefs().map((belief) => belief.split('>')[1]))).toEqual(
       new Set([`n${nodes}`]),
     );
@@ -100,7 +100,7 @@ describe("simultaneous startup", () => {
 
 describe("ELECTION messages that arrive after the announcement (ER3)", () => {
   it.each([5, 9, 13, 25])("%i nodes send at most n² messages at startup", (nodes) => {
-    const run = playScenario({ ...base, nodes }).to(900);
+    const run = startScenario({ ...base, nodes }).to(900);
 
     const pairs = (nodes * (nodes - 1)) / 2;
     expect(run.sends('ELECTION')).toHaveLength(pairs);
@@ -110,7 +110,7 @@ describe("ELECTION messages that arrive after the announcement (ER3)", () => {
 
   it("do not exclude a node that restarted too late to receive the announcement", () => {
     // n1 restarts 1 ms after the announcement was dropped, so its ELECTION is treated as stale.
-    const run = playScenario({
+    const run = startScenario({
       ...base,
       initial: { leader: 'n5' },
       network: { delayMs: 10 },
@@ -129,14 +129,14 @@ describe("ELECTION messages that arrive after the announcement (ER3)", () => {
 });
 
 describe("captions", () => {
-  const texts = algorithm.face.texts.en;
+  const texts = algorithm.presentation.texts.en;
 
-  function spoken(step: Step): string | null {
-    const { face } = variantFor(algorithm, step.params as { readonly variant?: string });
-    const { en } = face.texts;
+  function getCaption(step: Step): string | null {
+    const { presentation } = selectVariant(algorithm, step.params as { readonly variant?: string });
+    const { en } = presentation.texts;
     for (const effect of step.effects.slice().reverse()) {
       if (effect.do !== 'rule') continue;
-      const phrase = face.sentences[effect.id]?.(step) ?? null;
+      const phrase = presentation.sentences[effect.id]?.(step) ?? null;
       if (phrase === null) continue;
       return (en[phrase.key] ?? phrase.key).replaceAll(/\{\{(\w+)\}\}/g, (_, name: string) =>
         String(phrase.values?.[name] ?? '?'),
@@ -146,50 +146,50 @@ describe("captions", () => {
   }
 
   it("exist and are complete for every node step in every preset", () => {
-    const said = new Set<string>();
-    for (const { id } of examplesOf(algorithm)) {
-      for (const step of playPreset(id).to(6000).steps) {
+    const captions = new Set<string>();
+    for (const { id } of getAlgorithmPresets(algorithm)) {
+      for (const step of startPreset(id).to(6000).steps) {
         if (step.effects.every((effect) => effect.do !== 'rule')) continue;
-        const text = spoken(step);
+        const text = getCaption(step);
         expect(text, `${id}, event ${step.event.number}`).not.toBeNull();
         expect(text).toMatch(/^[^?{}]+\.$/);
-        said.add(text ?? '');
+        captions.add(text ?? '');
       }
     }
-    expect(said.size).toBeGreaterThan(60);
+    expect(captions.size).toBeGreaterThan(60);
   });
 
   it("describe what happened and why", () => {
-    const run = playPreset('lowest-notices').to(900);
-    const said = run.steps.map(spoken);
+    const run = startPreset('lowest-notices').to(900);
+    const captions = run.steps.map(getCaption);
 
-    expect(said).toContain(
+    expect(captions).toContain(
       'n1 suspects that n5 has crashed. It sends ELECTION to every higher node (n2, n3, n4, n5) and waits 50 ms for an OK.',
     );
-    expect(said).toContain(
+    expect(captions).toContain(
       'n4 receives no OK within 50 ms, so it declares itself coordinator and sends COORDINATOR to n1, n2, n3.',
     );
     expect(
-      said.filter((text) => text?.startsWith('n3 receives OK from n4, which has a higher ID')),
+      captions.filter((text) => text?.startsWith('n3 receives OK from n4, which has a higher ID')),
     ).toHaveLength(1);
   });
 
   it("cover every role change reason and include no unused text", () => {
-    const whys = new Set<string>();
+    const reasons = new Set<string>();
     const keys = new Set<string>();
-    const note = (run: Played): void => {
+    const collectKeys = (run: TestRun): void => {
       for (const step of run.steps) {
         for (const effect of step.effects) {
-          if (effect.do === 'becomes') whys.add(`why.${effect.why}`);
+          if (effect.do === 'becomes') reasons.add(`why.${effect.why}`);
           if (effect.do !== 'rule') continue;
-          const key = algorithm.face.sentences[effect.id]?.(step)?.key;
+          const key = algorithm.presentation.sentences[effect.id]?.(step)?.key;
           if (key !== undefined) keys.add(key);
         }
       }
     };
     for (let seed = 0; seed < 60; seed++) {
       const nodes = [1, 2, 4, 4, 5][seed % 5] ?? 4;
-      const run = playScenario({
+      const run = startScenario({
         ...base,
         seed: String(seed),
         nodes,
@@ -210,22 +210,22 @@ describe("captions", () => {
           { atMs: 3000, do: 'timeout', node: 'leader' },
         ],
       });
-      note(run.to(8000));
+      collectKeys(run.to(8000));
     }
-    note(playPreset('highest-returns').to(3000));
+    collectKeys(startPreset('highest-returns').to(3000));
     // Stop at the late OK, because its caption reads the current cluster state.
-    note(playPreset('short-wait').to(560));
+    collectKeys(startPreset('short-wait').to(560));
     const commands: readonly Command[] = [
       { atMs: 100, do: 'timeout', node: 'n3' },
       { atMs: 101, do: 'timeout', node: 'n3' },
       { atMs: 990, do: 'crash', node: 'n1' },
     ];
-    note(
-      playScenario({ ...base, initial: { leader: 'n1' }, commands: commands.slice(2) }).to(3000),
+    collectKeys(
+      startScenario({ ...base, initial: { leader: 'n1' }, commands: commands.slice(2) }).to(3000),
     );
-    note(playScenario({ ...base, initial: { leader: 'n5' }, commands }).to(3000));
+    collectKeys(startScenario({ ...base, initial: { leader: 'n5' }, commands }).to(3000));
     // Fire timeouts manually.
-    const hasty: readonly Command[] = [
+    const manualTimeouts: readonly Command[] = [
       { atMs: 100, do: 'timeout', node: 'n1' },
       { atMs: 101, do: 'timeout', node: 'n1', timer: 'okWait' },
       { atMs: 300, do: 'timeout', node: 'n3' },
@@ -234,10 +234,10 @@ describe("captions", () => {
       { atMs: 501, do: 'timeout', node: 'n2' },
       { atMs: 545, do: 'timeout', node: 'n2', timer: 'coordWait' },
     ];
-    note(playScenario({ ...base, initial: { leader: 'n5' }, commands: hasty }).to(600));
-    for (const why of whys) expect(texts[why], why).toBeTypeOf('string');
+    collectKeys(startScenario({ ...base, initial: { leader: 'n5' }, commands: manualTimeouts }).to(600));
+    for (const why of reasons) expect(texts[why], why).toBeTypeOf('string');
     for (const key of keys) expect(texts[key], key).toBeTypeOf('string');
-    const silent = Object.keys(texts).filter((key) => key.startsWith('say.') && !keys.has(key));
-    expect(silent).toEqual([]);
+    const unusedKeys = Object.keys(texts).filter((key) => key.startsWith('say.') && !keys.has(key));
+    expect(unusedKeys).toEqual([]);
   });
 });

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { loadProperties } from '../../../properties/registry';
 import type { Command, Scenario } from '../../../scenario/types';
 import { runToEnd } from '../../../session/runToEnd';
-import { summarise } from '../../../session/summary';
+import { buildRunSummary } from '../../../session/summary';
 import type { Summary } from '../../../session/summary';
 import { algorithm } from '../index';
 
@@ -18,7 +18,7 @@ const FAILOVER: readonly Command[] = [
 ];
 
 /** Runs six nodes with n6 as the initial leader. Every message takes 10 ms. */
-function run(params: NonNullable<Scenario['params']>, commands = FAILOVER): Summary {
+function runAndSummarize(params: NonNullable<Scenario['params']>, commands = FAILOVER): Summary {
   const scenario: Scenario = {
     v: 2,
     algorithm: 'bully',
@@ -29,14 +29,14 @@ function run(params: NonNullable<Scenario['params']>, commands = FAILOVER): Summ
     commands,
     untilMs: 2500,
   };
-  return summarise(runToEnd(scenario, algorithm));
+  return buildRunSummary(runToEnd(scenario, algorithm));
 }
 
 const listLeaders = ({ reigns }: Summary): readonly string[] => reigns.map(({ leader }) => leader);
 
 describe('the textbook variant', () => {
   it('elects one leader when okWait is exactly two delays', () => {
-    const summary = run({ okWaitMs: 20 });
+    const summary = runAndSummarize({ okWaitMs: 20 });
     expect(summary.messages.byType['COORDINATOR']).toBe(4);
     expect(summary.reigns.at(-1)).toMatchObject({ leader: 'n5', fromMs: 140 });
     expect(summary.splitBrainMs).toBe(0);
@@ -45,26 +45,26 @@ describe('the textbook variant', () => {
   });
 
   it("has split brain when okWait is one microsecond shorter, and reports the reason", () => {
-    const summary = run({ okWaitMs: 19.999 });
+    const summary = runAndSummarize({ okWaitMs: 19.999 });
     expect(summary.splitBrainMs).toBeGreaterThan(0);
     expect(summary.properties.find(({ id }) => id === 'B1')?.why).toContain('19.999 ms');
   });
 
   it('accepts a PONG that arrives at the deadline', () => {
-    expect(run({ pingWaitMs: 20 }, []).elections).toEqual([]);
-    expect(run({ pingWaitMs: 19.999 }, []).elections).not.toEqual([]);
+    expect(runAndSummarize({ pingWaitMs: 20 }, []).elections).toEqual([]);
+    expect(runAndSummarize({ pingWaitMs: 19.999 }, []).elections).not.toEqual([]);
   });
 
   it("does not report a bug if a command fires the ping timeout early", () => {
-    const summary = run({ shortcut: true }, [{ atMs: 1015, do: 'timeout', node: 'n5' }]);
+    const summary = runAndSummarize({ shortcut: true }, [{ atMs: 1015, do: 'timeout', node: 'n5' }]);
     expect(summary.splitBrainMs).toBeGreaterThan(0);
     expect(summary.properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   });
 
   it('accepts a COORDINATOR that arrives at the deadline', () => {
     // n1 gets its first OK at 120 ms and the announcement at 170 ms.
-    expect(run({ coordinatorWaitMs: 50 }).messages.byType['ELECTION']).toBe(15);
-    expect(run({ coordinatorWaitMs: 49.999 }).messages.byType['ELECTION']).toBeGreaterThan(15);
+    expect(runAndSummarize({ coordinatorWaitMs: 50 }).messages.byType['ELECTION']).toBe(15);
+    expect(runAndSummarize({ coordinatorWaitMs: 49.999 }).messages.byType['ELECTION']).toBeGreaterThan(15);
   });
 });
 
@@ -72,18 +72,18 @@ describe('the Garcia-Molina variant', () => {
   const variant = 'garcia-molina';
 
   it('accepts a reply that arrives at the deadline of a call', () => {
-    const summary = run({ variant, okWaitMs: 20, pingWaitMs: 20 });
+    const summary = runAndSummarize({ variant, okWaitMs: 20, pingWaitMs: 20 });
     expect(listLeaders(summary)).toEqual(['n6', 'n5']);
     expect(summary.splitBrainMs).toBe(0);
     expect(summary.properties.filter(({ assumed }) => !assumed)).toEqual([]);
-    expect(run({ variant, okWaitMs: 19.999 }).splitBrainMs).toBeGreaterThan(0);
+    expect(runAndSummarize({ variant, okWaitMs: 19.999 }).splitBrainMs).toBeGreaterThan(0);
   });
 
   it('accepts a NewCoordinator that arrives at the deadline of a halted node', () => {
     // Halting the four lower nodes takes 80 ms, so each of them waits that long.
     const commands = FAILOVER.with(1, { atMs: 100, do: 'timeout', node: 'n5' });
     const countRounds = (coordinatorWaitMs: number): number | undefined =>
-      run({ variant, coordinatorWaitMs }, commands).elections[0]?.rounds;
+      runAndSummarize({ variant, coordinatorWaitMs }, commands).elections[0]?.rounds;
     expect(countRounds(80)).toBe(1);
     expect(countRounds(79.999)).toBeGreaterThan(1);
   });

@@ -2,9 +2,9 @@
  * The outcome that theory predicts for Bully under each fault, and the reasons why some observed
  * outcomes differ.
  */
-import type { Expected, Reason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
 
-export const expected: readonly Expected[] = [
+export const expected: readonly ExpectedFaultResults[] = [
   // A timeout counts as proof of a crash, so any fault that silences a live node causes split
   // brain.
   ['bully textbook', 'H, H, B, H, V, V, V, V, V, V, H, V, H, X'],
@@ -13,7 +13,7 @@ export const expected: readonly Expected[] = [
   ['bully garcia-molina', 'H, H, H, H, V, H, V, V, V, V, H, V, H, X'],
 ];
 
-export const reasons: readonly Reason[] = [
+export const reasons: readonly DeviationReason[] = [
   {
     columns: 'bully textbook',
     row: 'duplicate',

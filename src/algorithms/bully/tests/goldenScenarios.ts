@@ -1,11 +1,11 @@
 /** Golden scenarios for both Bully variants: the shared fault scenarios and Bully-specific ones. */
-import { HAND_TROUBLES } from '../../../tests/golden/handTroubles';
-import type { Trouble } from '../../../tests/golden/troubles';
-import { TROUBLES } from '../../../tests/golden/troubles';
-import { goldenOfOriginal } from './goldenScenariosGarciaMolina';
+import { GOLDEN_COMMAND_SCENARIOS } from '../../../tests/golden/handTroubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import { GOLDEN_CLUSTER_SCENARIOS } from '../../../tests/golden/troubles';
+import { garciaMolinaGoldenScenarios } from './goldenScenariosGarciaMolina';
 
 /** Scenarios that exercise Bully's own options, messages, timers and parameters. */
-const OWN: readonly Trouble[] = [
+const BULLY_SCENARIOS: readonly GoldenScenarioTemplate[] = [
   {
     name: 'the lowest notices',
     nodes: 5,
@@ -101,9 +101,9 @@ const OWN: readonly Trouble[] = [
   },
 ];
 
-export const golden: readonly Trouble[] = [
-  ...TROUBLES,
-  ...HAND_TROUBLES,
-  ...OWN,
-  ...goldenOfOriginal,
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
+  ...GOLDEN_CLUSTER_SCENARIOS,
+  ...GOLDEN_COMMAND_SCENARIOS,
+  ...BULLY_SCENARIOS,
+  ...garciaMolinaGoldenScenarios,
 ];

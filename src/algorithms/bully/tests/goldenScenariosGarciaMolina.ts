@@ -1,7 +1,7 @@
 /** Golden scenarios that exercise the calls, states and timers of the Garcia-Molina variant. */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-export const goldenOfOriginal: readonly Trouble[] = [
+export const garciaMolinaGoldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'the paper’s own, coordinators fall and return',
     nodes: 6,

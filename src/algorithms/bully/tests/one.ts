@@ -4,7 +4,7 @@
  */
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
 import { resolveParams } from '../protocol/params';
-import { bully } from '../protocol/layer';
+import { bullyLayer } from '../protocol/layer';
 import type {
   BullyMessageContext,
   BullyMessages,
@@ -14,7 +14,7 @@ import type {
 } from '../protocol/types';
 
 /** The node under test is `self`, in a cluster of nodes n1 to nN. */
-export interface Given {
+export interface TestNodeOptions {
   readonly self: NodeId;
   readonly nodes?: number;
   readonly state?: Partial<BullyState>;
@@ -26,31 +26,31 @@ export interface Given {
  * A node under test. `effects` lists what its handlers did, in order, such as `send n2 ELECTION` or
  * `set okWait 50`.
  */
-export interface One {
+export interface TestNode {
   readonly s: BullyState;
-  readonly did: readonly string[];
-  start(): One;
-  seat(leader: NodeId | null): One;
-  receive(from: NodeId, type: keyof BullyMessages): One;
-  ring(timer: BullyTimer): One;
+  readonly effects: readonly string[];
+  start(): TestNode;
+  startWithLeader(leader: NodeId | null): TestNode;
+  receive(from: NodeId, type: keyof BullyMessages): TestNode;
+  fireTimer(timer: BullyTimer): TestNode;
 }
 
-export function one(given: Given): One {
-  const { self, nodes = 5 } = given;
+export function createTestNode(options: TestNodeOptions): TestNode {
+  const { self, nodes = 5 } = options;
   const all = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
   const env = {
     self,
     all,
     peers: all.filter((id) => id !== self),
     of: () => all,
-    rank: given.rank ?? ((id: NodeId) => Number(id.slice(1))),
-    params: { ...resolveParams({}), ...given.params },
+    rank: options.rank ?? ((id: NodeId) => Number(id.slice(1))),
+    params: { ...resolveParams({}), ...options.params },
   };
-  const s: BullyState = { ...bully.init(env), ...given.state };
-  const did: string[] = [];
-  const write = (line: string): void => void did.push(line);
-  const send = (to: NodeId, message: AnyMessage): void => write(`send ${to} ${message.type}`);
-  const context = (from: NodeId): BullyMessageContext => ({
+  const s: BullyState = { ...bullyLayer.init(env), ...options.state };
+  const effects: string[] = [];
+  const record = (line: string): void => void effects.push(line);
+  const send = (to: NodeId, message: AnyMessage): void => record(`send ${to} ${message.type}`);
+  const createContext = (from: NodeId): BullyMessageContext => ({
     ...env,
     from,
     now: 0,
@@ -58,16 +58,16 @@ export function one(given: Given): One {
     send,
     reply: (message) => send(from, message),
     broadcast: (message) => env.peers.forEach((to) => send(to, message)),
-    setTimer: (name, us) => write(`set ${name} ${us / 1000}`),
+    setTimer: (name, us) => record(`set ${name} ${us / 1000}`),
     cancelTimer: () => undefined, // Not recorded: handlers also cancel idle timers.
     random: { between: (lo) => lo },
-    becomes: (role, why) => write(`becomes ${role} (${why})`),
-    believes: (leader) => write(`believes ${leader ?? 'nobody'}`),
-    attempt: (key) => write(`attempt ${key}`),
-    persist: () => write('persist'),
-    rule: (id) => write(id),
+    becomes: (role, why) => record(`becomes ${role} (${why})`),
+    believes: (leader) => record(`believes ${leader ?? 'nobody'}`),
+    attempt: (key) => record(`attempt ${key}`),
+    persist: () => record('persist'),
+    rule: (id) => record(id),
     when: (id, holds) => {
-      if (holds) write(id);
+      if (holds) record(id);
       return holds;
     },
     given: (_id, holds) => holds,
@@ -77,25 +77,25 @@ export function one(given: Given): One {
     spawn: () => undefined,
     refuse: () => undefined,
   });
-  const node: One = {
+  const node: TestNode = {
     s,
-    did,
+    effects,
     start: () => {
-      bully.onStart(s, context(''));
+      bullyLayer.onStart(s, createContext(''));
       return node;
     },
-    seat: (leader) => {
-      bully.onSeat?.(s, { leader, logs: {} }, context(''));
+    startWithLeader: (leader) => {
+      bullyLayer.onInitialState?.(s, { leader, logs: {} }, createContext(''));
       return node;
     },
     receive: (from, type) => {
-      const ctx = context(from);
-      if (type === 'COORDINATOR') bully.on.COORDINATOR(s, { leader: from }, ctx);
-      else bully.on[type](s, {}, ctx);
+      const ctx = createContext(from);
+      if (type === 'COORDINATOR') bullyLayer.on.COORDINATOR(s, { leader: from }, ctx);
+      else bullyLayer.on[type](s, {}, ctx);
       return node;
     },
-    ring: (timer) => {
-      bully.timeouts[timer](s, context(''), '');
+    fireTimer: (timer) => {
+      bullyLayer.timeouts[timer](s, createContext(''), '');
       return node;
     },
   };

@@ -4,7 +4,7 @@
  * exact.
  */
 import { describe, expect, it } from 'vitest';
-import { Driver } from '../../../engine/testing/driver';
+import { ClusterDriver } from '../../../engine/testing/driver';
 import { algorithm } from '../index';
 
 const DELAY_MS = 10;
@@ -13,8 +13,8 @@ const OK_WAIT_MS = 50;
 type Params = { readonly [name: string]: boolean | string | number };
 
 /** A cluster of n nodes whose leader, the highest node, has just crashed. */
-function afterCrash(n: number, params: Params = {}): Driver {
-  const cluster = new Driver(algorithm, {
+function createClusterAfterLeaderCrash(n: number, params: Params = {}): ClusterDriver {
+  const cluster = new ClusterDriver(algorithm, {
     nodes: n,
     leader: `n${n}`,
     delayUs: DELAY_MS * 1000,
@@ -27,20 +27,20 @@ function afterCrash(n: number, params: Params = {}): Driver {
 /**
  * Node k detects the crash first. Runs until all nodes agree, and stops well before the next ping.
  */
-function elected(n: number, k: number, params: Params = {}): Driver {
-  return afterCrash(n, params).hup(`n${k}`).advance(400_000);
+function runElection(n: number, k: number, params: Params = {}): ClusterDriver {
+  return createClusterAfterLeaderCrash(n, params).hup(`n${k}`).advance(400_000);
 }
 
 /**
  * The time at which the last live node learned of the leader, in ms after the crash was detected.
  */
-function agreedMs(cluster: Driver, leader: string): number {
+function getAgreementTimeMs(cluster: ClusterDriver, leader: string): number {
   const learned = cluster.facts.filter((fact) => fact.fact === 'belief' && fact.leader === leader);
   return Math.max(...learned.map((fact) => fact.us)) / 1000;
 }
 
-const everySize = [3, 4, 5, 6, 7, 8, 9, 10];
-const cases = everySize.flatMap((n) =>
+const CLUSTER_SIZES = [3, 4, 5, 6, 7, 8, 9, 10];
+const cases = CLUSTER_SIZES.flatMap((n) =>
   Array.from({ length: n - 1 }, (_, i) => [n, i + 1] as const),
 );
 
@@ -48,7 +48,7 @@ describe("O-B1, O-B2, O-B3: message counts of one election", () => {
   it.each(cases)("n = %i, n%i detects the crash first", (n, k) => {
     const m = n - k;
 
-    const cluster = elected(n, k);
+    const cluster = runElection(n, k);
 
     expect(cluster.counts()).toEqual({
       ELECTION: (m * (m + 1)) / 2, // O-B1
@@ -62,21 +62,21 @@ describe("O-B1, O-B2, O-B3: message counts of one election", () => {
 });
 
 describe('O-B5: the best case', () => {
-  it.each(everySize)('n = %i: n - 2 messages and one delay with the shortcut', (n) => {
-    const cluster = elected(n, n - 1, { shortcut: true });
+  it.each(CLUSTER_SIZES)('n = %i: n - 2 messages and one delay with the shortcut', (n) => {
+    const cluster = runElection(n, n - 1, { shortcut: true });
 
     expect(cluster.counts()).toEqual({ COORDINATOR: n - 2 });
-    expect(agreedMs(cluster, `n${n - 1}`)).toBe(DELAY_MS);
+    expect(getAgreementTimeMs(cluster, `n${n - 1}`)).toBe(DELAY_MS);
   });
 
   it("does not take the shortcut if a higher node is alive", () => {
-    expect(elected(5, 3, { shortcut: true }).counts()).toEqual(elected(5, 3).counts());
+    expect(runElection(5, 3, { shortcut: true }).counts()).toEqual(runElection(5, 3).counts());
   });
 });
 
 describe('O-B6: the worst case', () => {
-  it.each(everySize)("n = %i: n² - n - 1 messages when the lowest node detects the crash", (n) => {
-    const counts = elected(n, 1).counts();
+  it.each(CLUSTER_SIZES)("n = %i: n² - n - 1 messages when the lowest node detects the crash", (n) => {
+    const counts = runElection(n, 1).counts();
 
     const total = Object.values(counts).reduce((sum, count) => sum + count, 0);
     expect(total).toBe(n * n - n - 1);
@@ -84,8 +84,8 @@ describe('O-B6: the worst case', () => {
 });
 
 describe("O-B9: restart of the highest node", () => {
-  it.each(everySize)("n = %i: n - 1 COORDINATOR messages, no ELECTION messages and one message delay", (n) => {
-    const cluster = elected(n, n - 1);
+  it.each(CLUSTER_SIZES)("n = %i: n - 1 COORDINATOR messages, no ELECTION messages and one message delay", (n) => {
+    const cluster = runElection(n, n - 1);
     const before = cluster.counts();
 
     cluster.do({ do: 'restart', node: `n${n}` }).advance(DELAY_MS * 1000);
@@ -94,8 +94,8 @@ describe("O-B9: restart of the highest node", () => {
     expect((after['COORDINATOR'] ?? 0) - (before['COORDINATOR'] ?? 0)).toBe(n - 1);
     expect(after['ELECTION']).toBe(before['ELECTION']);
     expect(after['OK']).toBe(before['OK']);
-    const back = cluster.facts.findLast((fact) => fact.fact === 'up');
-    expect(agreedMs(cluster, `n${n}`)).toBe((back?.us ?? 0) / 1000 + DELAY_MS);
+    const restart = cluster.facts.findLast((fact) => fact.fact === 'up');
+    expect(getAgreementTimeMs(cluster, `n${n}`)).toBe((restart?.us ?? 0) / 1000 + DELAY_MS);
     const unseated = cluster.facts.findLast((fact) => fact.fact === 'unseated');
     expect(unseated).toMatchObject({ node: `n${n - 1}`, why: 'steppedDown' });
   });
@@ -103,11 +103,11 @@ describe("O-B9: restart of the highest node", () => {
 
 describe("O-B10: election time does not depend on the cluster size", () => {
   it.each(cases)("n = %i, n%i detects the crash first", (n, k) => {
-    const cluster = elected(n, k);
+    const cluster = runElection(n, k);
 
-    const wanted = k === n - 1 ? OK_WAIT_MS + DELAY_MS : DELAY_MS + OK_WAIT_MS + DELAY_MS;
-    const learner = n > 2 ? agreedMs(cluster, `n${n - 1}`) : 0;
-    expect(learner).toBe(wanted);
+    const expectedMs = k === n - 1 ? OK_WAIT_MS + DELAY_MS : DELAY_MS + OK_WAIT_MS + DELAY_MS;
+    const actualMs = n > 2 ? getAgreementTimeMs(cluster, `n${n - 1}`) : 0;
+    expect(actualMs).toBe(expectedMs);
   });
 });
 
@@ -119,14 +119,14 @@ describe('O-B12: a partition', () => {
     [10, 5],
   ])("n = %i, lowest %i nodes partitioned: the split brain is permanent", (n, size) => {
     const low = Array.from({ length: size }, (_, i) => `n${i + 1}`);
-    const cluster = new Driver(algorithm, { nodes: n, leader: `n${n}`, timers: true });
+    const cluster = new ClusterDriver(algorithm, { nodes: n, leader: `n${n}`, timers: true });
     cluster.do({ do: 'partition', groups: [low, ['rest']] }).advance(3_000_000);
-    const seats = cluster.kernel.view.seats.map((seat) => seat.node);
+    const seats = cluster.kernel.view.leaderships.map((seat) => seat.node);
     expect(seats).toEqual([`n${n}`, `n${size}`]);
 
     cluster.heal().advance(300_000_000);
 
-    expect(cluster.kernel.view.seats.map((seat) => seat.node)).toEqual(seats);
+    expect(cluster.kernel.view.leaderships.map((seat) => seat.node)).toEqual(seats);
     for (const id of cluster.kernel.view.candidates) {
       const leader = low.includes(id) ? `n${size}` : `n${n}`;
       expect(cluster.kernel.view.node(id).belief.leader).toBe(leader);
@@ -134,17 +134,17 @@ describe('O-B12: a partition', () => {
   });
 
   it("the split brain ends when a node starts an election after the partition heals", () => {
-    const cluster = new Driver(algorithm, { nodes: 5, leader: 'n5', timers: true });
+    const cluster = new ClusterDriver(algorithm, { nodes: 5, leader: 'n5', timers: true });
     cluster.do({ do: 'partition', groups: [['n1', 'n2'], ['rest']] }).advance(3_000_000);
     cluster.heal().hup('n1').advance(1_000_000);
 
-    expect(cluster.kernel.view.seats.map((seat) => seat.node)).toEqual(['n5']);
+    expect(cluster.kernel.view.leaderships.map((seat) => seat.node)).toEqual(['n5']);
   });
 });
 
 describe("an OK timeout shorter than the round trip", () => {
-  it.each(everySize)('n = %i: at least two nodes announce themselves', (n) => {
-    const cluster = new Driver(algorithm, {
+  it.each(CLUSTER_SIZES)('n = %i: at least two nodes announce themselves', (n) => {
+    const cluster = new ClusterDriver(algorithm, {
       nodes: n + 1,
       leader: `n${n + 1}`,
       delayUs: 10_000,

@@ -1,7 +1,7 @@
 /** Published results for the Bully algorithm that the tests reproduce. */
 import type { Oracle } from '../../../tests/published-results/list';
 
-export const oracles: readonly Oracle[] = [
+export const publishedResults: readonly Oracle[] = [
   { id: 'O-B1', what: 'ELECTION messages: m(m + 1)/2' },
   { id: 'O-B2', what: 'OK messages: m(m - 1)/2' },
   { id: 'O-B3', what: 'COORDINATOR messages: n - 2' },

@@ -7,37 +7,37 @@ import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
 import type { RunSpec } from '../../../engine/spec';
 import { Trace } from '../../../engine/trace';
 import { properties } from '../properties';
-import { Monitor } from '../../../properties/monitor';
-import type { Finding, Property, RunFacts } from '../../../properties/types';
-import { assemble } from '../../../scenario/assemble';
-import { validate } from '../../../scenario/schema';
+import { PropertyMonitor } from '../../../properties/monitor';
+import type { PropertyResult, Property, RunInfo } from '../../../properties/types';
+import { buildRunSpec } from '../../../scenario/assemble';
+import { validateScenario } from '../../../scenario/schema';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm as bully } from '../index';
 import type { BullyState } from '../protocol/types';
-import { examplesOf } from '../../../scenario/examples';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
 /** A simulation run that a test can advance and inspect. */
-export interface Played {
+export interface TestRun {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
-  readonly monitor: Monitor;
+  readonly monitor: PropertyMonitor;
   /** Advances the run to the given time in ms. */
-  to(ms: number): Played;
+  to(ms: number): TestRun;
   state(node: NodeId): BullyState;
   /** The nodes that have the given role, in list order. */
-  in(role: string): readonly NodeId[];
+  nodesInRole(role: string): readonly NodeId[];
   /** Each live node and the leader it follows, in list order, formatted as `n1>n5`. */
   beliefs(): readonly string[];
   /** The messages of this type sent so far, formatted as `n1>n5@500` with the time in ms. */
   sends(type: string): readonly string[];
   /** The leadership periods started so far, formatted as `n5@500` with the time in ms. */
-  seated(): readonly string[];
-  findings(): readonly Finding[];
-  finding(id: string): Finding | undefined;
+  leaderships(): readonly string[];
+  findings(): readonly PropertyResult[];
+  finding(id: string): PropertyResult | undefined;
 }
 
-function delays(spec: RunSpec): RunFacts['delayUs'] {
+function getDelayBounds(spec: RunSpec): RunInfo['delayUs'] {
   const all = [spec.link, ...spec.links.values()].map(({ delay }) => delay);
   const bounds = all.map((delay) => {
     if (delay.dist === 'fixed') return [delay.us, delay.us];
@@ -50,19 +50,19 @@ function delays(spec: RunSpec): RunFacts['delayUs'] {
   };
 }
 
-export function runFacts(spec: RunSpec): RunFacts {
+export function createRunFacts(spec: RunSpec): RunInfo {
   const ranks = new Map(spec.actors.map((actor) => [actor.id, actor.priority]));
   return {
     algorithm: spec.algorithm.id,
     candidates: spec.actors.map((actor) => actor.id),
     params: spec.params,
-    delayUs: delays(spec),
+    delayUs: getDelayBounds(spec),
     writeUsMax: spec.disk.hiUs,
     rank: (id) => ranks.get(id) ?? 0,
   };
 }
 
-function monitorOf(spec: RunSpec, trace: Trace, checked: readonly Property[]): Monitor {
+function createMonitor(spec: RunSpec, trace: Trace, checked: readonly Property[]): PropertyMonitor {
   const sends = {
     sentUsOf: (sent: number) => trace.sent(sent).sentUs,
     fateOf: (sent: number) => trace.sent(sent).fate,
@@ -74,16 +74,16 @@ function monitorOf(spec: RunSpec, trace: Trace, checked: readonly Property[]): M
     },
   };
   const ppm = [...spec.clocks.values()].map((clock) => clock.ppm);
-  return new Monitor(runFacts(spec), ppm, checked, sends);
+  return new PropertyMonitor(createRunFacts(spec), ppm, checked, sends);
 }
 
 /** Creates a run from a specification. Properties are checked on every step. */
-export function play(spec: RunSpec, checked: readonly Property[] = properties): Played {
+export function createTestRun(spec: RunSpec, checked: readonly Property[] = properties): TestRun {
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
   const facts: Fact[] = [];
   const trace = new Trace(spec.actors.map((actor) => actor.id));
-  const monitor = monitorOf(spec, trace, checked);
+  const monitor = createMonitor(spec, trace, checked);
   kernel.observe({
     trace,
     facts,
@@ -94,10 +94,10 @@ export function play(spec: RunSpec, checked: readonly Property[] = properties): 
     },
   });
   const { view } = kernel;
-  const findings = (): readonly Finding[] =>
+  const findings = (): readonly PropertyResult[] =>
     monitor.findings(view, kernel.us, kernel.flights()[0]?.sentUs ?? null);
   const at = (us: number): string => `@${us / 1000}`;
-  const played: Played = {
+  const run: TestRun = {
     kernel,
     steps,
     facts,
@@ -106,10 +106,10 @@ export function play(spec: RunSpec, checked: readonly Property[] = properties): 
       for (let next = kernel.nextUs(); next !== null && next <= ms * 1000; next = kernel.nextUs()) {
         kernel.step();
       }
-      return played;
+      return run;
     },
     state: (node) => view.node(node).state as BullyState,
-    in: (role) => view.candidates.filter((id) => view.node(id).role === role),
+    nodesInRole: (role) => view.candidates.filter((id) => view.node(id).role === role),
     beliefs: () =>
       view.candidates
         .filter((id) => view.node(id).up)
@@ -122,23 +122,23 @@ export function play(spec: RunSpec, checked: readonly Property[] = properties): 
             : [],
         ),
       ),
-    seated: () =>
+    leaderships: () =>
       facts.flatMap((fact) => (fact.fact === 'seated' ? [`${fact.node}${at(fact.us)}`] : [])),
     findings,
     finding: (id) => findings().find((one) => one.id === id),
   };
-  return played;
+  return run;
 }
 
 /** Creates a run from a scenario, optionally with a modified version of Bully. */
-export function playScenario(scenario: Scenario, algorithm: Algorithm = bully): Played {
-  return play(assemble(scenario, algorithm));
+export function startScenario(scenario: Scenario, algorithm: Algorithm = bully): TestRun {
+  return createTestRun(buildRunSpec(scenario, algorithm));
 }
 
 /** Creates a run from a preset, after validating it like any other scenario. */
-export function playPreset(id: string): Played {
-  const preset = examplesOf(bully).find((one) => one.id === id);
-  const checked = validate(preset?.scenario, bully, 'link');
+export function startPreset(id: string): TestRun {
+  const preset = getAlgorithmPresets(bully).find((one) => one.id === id);
+  const checked = validateScenario(preset?.scenario, bully, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
-  return playScenario(checked.value);
+  return startScenario(checked.value);
 }

@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import { playPreset } from './runs';
-import { examplesOf } from '../../../scenario/examples';
+import { startPreset } from './runs';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
-const LESSONS: { readonly [preset: string]: readonly string[] } = {
+const EXPECTED_VIOLATIONS: { readonly [preset: string]: readonly string[] } = {
   'slow-answer': ['B3', 'B6'],
   'short-wait': ['B3', 'B6'],
   'two-leaders': ['B1', 'B2', 'B3'],
@@ -16,23 +16,23 @@ const LESSONS: { readonly [preset: string]: readonly string[] } = {
 };
 
 describe('presets', () => {
-  it.each(examplesOf(algorithm).map((preset) => preset.id))(
+  it.each(getAlgorithmPresets(algorithm).map((preset) => preset.id))(
     "%s violates only the properties that it demonstrates",
     (id) => {
-      const run = playPreset(id).to(12_000);
+      const run = startPreset(id).to(12_000);
 
-      const broken = run.findings().filter((finding) => finding.verdict !== 'holds');
-      expect(broken.map((finding) => finding.id)).toEqual(LESSONS[id] ?? []);
-      expect(broken.every((finding) => finding.verdict === 'lesson')).toBe(true);
-      const missed = run.facts.filter(
+      const violated = run.findings().filter((finding) => finding.verdict !== 'holds');
+      expect(violated.map((finding) => finding.id)).toEqual(EXPECTED_VIOLATIONS[id] ?? []);
+      expect(violated.every((finding) => finding.verdict === 'lesson')).toBe(true);
+      const skipped = run.facts.filter(
         (fact) => fact.fact === 'command' && fact.effect === 'missed',
       );
-      expect(missed).toEqual([]);
+      expect(skipped).toEqual([]);
     },
   );
 
   it("leader-crashes: all four followers detect the crash at the next ping, and only n4 gets no OK", () => {
-    const run = playPreset('leader-crashes').to(1049);
+    const run = startPreset('leader-crashes').to(1049);
     expect(run.beliefs()).toEqual(['n1>n5', 'n2>n5', 'n3>n5', 'n4>n5']);
     expect(run.sends('ELECTION')).toEqual([]);
 
@@ -57,7 +57,7 @@ describe('presets', () => {
   });
 
   it("lowest-notices: sends 10 ELECTION, 6 OK and 3 COORDINATOR messages", () => {
-    const run = playPreset('lowest-notices').to(900);
+    const run = startPreset('lowest-notices').to(900);
 
     expect(run.sends('ELECTION')).toHaveLength(10);
     expect(run.sends('OK')).toHaveLength(6);
@@ -66,7 +66,7 @@ describe('presets', () => {
   });
 
   it("second-notices: sends three COORDINATOR messages and no ELECTION, in one message delay", () => {
-    const run = playPreset('second-notices').to(515);
+    const run = startPreset('second-notices').to(515);
 
     expect(run.sends('ELECTION')).toEqual([]);
     expect(run.sends('COORDINATOR')).toEqual(['n4>n1@500', 'n4>n2@500', 'n4>n3@500']);
@@ -74,8 +74,8 @@ describe('presets', () => {
   });
 
   it("answerer-dies: n3 times out after 150 ms, holds a second election and wins", () => {
-    const run = playPreset('answerer-dies').to(669);
-    expect(run.in('down')).toEqual(['n4', 'n5']);
+    const run = startPreset('answerer-dies').to(669);
+    expect(run.nodesInRole('down')).toEqual(['n4', 'n5']);
     expect(run.state('n3').status).toBe('waiting');
     expect(run.sends('OK')).toEqual(['n4>n3@510']);
 
@@ -88,8 +88,8 @@ describe('presets', () => {
   });
 
   it("slow-answer: n3 and n4 declare themselves 10 ms apart, and both lead until COORDINATOR reaches n3", () => {
-    const run = playPreset('slow-answer').to(565);
-    expect(run.in('leader')).toEqual(['n3', 'n4']);
+    const run = startPreset('slow-answer').to(565);
+    expect(run.nodesInRole('leader')).toEqual(['n3', 'n4']);
     expect(run.sends('COORDINATOR').map((send) => send.replace(/>n\d/, ''))).toEqual([
       'n3@550',
       'n3@550',
@@ -99,30 +99,30 @@ describe('presets', () => {
     ]);
 
     run.to(619);
-    expect(run.in('leader')).toEqual(['n3', 'n4']);
+    expect(run.nodesInRole('leader')).toEqual(['n3', 'n4']);
 
     run.to(12_000);
-    expect(run.in('leader')).toEqual(['n4']);
+    expect(run.nodesInRole('leader')).toEqual(['n4']);
     expect(run.sends('COORDINATOR')).toHaveLength(5);
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
   });
 
   it("short-wait: the OK arrives 20 ms late, two nodes announce themselves, and B3 reports the cause", () => {
-    const run = playPreset('short-wait').to(555);
-    expect(run.in('leader')).toEqual(['n3']);
+    const run = startPreset('short-wait').to(555);
+    expect(run.nodesInRole('leader')).toEqual(['n3']);
 
     // The caption reads the current cluster state, so stop at its step.
     run.to(560);
     const late = run.steps.find(({ node, from, event, message }) => {
       return event.us === 560_000 && node === 'n3' && from === 'n4' && message?.type === 'OK';
     });
-    expect(late && algorithm.face.sentences['OK2']?.(late)).toMatchObject({
+    expect(late && algorithm.presentation.sentences['OK2']?.(late)).toMatchObject({
       key: 'say.OK2.lateRival',
       values: { node: 'n3', from: 'n4', lateMs: 20 },
     });
 
     run.to(599);
-    expect(run.in('leader')).toEqual(['n3', 'n4']);
+    expect(run.nodesInRole('leader')).toEqual(['n3', 'n4']);
     expect(run.sends('COORDINATOR')).toEqual([
       'n3>n1@540',
       'n3>n2@540',
@@ -140,10 +140,10 @@ describe('presets', () => {
   });
 
   it("two-leaders: each side has its own leader, even after the partition heals (O-B12)", () => {
-    const run = playPreset('two-leaders').to(2499);
+    const run = startPreset('two-leaders').to(2499);
     const split = ['n1>n3', 'n2>n3', 'n3>n3', 'n4>n5', 'n5>n5'];
     expect(run.beliefs()).toEqual(split);
-    expect(run.kernel.view.seats.map((seat) => seat.node)).toEqual(['n5', 'n3']);
+    expect(run.kernel.view.leaderships.map((seat) => seat.node)).toEqual(['n5', 'n3']);
     expect(run.finding('B5')).toMatchObject({ verdict: 'holds', assumed: true });
     const elections = run.sends('ELECTION').length;
 
@@ -152,11 +152,11 @@ describe('presets', () => {
     expect(run.kernel.view.groups).toHaveLength(1);
     expect(run.beliefs()).toEqual(split);
     expect(run.sends('ELECTION')).toHaveLength(elections);
-    expect(run.kernel.view.seats.map((seat) => seat.node)).toEqual(['n5', 'n3']);
+    expect(run.kernel.view.leaderships.map((seat) => seat.node)).toEqual(['n5', 'n3']);
   });
 
   it("highest-returns: n5 replaces the healthy n4 without sending ELECTION", () => {
-    const run = playPreset('highest-returns').to(1199);
+    const run = startPreset('highest-returns').to(1199);
     expect(run.beliefs()).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
     const elections = run.sends('ELECTION').length;
 

@@ -1,9 +1,9 @@
 /** Chubby coverage goals that random swarm runs rarely reach, with scenarios that reach them. */
-import type { Sights } from '../../../fuzz/coverage/types';
-import { crashesOutside } from './faultExperiments';
+import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import { createEarlyClientCrashScenario } from './faultExperiments';
 
-export const sights: Sights = {
+export const coverageGoals: AlgorithmCoverage = {
   elsewhere: {
-    'restart:outside': crashesOutside,
+    'restart:outside': createEarlyClientCrashScenario,
   },
 };

@@ -4,14 +4,14 @@
  * period.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { breaks, isLeaderless } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
+import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/facts';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that must hold under every fault. */
-const SAFE = ['M1', 'C2', 'C3', 'C4', 'C5', 'C8'];
+const SAFETY_PROPERTIES = ['M1', 'C2', 'C3', 'C4', 'C5', 'C8'];
 
 /** Session timings at one tenth of the paper's values. */
-const QUICK = {
+const FAST_PARAMS = {
   leaseMs: 600,
   renewEveryMs: 200,
   backoffMs: [50, 250],
@@ -21,7 +21,7 @@ const QUICK = {
 } as const;
 
 /** Builds a scenario with five replicas and two clients, in which n1 starts as the master. */
-function cellOf(
+function createScenario(
   seed: string,
   untilMs: number,
   commands: readonly Command[],
@@ -35,38 +35,38 @@ function cellOf(
     commands,
     untilMs,
     initial: { leader: 'n1' },
-    params: { ...QUICK, ...params },
+    params: { ...FAST_PARAMS, ...params },
   };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'chubby', properties: SAFE, unbroken: SAFE, ...rest };
+function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'chubby', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
-const drift = cell({
+const clockDrift = createExperiment({
   id: 'chubby/drift',
   what: 'There are two masters, each with a lease that is valid by its own clock.',
   fault: 'a partitioned master’s clock runs slower than the drift margin allows',
-  properties: [...SAFE, 'C1'],
+  properties: [...SAFETY_PROPERTIES, 'C1'],
   scenario: (seed, isFaulty) =>
-    cellOf(seed, 4000, [
+    createScenario(seed, 4000, [
       ...(isFaulty
         ? [{ atMs: 1000, do: 'clock' as const, node: 'n1', ppm: -400_000 }]
         : [{ atMs: 1000, do: 'clock' as const, node: 'n1', ppm: -20_000 }]),
       { atMs: [1000, 1200], do: 'partition', groups: [['n1'], ['rest']] },
     ]),
-  isSeen: (run) => breaks(run, 'C1'),
+  isSeen: (run) => violatesProperty(run, 'C1'),
 });
 
-const late = cell({
+const lateWrite = createExperiment({
   id: 'chubby/no-lock-delay',
   what: 'A write from the old primary arrives after another client has acquired the lock. Only its sequencer shows that it is stale.',
   fault:
     'the lock-delay is 0 and messages are slow (control: the lock-delay exceeds the message delay)',
-  properties: [...SAFE, 'C7'],
-  unbroken: SAFE,
+  properties: [...SAFETY_PROPERTIES, 'C7'],
+  unbroken: SAFETY_PROPERTIES,
   scenario: (seed, isFaulty) =>
-    cellOf(
+    createScenario(
       seed,
       8000,
       [
@@ -78,28 +78,28 @@ const late = cell({
       ],
       { lockDelayMs: isFaulty ? 0 : 4000 },
     ),
-  isSeen: (run) => breaks(run, 'C7'),
+  isSeen: (run) => violatesProperty(run, 'C7'),
 });
 
-const alone = cell({
+const noMajority = createExperiment({
   id: 'chubby/no-majority',
   what: 'There is no master, and no replica believes it is the master, because a minority cannot grant a lease.',
   fault: 'three of five replicas are down (control: two are down)',
   scenario: (seed, isFaulty) =>
-    cellOf(seed, 5000, [
+    createScenario(seed, 5000, [
       { atMs: [1000, 1500], do: 'crash', node: isFaulty ? ['n1', 'n2', 'n3'] : ['n1', 'n2'] },
     ]),
   isSeen: (run) => isLeaderless(run),
 });
 
-const given = cell({
+const graceExpired = createExperiment({
   id: 'chubby/grace-over',
   what: 'Sessions expire because no master responds within the grace period.',
   fault:
     'the entire cell is down for longer than the session lease plus the grace period (control: a shorter outage)',
   scenario: (seed, isFaulty) => {
     const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
-    return cellOf(seed, 10_000, [
+    return createScenario(seed, 10_000, [
       { atMs: [1000, 1500], do: 'crash', node },
       { atMs: isFaulty ? 7500 : 4000, do: 'restart', node },
     ]);
@@ -108,11 +108,11 @@ const given = cell({
 });
 
 /** A client crashes before it has opened a session, then restarts. */
-export function crashesOutside(seed: string): Scenario {
-  return cellOf(seed, 1000, [
+export function createEarlyClientCrashScenario(seed: string): Scenario {
+  return createScenario(seed, 1000, [
     { atMs: 5, do: 'crash', node: 'c1' },
     { atMs: 300, do: 'restart', node: 'c1' },
   ]);
 }
 
-export const cells: readonly Cell[] = [drift, late, alone, given];
+export const faultExperiments: readonly FaultExperiment[] = [clockDrift, lateWrite, noMajority, graceExpired];

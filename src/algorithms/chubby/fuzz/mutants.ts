@@ -3,46 +3,46 @@
  * handling.
  */
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
-import type { clientOf, replicaOf } from '../properties/view';
+import type { getClientTransition, getReplicaTransition } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
-  as,
-  disguised,
-  everywhere,
-  forgetful,
-  onMessage,
-  onTimer,
+  castState,
+  overrideContext,
+  wrapHandlerContexts,
+  withoutPersistence,
+  wrapMessageHandler,
+  wrapTimerHandler,
 } from '../../../fuzz/mutation/wrap';
-import type { Change } from '../../../fuzz/mutation/wrap';
+import type { LayerMutation } from '../../../fuzz/mutation/wrap';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
 >['after'];
-type ReplicaState = After<typeof replicaOf>;
-type ClientState = After<typeof clientOf>;
+type ReplicaState = After<typeof getReplicaTransition>;
+type ClientState = After<typeof getClientTransition>;
 
-const TYPES = [
+const MESSAGE_TYPES = [
   ...['VOTE_REQ', 'VOTE', 'RENEW', 'RENEW_ACK', 'WRITE', 'WRITE_ACK', 'WHO_IS_MASTER', 'OPEN'],
   ...['KEEPALIVE', 'ACQUIRE', 'SET_CONTENTS', 'RELEASE'],
 ] as const;
 
-const mutant = createMutantFactory('chubby');
+const createReplicaMutant = createMutantFactory('chubby');
 
 /** Creates a mutant that changes the client layer instead of the replica layer. */
-function clientMutant(
+function createClientMutant(
   id: string,
   breaks: string,
   noticedBy: readonly string[],
-  change: Change,
+  change: LayerMutation,
 ): Mutant {
   return {
     ...{ id, of: 'chubby', breaks, noticedBy },
-    exhibit: (algorithm, play) => play(withClient(algorithm, change)),
+    exhibit: (algorithm, play) => play(withMutatedClient(algorithm, change)),
   };
 }
 
-function withClient(algorithm: Algorithm, change: Change): Algorithm {
+function withMutatedClient(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const { client } = algorithm.kinds;
   const part = client?.parts['client'];
   if (client === undefined || part === undefined) throw new Error('There are no clients');
@@ -50,47 +50,47 @@ function withClient(algorithm: Algorithm, change: Change): Algorithm {
   return { ...algorithm, kinds };
 }
 
-const promisesTwice = onMessage('VOTE_REQ', (handle) => (state, m, ctx) => {
-  const s = as<ReplicaState>(state);
+const promisesTwice = wrapMessageHandler('VOTE_REQ', (handle) => (state, m, ctx) => {
+  const s = castState<ReplicaState>(state);
   if (s.role !== 'master') Object.assign(s, { promiseUntil: null, waitUntil: null });
   handle(s, m, ctx);
 });
 
 /** Fakes the master's clock so that its lease never appears to expire. */
-function timeless<C extends Context>(state: ReplicaState, ctx: C): C {
+function withUnexpiredLease<C extends Context>(state: ReplicaState, ctx: C): C {
   const { role, leaseEnd } = state;
   if (role !== 'master' || leaseEnd === null || ctx.now < leaseEnd) return ctx;
-  return disguised<Context>(ctx, { now: leaseEnd - 1 }) as C;
+  return overrideContext<Context>(ctx, { now: leaseEnd - 1 }) as C;
 }
 
-const servesOn: Change = (part) => {
+const servesPastLease: LayerMutation = (part) => {
   const messages = ['KEEPALIVE', 'ACQUIRE', 'SET_CONTENTS', 'RENEW_ACK', 'WRITE_ACK'].map((type) =>
-    onMessage(
+    wrapMessageHandler(
       type,
-      (handle) => (s, m, ctx) => handle(s, m, timeless<MessageContext>(as<ReplicaState>(s), ctx)),
+      (handle) => (s, m, ctx) => handle(s, m, withUnexpiredLease<MessageContext>(castState<ReplicaState>(s), ctx)),
     ),
   );
   const timers = ['renew', 'hold', 'session'].map((name) =>
-    onTimer(name, (handle) => (s, ctx, key) => handle(s, timeless(as<ReplicaState>(s), ctx), key)),
+    wrapTimerHandler(name, (handle) => (s, ctx, key) => handle(s, withUnexpiredLease(castState<ReplicaState>(s), ctx), key)),
   );
-  const sleeps = onTimer('lease', () => () => undefined);
-  return [...messages, ...timers, sleeps].reduce((changed, change) => change(changed), part);
+  const ignoreLeaseTimer = wrapTimerHandler('lease', () => () => undefined);
+  return [...messages, ...timers, ignoreLeaseTimer].reduce((changed, change) => change(changed), part);
 };
 
-const sameEpoch = onTimer('takeOver', (handle) => (state, ctx, key) => {
-  const s = as<ReplicaState>(state);
+const sameEpoch = wrapTimerHandler('takeOver', (handle) => (state, ctx, key) => {
+  const s = castState<ReplicaState>(state);
   const { database } = s.newest;
   s.newest = { ...s.newest, database: { ...database, epoch: Math.max(0, database.epoch - 1) } };
   handle(s, ctx, key);
 });
 
-const noDelay = onTimer('session', (handle) => (state, ctx, key) => {
+const noLockDelay = wrapTimerHandler('session', (handle) => (state, ctx, key) => {
   handle(state, ctx, key);
-  as<ReplicaState>(state).freeAt = null;
+  castState<ReplicaState>(state).freeAt = null;
 });
 
-const sameGeneration = onMessage('ACQUIRE', (handle) => (state, m, ctx) => {
-  const s = as<ReplicaState>(state);
+const sameGeneration = wrapMessageHandler('ACQUIRE', (handle) => (state, m, ctx) => {
+  const s = castState<ReplicaState>(state);
   const { database } = s.stable;
   if (database.holder === null && database.generation > 0) {
     s.stable.database = { ...database, generation: database.generation - 1 };
@@ -98,58 +98,58 @@ const sameGeneration = onMessage('ACQUIRE', (handle) => (state, m, ctx) => {
   handle(s, m, ctx);
 });
 
-const evicts = onMessage('ACQUIRE', (handle) => (state, m, ctx) => {
-  const s = as<ReplicaState>(state);
+const evictsHolder = wrapMessageHandler('ACQUIRE', (handle) => (state, m, ctx) => {
+  const s = castState<ReplicaState>(state);
   s.stable.database = { ...s.stable.database, holder: null };
   handle(s, m, ctx);
 });
 
-const noJeopardy = onTimer('clientLease', (handle) => (state, ctx, key) => {
+const noJeopardy = wrapTimerHandler('clientLease', (handle) => (state, ctx, key) => {
   handle(state, ctx, key);
-  const { master, session, epoch } = as<ClientState>(state);
+  const { master, session, epoch } = castState<ClientState>(state);
   if (master !== null && session !== null)
     ctx.send(master, { type: 'ACQUIRE', ...{ session, epoch } });
 });
 
 export const mutants: readonly Mutant[] = [
-  mutant(
+  createReplicaMutant(
     'chubby-promises-twice',
     'A replica votes again before its promise expires.',
     ['C1'],
     promisesTwice,
   ),
-  mutant(
+  createReplicaMutant(
     'chubby-serves-past-lease',
     'A master keeps serving after its lease expires.',
     ['C8'],
-    servesOn,
+    servesPastLease,
   ),
-  mutant('chubby-same-epoch', 'A new master reuses the old epoch.', ['M1'], sameEpoch),
-  mutant(
+  createReplicaMutant('chubby-same-epoch', 'A new master reuses the old epoch.', ['M1'], sameEpoch),
+  createReplicaMutant(
     'chubby-no-lock-delay',
     'The lock is available as soon as its holder’s session expires.',
     ['C4'],
-    noDelay,
+    noLockDelay,
   ),
-  mutant(
+  createReplicaMutant(
     'chubby-same-generation',
     'The lock is granted again with the same generation number.',
     ['C2'],
     sameGeneration,
   ),
-  mutant(
+  createReplicaMutant(
     'chubby-evicts',
     'The lock is granted to any client that requests it, even while it is held.',
     ['C2'],
-    evicts,
+    evictsHolder,
   ),
-  mutant(
+  createReplicaMutant(
     'chubby-forgets',
     'Replicas never write to disk.',
     ['M1', 'C2', 'C3', 'C1', 'liveness'],
-    everywhere(TYPES, forgetful),
+    wrapHandlerContexts(MESSAGE_TYPES, withoutPersistence),
   ),
-  clientMutant(
+  createClientMutant(
     'chubby-no-jeopardy',
     'A client requests the lock while in jeopardy.',
     ['C5'],

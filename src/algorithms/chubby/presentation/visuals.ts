@@ -5,93 +5,93 @@
  */
 import type {
   AnyMessage,
-  Awaited,
-  Face,
-  Held,
+  LeaderlessExplanation,
+  Presentation,
+  BlockingLease,
   Json,
-  KindFace,
-  MessageFace,
+  NodeKindStyle,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
+  Decoration,
+  LayerState,
   WorldView,
 } from '../../../engine/protocol';
-import { majority, majorityReached } from '../../shared/quorum';
-import { authority } from '../protocol/authority';
-import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
-import { readDurations, table } from './rules';
+import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
+import { findActiveMaster } from '../protocol/authority';
+import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
+import { readDurations, ruleTable } from './rules';
 import { en } from './texts';
 import type { ChubbyParams, ClientState, ReplicaState } from '../protocol/types';
 
-function looks(
+function createStyle(
   word: string,
   initial: string,
-  shape: MessageFace['shape'],
-  colour: MessageFace['colour'],
-): () => MessageFace {
-  return () => ({ word: `word.${word}`, initial, shape, colour });
+  shape: MessageStyle['shape'],
+  color: MessageStyle['color'],
+): () => MessageStyle {
+  return () => ({ word: `word.${word}`, initial, shape, color });
 }
 
 /** Styles a reply as a grant or a rejection, depending on one message field. */
-function answers(
+function createYesNoStyle(
   word: string,
   initial: string,
   field: string,
   carries?: string,
-): (message: AnyMessage) => MessageFace {
+): (message: AnyMessage) => MessageStyle {
   return (message) => {
     const isYes = message[field] !== false && message[field] !== null;
     return {
       word: `word.${word}.${isYes ? 'yes' : 'no'}`,
       initial,
       shape: isYes ? 'grant' : 'refusal',
-      colour: isYes ? 'yes' : 'no',
+      color: isYes ? 'yes' : 'no',
       ...(carries !== undefined && isYes && { carries: Number(message[carries]) }),
     };
   };
 }
 
 /** Extends a message style with a number taken from the message. */
-function carrying(face: () => MessageFace, field: string): (message: AnyMessage) => MessageFace {
-  return (message) => ({ ...face(), carries: Number(message[field]) });
+function withCarriedValue(presentation: () => MessageStyle, field: string): (message: AnyMessage) => MessageStyle {
+  return (message) => ({ ...presentation(), carries: Number(message[field]) });
 }
 
-const messages: Face['messages'] = {
-  VOTE_REQ: looks('VOTE_REQ', 'VR', 'request', 'ask'),
-  VOTE: answers('VOTE', 'V', 'granted'),
-  RENEW: looks('RENEW', 'R', 'routine', 'quiet'),
-  RENEW_ACK: looks('RENEW_ACK', 'RA', 'routine', 'quiet'),
-  WRITE: looks('WRITE', 'W', 'request', 'ask'),
-  WRITE_ACK: looks('WRITE_ACK', 'WA', 'answer', 'yes'),
-  WHO_IS_MASTER: looks('WHO_IS_MASTER', 'WIM', 'request', 'ask'),
+const messages: Presentation['messages'] = {
+  VOTE_REQ: createStyle('VOTE_REQ', 'VR', 'request', 'ask'),
+  VOTE: createYesNoStyle('VOTE', 'V', 'granted'),
+  RENEW: createStyle('RENEW', 'R', 'routine', 'quiet'),
+  RENEW_ACK: createStyle('RENEW_ACK', 'RA', 'routine', 'quiet'),
+  WRITE: createStyle('WRITE', 'W', 'request', 'ask'),
+  WRITE_ACK: createStyle('WRITE_ACK', 'WA', 'answer', 'yes'),
+  WHO_IS_MASTER: createStyle('WHO_IS_MASTER', 'WIM', 'request', 'ask'),
   MASTER: ({ master }) =>
     master === null
-      ? { word: 'word.MASTER.none', initial: 'M', shape: 'refusal', colour: 'no' }
+      ? { word: 'word.MASTER.none', initial: 'M', shape: 'refusal', color: 'no' }
       : {
           word: 'word.MASTER',
           initial: 'M',
           shape: 'answer',
-          colour: 'lead',
+          color: 'lead',
           carries: String(master),
         },
-  OPEN: looks('OPEN', 'O', 'request', 'ask'),
-  OPENED: carrying(looks('OPENED', 'OD', 'grant', 'yes'), 'session'),
-  KEEPALIVE: looks('KEEPALIVE', 'KA', 'request', 'quiet'),
-  KEEPALIVE_REPLY: looks('KEEPALIVE_REPLY', 'KAR', 'grant', 'yes'),
-  WRONG_EPOCH: carrying(looks('WRONG_EPOCH', 'WE', 'refusal', 'no'), 'epoch'),
-  SESSION_EXPIRED: looks('SESSION_EXPIRED', 'SE', 'refusal', 'no'),
-  ACQUIRE: looks('ACQUIRE', 'A', 'request', 'ask'),
-  LOCK: answers('LOCK', 'L', 'generation', 'generation'),
-  SET_CONTENTS: carrying(looks('SET_CONTENTS', 'SC', 'request', 'lead'), 'generation'),
-  CONTENTS_SET: answers('CONTENTS_SET', 'CS', 'done', 'generation'),
-  RELEASE: carrying(looks('RELEASE', 'REL', 'announce', 'ask'), 'generation'),
+  OPEN: createStyle('OPEN', 'O', 'request', 'ask'),
+  OPENED: withCarriedValue(createStyle('OPENED', 'OD', 'grant', 'yes'), 'session'),
+  KEEPALIVE: createStyle('KEEPALIVE', 'KA', 'request', 'quiet'),
+  KEEPALIVE_REPLY: createStyle('KEEPALIVE_REPLY', 'KAR', 'grant', 'yes'),
+  WRONG_EPOCH: withCarriedValue(createStyle('WRONG_EPOCH', 'WE', 'refusal', 'no'), 'epoch'),
+  SESSION_EXPIRED: createStyle('SESSION_EXPIRED', 'SE', 'refusal', 'no'),
+  ACQUIRE: createStyle('ACQUIRE', 'A', 'request', 'ask'),
+  LOCK: createYesNoStyle('LOCK', 'L', 'generation', 'generation'),
+  SET_CONTENTS: withCarriedValue(createStyle('SET_CONTENTS', 'SC', 'request', 'lead'), 'generation'),
+  CONTENTS_SET: createYesNoStyle('CONTENTS_SET', 'CS', 'done', 'generation'),
+  RELEASE: withCarriedValue(createStyle('RELEASE', 'REL', 'announce', 'ask'), 'generation'),
 };
 
-const ROUTINE: readonly string[] = ['RENEW', 'RENEW_ACK'];
+const ROUTINE_MESSAGES: readonly string[] = ['RENEW', 'RENEW_ACK'];
 
 // Decorations
 
-function ofReplica(s: ReplicaState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getReplicaDecorations(s: ReplicaState, world: WorldView, node: NodeId): readonly Decoration[] {
   const { leaseUs, lockDelayUs } = world.params as ChubbyParams;
   if (s.role === 'candidate') {
     const voteOf = (id: NodeId): 'yes' | 'no' | 'pending' => {
@@ -102,7 +102,7 @@ function ofReplica(s: ReplicaState, world: WorldView, node: NodeId): readonly Or
     return [
       {
         kind: 'voters',
-        notch: majority(world.candidates.length),
+        notch: getMajoritySize(world.candidates.length),
         voters: world.candidates.map((id) => ({ node: id, vote: voteOf(id) })),
         areVotes: true,
         label: 'mark.promises',
@@ -118,7 +118,7 @@ function ofReplica(s: ReplicaState, world: WorldView, node: NodeId): readonly Or
       ? [{ kind: 'backs', node: s.promisedTo, label: 'mark.promised' }]
       : [];
   }
-  const delay: readonly Ornament[] =
+  const delay: readonly Decoration[] =
     s.freeAt === null
       ? []
       : [
@@ -134,7 +134,7 @@ function ofReplica(s: ReplicaState, world: WorldView, node: NodeId): readonly Or
       kind: 'lease',
       wholeUs: leaseUs,
       holder: { untilUs: s.leaseEnd, clock: node },
-      service: promisedBy(node, world),
+      service: findMajorityPromiseEnd(node, world),
       label: 'mark.lease',
     },
     ...delay,
@@ -142,7 +142,7 @@ function ofReplica(s: ReplicaState, world: WorldView, node: NodeId): readonly Or
 }
 
 /** Returns the time at which this master stops holding promises from a majority. */
-function promisedBy(
+function findMajorityPromiseEnd(
   master: NodeId,
   world: WorldView,
 ): { readonly untilUs: number; readonly clock: NodeId } | null {
@@ -152,7 +152,7 @@ function promisedBy(
     const isBound = up && promisedTo === master && promiseUntil !== null;
     return { id, promiseUntil, left: isBound ? Math.max(0, promiseUntil - clock.localUs) : 0 };
   });
-  const left = majorityReached(ends.map((end) => end.left));
+  const left = getHighestReachedByMajority(ends.map((end) => end.left));
   const last = ends.find((end) => end.left === left);
   if (left === 0 || last === undefined || last.promiseUntil === null) return null;
   return { untilUs: last.promiseUntil, clock: last.id };
@@ -162,7 +162,7 @@ function promisedBy(
  * While there is no leader, returns the previous master's lease if enough replicas are still bound
  * by it to block an election.
  */
-function heldBy(world: WorldView): Held | null {
+function findBlockingLease(world: WorldView): BlockingLease | null {
   const live = world.candidates.filter((id) => world.node(id).up);
   const bound = live.flatMap((id) => {
     const { state, clock } = world.node(id);
@@ -170,7 +170,7 @@ function heldBy(world: WorldView): Held | null {
     const left = untilUs === null ? 0 : untilUs - clock.localUs;
     return of === null || untilUs === null || left <= 0 ? [] : [{ id, of, untilUs, left }];
   });
-  const free = live.length - majority(world.candidates.length);
+  const free = live.length - getMajoritySize(world.candidates.length);
   const last = bound.sort((a, b) => b.left - a.left)[free];
   if (last === undefined || bound.some(({ of }) => of !== last.of)) return null;
   const { of, id: clock, untilUs } = last;
@@ -185,26 +185,26 @@ function heldBy(world: WorldView): Held | null {
  * Returns the restart wait that blocks an election, if so many replicas are waiting out possible
  * promises that the rest are not a majority.
  */
-function awaits({ candidates, node }: WorldView): Awaited | null {
+function findRestartWait({ candidates, node }: WorldView): LeaderlessExplanation | null {
   const live = candidates.filter((id) => node(id).up);
-  const barred = live.flatMap((id) => {
+  const waiting = live.flatMap((id) => {
     const due = node(id).timers.find(({ name }) => name === 'wait')?.dueUs;
     return due === undefined ? [] : [{ id, due }];
   });
-  const free = live.length - majority(candidates.length);
-  const next = [...barred].sort((a, b) => b.due - a.due)[free];
+  const free = live.length - getMajoritySize(candidates.length);
+  const next = [...waiting].sort((a, b) => b.due - a.due)[free];
   if (next === undefined) return null;
-  const nodes = barred.filter(({ due }) => due >= next.due).map(({ id }) => id);
+  const nodes = waiting.filter(({ due }) => due >= next.due).map(({ id }) => id);
   const until = { timer: 'wait', of: next.id };
   return { key: 'awaits.promises', values: { nodes: nodes.join(', ') }, until };
 }
 
-function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getClientDecorations(s: ClientState, world: WorldView, node: NodeId): readonly Decoration[] {
   const { sessionLeaseUs, graceUs } = world.params as ChubbyParams;
-  const found: Ornament[] = [];
+  const found: Decoration[] = [];
   if (s.master !== null) found.push({ kind: 'tie', to: s.master, label: 'mark.tie' });
   if (s.holds !== null) {
-    const spent = isTakenBack(s, world);
+    const spent = isSequencerStale(s, world);
     found.push({ kind: 'token', value: s.holds, spent, label: 'mark.lock' });
   }
   if (s.status === 'jeopardy' && s.graceEnd !== null) {
@@ -215,7 +215,7 @@ function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Orna
       kind: 'lease',
       wholeUs: sessionLeaseUs,
       holder: { untilUs: s.leaseEnd, clock: node },
-      service: keptBy(s, world),
+      service: findSessionLeaseEnd(s, world),
       label: 'mark.session',
     });
   }
@@ -223,15 +223,15 @@ function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Orna
 }
 
 /** True if the cell would reject this client's sequencer. */
-function isTakenBack({ holds, session }: ClientState, world: WorldView): boolean {
-  const master = authority(world)?.leader;
+function isSequencerStale({ holds, session }: ClientState, world: WorldView): boolean {
+  const master = findActiveMaster(world)?.leader;
   if (master === undefined) return false;
   const { generation, holder } = (world.node(master).state as ReplicaState).stable.database;
   return generation !== holds || holder !== session;
 }
 
 /** Returns the time at which the master's lease for this client's session expires. */
-function keptBy(
+function findSessionLeaseEnd(
   { master, session }: ClientState,
   world: WorldView,
 ): { readonly untilUs: number; readonly clock: NodeId } | null {
@@ -247,9 +247,9 @@ function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
 }
 
-const ms = (us: number | null): Json => (us === null ? null : `${us / 1000} ms`);
+const formatMs = (us: number | null): Json => (us === null ? null : `${us / 1000} ms`);
 
-function replicaVariables(state: PartState): ReturnType<Face['variables']> {
+function getReplicaVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as ReplicaState;
   const { promisedBallot, acceptedMaster, acceptedBallot, version, database } = s.stable;
   return [
@@ -269,22 +269,22 @@ function replicaVariables(state: PartState): ReturnType<Face['variables']> {
     one('primary', database.primary, true),
     one('role', s.role),
     one('master', s.master),
-    one('promiseUntil', ms(s.promiseUntil)),
+    one('promiseUntil', formatMs(s.promiseUntil)),
     one('promisedTo', s.promisedTo),
-    one('waitUntil', ms(s.waitUntil)),
+    one('waitUntil', formatMs(s.waitUntil)),
     one('ballot', s.ballot),
-    one('leaseEnd', ms(s.leaseEnd)),
+    one('leaseEnd', formatMs(s.leaseEnd)),
     one('stage', s.stage),
     one('committed', s.committed),
     one(
       'leases',
       s.leases.map(({ session, endUs }) => `${session}: ${endUs / 1000} ms`),
     ),
-    one('freeAt', ms(s.freeAt)),
+    one('freeAt', formatMs(s.freeAt)),
   ];
 }
 
-function clientVariables(state: PartState): ReturnType<Face['variables']> {
+function getClientVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as ClientState;
   return [
     one('id', s.stable.id, true),
@@ -292,24 +292,24 @@ function clientVariables(state: PartState): ReturnType<Face['variables']> {
     one('session', s.session),
     one('epoch', s.epoch),
     one('master', s.master),
-    one('sessionEnd', ms(s.leaseEnd)),
-    one('graceEnd', ms(s.graceEnd)),
+    one('sessionEnd', formatMs(s.leaseEnd)),
+    one('graceEnd', formatMs(s.graceEnd)),
     one('sequencer', s.holds),
     one('primary', s.primary),
     one('acks', [...s.acks]),
   ];
 }
 
-const client: KindFace = {
+const client: NodeKindStyle = {
   glyph: 'client',
   word: 'kind.client',
   place: 'main',
   // No badge: the only number shown on a client is the generation of its lock.
   badge: () => null,
-  variables: clientVariables,
+  variables: getClientVariables,
 };
 
-export const face: Face = {
+export const presentation: Presentation = {
   roles: {
     waiting: { glyph: 'waiting', word: 'role.waiting' },
     replica: { glyph: 'plain', word: 'role.replica' },
@@ -326,7 +326,7 @@ export const face: Face = {
     client,
   },
   messages,
-  routine: ({ type }) => ROUTINE.includes(type),
+  routine: ({ type }) => ROUTINE_MESSAGES.includes(type),
   waits: {
     backoff: { word: 'wait.backoff', arc: true, until: 'until.backoff' },
     promise: { word: 'wait.promise', arc: false, detection: true },
@@ -347,22 +347,22 @@ export const face: Face = {
   },
   attemptWord: 'badge.ballot',
   leadsBy: 'why.votes',
-  heldBy,
-  awaits,
+  heldBy: findBlockingLease,
+  awaits: findRestartWait,
   badge: (state) => ({
     word: 'badge.epoch',
     value: (state as ReplicaState).stable.database.epoch,
   }),
-  sentences: sentencesOf(table, readDurations),
-  variables: replicaVariables,
-  ornaments: (state, world, node) =>
+  sentences: buildCaptionFunctions(ruleTable, readDurations),
+  variables: getReplicaVariables,
+  decorations: (state, world, node) =>
     world.node(node).kind === 'client'
-      ? ofClient(state as ClientState, world, node)
-      : ofReplica(state as ReplicaState, world, node),
+      ? getClientDecorations(state as ClientState, world, node)
+      : getReplicaDecorations(state as ReplicaState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],
   },
   layout: 'tiers',
-  texts: { en: { ...en, ...textsOf(table) } },
+  texts: { en: { ...en, ...buildCaptionTexts(ruleTable) } },
 };

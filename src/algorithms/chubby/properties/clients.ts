@@ -1,36 +1,36 @@
 /** Chubby's client property: a client that cannot trust its session makes no calls (C5). */
 import type { Step } from '../../../engine/protocol';
-import { breach, remembering } from '../../../properties/history';
+import { createViolation, createStatefulChecker } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
-import { clientOf, nowOf } from './view';
+import { getClientTransition, getLocalTime } from './view';
 
-const CALLS: readonly string[] = ['ACQUIRE', 'SET_CONTENTS', 'RELEASE'];
+const CALL_TYPES: readonly string[] = ['ACQUIRE', 'SET_CONTENTS', 'RELEASE'];
 
 /** Returns the type of the first lock or write call sent in the step, or null. */
-function callOf({ effects }: Step): string | null {
+function findFirstCall({ effects }: Step): string | null {
   for (const effect of effects) {
-    if (effect.do === 'send' && CALLS.includes(effect.message.type)) return effect.message.type;
+    if (effect.do === 'send' && CALL_TYPES.includes(effect.message.type)) return effect.message.type;
   }
   return null;
 }
 
-export const quietInJeopardy: Property = {
+export const noCallsInJeopardy: Property = {
   id: 'C5',
   kind: 'MUST',
   claim: 'A client in jeopardy makes no lock or write calls until a master responds.',
   assumes: '',
   source: 'Burrows 2006, section 2.8: jeopardy',
   start: () =>
-    remembering([], {
+    createStatefulChecker([], {
       see: (step) => {
-        const call = callOf(step);
-        const seen = call === null ? null : clientOf(step);
-        if (seen === null) return null;
-        const { node, after } = seen;
+        const call = findFirstCall(step);
+        const transition = call === null ? null : getClientTransition(step);
+        if (transition === null) return null;
+        const { node, after } = transition;
         const { status, leaseEnd } = after;
-        if (status === 'safe' && leaseEnd !== null && nowOf(step, node) < leaseEnd) return null;
+        if (status === 'safe' && leaseEnd !== null && getLocalTime(step, node) < leaseEnd) return null;
         const why = `${node} sends ${call} ${status === 'safe' ? 'after its session lease expired' : `while its session status is ${status}`}`;
-        return breach(step, why, [node]);
+        return createViolation(step, why, [node]);
       },
     }),
 };

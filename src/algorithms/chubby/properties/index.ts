@@ -2,19 +2,19 @@
  * Chubby's properties, loaded by algorithm ID. The checkers read only states and messages, never
  * handlers, and are grouped into files by topic.
  */
-import { quietInJeopardy } from './clients';
-import { fencedWrites, lockDelay, nothingLate, risingGenerations } from './locks';
-import { masterInTime, oneMasterAnEpoch, oneValidLease, stopsInTime } from './masters';
+import { noCallsInJeopardy } from './clients';
+import { fencedWrites, lockDelayRespected, noLateWrites, increasingGenerations } from './locks';
+import { masterEventuallyElected, oneMasterPerEpoch, oneValidLease, noServiceAfterLease } from './masters';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
-  oneMasterAnEpoch,
+  oneMasterPerEpoch,
   oneValidLease,
-  risingGenerations,
+  increasingGenerations,
   fencedWrites,
-  lockDelay,
-  quietInJeopardy,
-  masterInTime,
-  nothingLate,
-  stopsInTime,
+  lockDelayRespected,
+  noCallsInJeopardy,
+  masterEventuallyElected,
+  noLateWrites,
+  noServiceAfterLease,
 ];

@@ -2,27 +2,27 @@
  * Chubby's lock properties: generation order (C2), fenced writes (C3), the lock-delay (C4) and its
  * protection against late writes (C7).
  */
-import type { ChubbyParams, Sequenced } from '../protocol/types';
+import type { ChubbyParams, SequencedCall } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
-import { breach, cell, history, remembering } from '../../../properties/history';
-import type { Cell } from '../../../properties/history';
-import type { Breach, Property } from '../../../properties/types';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { RewindableValue } from '../../../properties/history';
+import type { Violation, Property } from '../../../properties/types';
 import {
-  DURABLE,
-  clocksFail,
-  forgotten,
-  isInOffice,
-  nowOf,
-  paramsOf,
-  replicaOf,
-  sends,
+  DURABILITY_ASSUMPTION,
+  explainClockDrift,
+  explainDiskWipe,
+  isActiveMaster,
+  getLocalTime,
+  getParams,
+  getReplicaTransition,
+  getSentMessages,
 } from './view';
 
 /** The range of lock generations seen in the replies of one ballot. */
-interface Span {
+interface GenerationRange {
   readonly ballot: number;
-  readonly least: number;
-  readonly most: number;
+  readonly min: number;
+  readonly max: number;
 }
 
 /**
@@ -30,71 +30,71 @@ interface Span {
  * only once a majority has the write, so replies of a later ballot are ordered after all replies of
  * an earlier ballot, regardless of send time.
  */
-function outOfOrder(spans: Cell<readonly Span[]>, ballot: number, generation: number): string {
+function checkGenerationOrder(spans: RewindableValue<readonly GenerationRange[]>, ballot: number, generation: number): string {
   const own = spans.now.find((span) => span.ballot === ballot);
-  if (own !== undefined && generation < own.most) return `after generation ${own.most}`;
+  if (own !== undefined && generation < own.max) return `after generation ${own.max}`;
   for (const span of spans.now) {
     const where = `ballot ${span.ballot}`;
-    if (span.ballot < ballot && span.most > generation)
-      return `even though ${where} had reached generation ${span.most}`;
-    if (span.ballot > ballot && span.least < generation) {
-      return `even though the later ${where} was only at generation ${span.least}`;
+    if (span.ballot < ballot && span.max > generation)
+      return `even though ${where} had reached generation ${span.max}`;
+    if (span.ballot > ballot && span.min < generation) {
+      return `even though the later ${where} was only at generation ${span.min}`;
     }
   }
-  if (own?.most === generation) return '';
+  if (own?.max === generation) return '';
   const others = spans.now.filter((span) => span.ballot !== ballot);
-  spans.now = [...others, { ballot, least: own?.least ?? generation, most: generation }];
+  spans.now = [...others, { ballot, min: own?.min ?? generation, max: generation }];
   return '';
 }
 
-export const risingGenerations: Property = {
+export const increasingGenerations: Property = {
   id: 'C2',
   kind: 'MUST',
   claim:
     'Only one client holds the lock at a time, and each new holder gets a higher generation number.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABILITY_ASSUMPTION,
+  unless: explainDiskWipe,
   source: 'Burrows 2006, section 2.4: the lock generation number',
   start: () => {
-    const clientOf = history<number, NodeId>();
-    const spans = cell<readonly Span[]>([]);
-    const granted = (step: Step): Breach | null => {
-      const seen = replicaOf(step);
-      if (seen === null) return null;
-      const was = seen.before.stable.database;
-      const is = seen.after.stable.database;
-      const isOwn = seen.before.role === 'master' && seen.before.stage === 'open';
-      if (!isOwn || seen.after.role !== 'master' || is.holder === null) return null;
+    const clientOf = createRewindableMap<number, NodeId>();
+    const spans = createRewindableValue<readonly GenerationRange[]>([]);
+    const checkGrant = (step: Step): Violation | null => {
+      const transition = getReplicaTransition(step);
+      if (transition === null) return null;
+      const was = transition.before.stable.database;
+      const is = transition.after.stable.database;
+      const isOwn = transition.before.role === 'master' && transition.before.stage === 'open';
+      if (!isOwn || transition.after.role !== 'master' || is.holder === null) return null;
       if (was.holder === is.holder) return null;
       if (was.holder !== null) {
-        const why = `${seen.node} grants the lock to session ${is.holder} while session ${was.holder} holds it`;
-        return breach(step, why, [seen.node]);
+        const why = `${transition.node} grants the lock to session ${is.holder} while session ${was.holder} holds it`;
+        return createViolation(step, why, [transition.node]);
       }
       if (is.generation > was.generation) return null;
-      const why = `${seen.node} reuses generation ${is.generation} for a new lock grant`;
-      return breach(step, why, [seen.node]);
+      const why = `${transition.node} reuses generation ${is.generation} for a new lock grant`;
+      return createViolation(step, why, [transition.node]);
     };
-    return remembering([clientOf, spans], {
+    return createStatefulChecker([clientOf, spans], {
       see: (step) => {
-        const wrong = granted(step);
-        const seen = replicaOf(step);
-        if (wrong !== null || seen === null) return wrong;
-        for (const { to, message } of sends(step, 'LOCK')) {
+        const violation = checkGrant(step);
+        const transition = getReplicaTransition(step);
+        if (violation !== null || transition === null) return violation;
+        for (const { to, message } of getSentMessages(step, 'LOCK')) {
           const { generation } = message;
           if (generation === null) continue;
           const first = clientOf.get(generation);
           if (first === undefined) clientOf.set(generation, to);
-          const nodes = [seen.node, to];
+          const nodes = [transition.node, to];
           if (first !== undefined && first !== to) {
-            return breach(
+            return createViolation(
               step,
               `generation ${generation} is granted to ${to} after it was granted to ${first}`,
               nodes,
             );
           }
-          const order = outOfOrder(spans, seen.after.ballot, generation);
+          const order = checkGenerationOrder(spans, transition.after.ballot, generation);
           if (order !== '')
-            return breach(step, `generation ${generation} is granted ${order}`, nodes);
+            return createViolation(step, `generation ${generation} is granted ${order}`, nodes);
         }
         return null;
       },
@@ -106,21 +106,21 @@ export const fencedWrites: Property = {
   id: 'C3',
   kind: 'MUST',
   claim: 'Once a newer lock holder has written, writes from older holders are rejected.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABILITY_ASSUMPTION,
+  unless: explainDiskWipe,
   source: 'Burrows 2006, section 2.4: sequencers',
   start: () => {
-    const spans = cell<readonly Span[]>([]);
-    return remembering([spans], {
+    const spans = createRewindableValue<readonly GenerationRange[]>([]);
+    return createStatefulChecker([spans], {
       see: (step) => {
-        const seen = replicaOf(step);
-        if (seen === null) return null;
-        for (const { to, message } of sends(step, 'CONTENTS_SET')) {
+        const transition = getReplicaTransition(step);
+        if (transition === null) return null;
+        for (const { to, message } of getSentMessages(step, 'CONTENTS_SET')) {
           if (!message.done) continue;
-          const order = outOfOrder(spans, seen.after.ballot, message.generation);
+          const order = checkGenerationOrder(spans, transition.after.ballot, message.generation);
           if (order === '') continue;
           const why = `a write with generation ${message.generation} is accepted ${order}`;
-          return breach(step, why, [seen.node, to]);
+          return createViolation(step, why, [transition.node, to]);
         }
         return null;
       },
@@ -128,7 +128,7 @@ export const fencedWrites: Property = {
   },
 };
 
-export const lockDelay: Property = {
+export const lockDelayRespected: Property = {
   id: 'C4',
   kind: 'MUST',
   claim:
@@ -140,40 +140,40 @@ export const lockDelay: Property = {
      * For each active master, the local time at which it learned that the holder's session had
      * expired.
      */
-    const since = history<NodeId, Micros>();
+    const since = createRewindableMap<NodeId, Micros>();
     /**
      * The highest clock reading of each master since the lock-delay began. A clock may be set back
      * after the delay has ended.
      */
-    const latest = history<NodeId, Micros>();
-    return remembering([since, latest], {
+    const latest = createRewindableMap<NodeId, Micros>();
+    return createStatefulChecker([since, latest], {
       see: (step) => {
-        const seen = replicaOf(step);
-        if (seen === null) return null;
-        const { node, before, after } = seen;
-        const now = nowOf(step, node);
+        const transition = getReplicaTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
+        const now = getLocalTime(step, node);
         const began = since.get(node);
-        const most = Math.max(latest.get(node) ?? now, now);
-        const isOn = isInOffice(after) && after.stable.database.delayed;
-        if (isOn) {
+        const maxNow = Math.max(latest.get(node) ?? now, now);
+        const isDelayActive = isActiveMaster(after) && after.stable.database.delayed;
+        if (isDelayActive) {
           if (began === undefined) since.set(node, now);
-          latest.set(node, most);
+          latest.set(node, maxNow);
         } else {
           since.delete(node);
           latest.delete(node);
         }
-        const isGrant = isInOffice(before) && before.stable.database.delayed && !isOn;
-        if (!isGrant || !isInOffice(after) || after.stable.database.holder === null) return null;
-        const waitedUs = most - (began ?? most);
-        if (waitedUs >= paramsOf(step).lockDelayUs) return null;
+        const isGrant = isActiveMaster(before) && before.stable.database.delayed && !isDelayActive;
+        if (!isGrant || !isActiveMaster(after) || after.stable.database.holder === null) return null;
+        const waitedUs = maxNow - (began ?? maxNow);
+        if (waitedUs >= getParams(step).lockDelayUs) return null;
         const why = `${node} grants the lock only ${waitedUs / 1000} ms after the previous holder’s session expired`;
-        return breach(step, why, [node]);
+        return createViolation(step, why, [node]);
       },
     });
   },
 };
 
-export const nothingLate: Property = {
+export const noLateWrites: Property = {
   id: 'C7',
   kind: 'IF',
   claim:
@@ -182,47 +182,47 @@ export const nothingLate: Property = {
     'The lock-delay is longer than any message delay, and clocks run at nearly the same rate.',
   source: 'Burrows 2006, section 2.4: the purpose of the lock-delay',
   start: (run) => {
-    const released = cell<boolean>(false);
+    const released = createRewindableValue<boolean>(false);
     /** Maps each generation to the session that was granted the lock. */
-    const sessionOf = history<number, number>();
+    const sessionOf = createRewindableMap<number, number>();
     /**
      * True if the first late write came from a session that never held its generation. Null until a
      * late write arrives.
      */
-    const mistaken = cell<boolean | null>(null);
-    return remembering([released, sessionOf, mistaken], {
+    const mistaken = createRewindableValue<boolean | null>(null);
+    return createStatefulChecker([released, sessionOf, mistaken], {
       see: (step) => {
-        if (sends(step, 'RELEASE').length > 0) released.now = true;
-        const seen = replicaOf(step);
-        if (seen === null) return null;
-        const given = seen.after.stable.database;
-        if (isInOffice(seen.after) && given.holder !== null) {
+        if (getSentMessages(step, 'RELEASE').length > 0) released.now = true;
+        const transition = getReplicaTransition(step);
+        if (transition === null) return null;
+        const given = transition.after.stable.database;
+        if (isActiveMaster(transition.after) && given.holder !== null) {
           const known = sessionOf.get(given.generation);
           if (known !== given.holder) sessionOf.set(given.generation, given.holder);
         }
         if (step.event.kind !== 'deliver') return null;
-        if (step.message?.type !== 'SET_CONTENTS' || !isInOffice(seen.before)) return null;
-        const { generation, session } = step.message as unknown as Sequenced;
-        const { generation: newest, holder } = seen.before.stable.database;
+        if (step.message?.type !== 'SET_CONTENTS' || !isActiveMaster(transition.before)) return null;
+        const { generation, session } = step.message as unknown as SequencedCall;
+        const { generation: newest, holder } = transition.before.stable.database;
         if (generation >= newest || holder === null) return null;
         // LOCK does not name a session, and is sent only once a majority has stored the grant. By
         // then the session and its lock-delay may have ended, and the client may have opened a new
         // session.
         mistaken.now ??= session !== sessionOf.get(generation);
         const why = `a write from ${step.from ?? 'a client'} arrived after the lock had been granted again`;
-        return breach(step, why, [seen.node, ...(step.from === null ? [] : [step.from])]);
+        return createViolation(step, why, [transition.node, ...(step.from === null ? [] : [step.from])]);
       },
-      assumed: (ledger) => {
+      assumed: (faultStats) => {
         const params = run.params as ChubbyParams;
-        const isShort = ledger.delayUsMax >= params.lockDelayUs;
+        const isShort = faultStats.delayUsMax >= params.lockDelayUs;
         const why =
           (isShort ? 'a message was in flight for longer than the lock-delay' : '') ||
           (released.now ? 'a holder released the lock' : '') ||
           (mistaken.now === true
             ? 'a client mistook a grant to an earlier session for a grant to its current one'
             : '') ||
-          clocksFail(ledger, params) ||
-          forgotten(ledger);
+          explainClockDrift(faultStats, params) ||
+          explainDiskWipe(faultStats);
         return { held: why === '', why };
       },
     });

@@ -4,32 +4,32 @@
  */
 import type { ChubbyParams, ReplicaState } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { breach, cell, history, remembering } from '../../../properties/history';
-import type { Ledger, Property } from '../../../properties/types';
-import { DURABLE, clocksFail, forgotten, isInOffice, isValid, nowOf, replicaOf } from './view';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { FaultStats, Property } from '../../../properties/types';
+import { DURABILITY_ASSUMPTION, explainClockDrift, explainDiskWipe, isActiveMaster, hasValidLease, getLocalTime, getReplicaTransition } from './view';
 
-export const oneMasterAnEpoch: Property = {
+export const oneMasterPerEpoch: Property = {
   id: 'M1',
   kind: 'MUST',
   claim: 'Each epoch has at most one master.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABILITY_ASSUMPTION,
+  unless: explainDiskWipe,
   source: 'Burrows 2006, section 2.9: a new master picks a new epoch number',
   start: () => {
-    const masterOf = history<number, string>();
-    return remembering([masterOf], {
+    const masterOf = createRewindableMap<number, string>();
+    return createStatefulChecker([masterOf], {
       see: (step) => {
-        const seen = replicaOf(step);
-        if (seen === null || !isInOffice(seen.after)) return null;
-        const { epoch } = seen.after.stable.database;
-        const name = `${seen.node} (ballot ${seen.after.ballot})`;
+        const transition = getReplicaTransition(step);
+        if (transition === null || !isActiveMaster(transition.after)) return null;
+        const { epoch } = transition.after.stable.database;
+        const name = `${transition.node} (ballot ${transition.after.ballot})`;
         const first = masterOf.get(epoch);
         if (first === undefined) masterOf.set(epoch, name);
         if (first === undefined || first === name) return null;
-        return breach(
+        return createViolation(
           step,
           `${name} is the master in epoch ${epoch}, which already belonged to ${first}`,
-          [seen.node],
+          [transition.node],
         );
       },
     });
@@ -45,52 +45,52 @@ export const oneValidLease: Property = {
     'Burrows 2006, section 2.1: replicas promise not to elect a different master during the lease',
   start: (run) => {
     /** Replicas that believe they are the master. */
-    const masters = cell<readonly NodeId[]>([]);
-    const note = (step: Step): void => {
-      const seen = replicaOf(step);
-      if (seen === null) return;
-      const is = seen.after.role === 'master';
-      if (is === masters.now.includes(seen.node)) return;
-      const others = masters.now.filter((id) => id !== seen.node);
-      masters.now = is ? [...others, seen.node] : others;
+    const masters = createRewindableValue<readonly NodeId[]>([]);
+    const trackMasters = (step: Step): void => {
+      const transition = getReplicaTransition(step);
+      if (transition === null) return;
+      const isMaster = transition.after.role === 'master';
+      if (isMaster === masters.now.includes(transition.node)) return;
+      const others = masters.now.filter((id) => id !== transition.node);
+      masters.now = isMaster ? [...others, transition.node] : others;
     };
-    return remembering([masters], {
+    return createStatefulChecker([masters], {
       see: (step) => {
-        note(step);
+        trackMasters(step);
         if (masters.now.length < 2) return null;
         const { world } = step;
         const valid = masters.now.filter((id) => {
           const { up, state } = world.node(id);
-          return up && isValid(state as ReplicaState, nowOf(step, id));
+          return up && hasValidLease(state as ReplicaState, getLocalTime(step, id));
         });
         if (valid.length < 2) return null;
-        return breach(step, `${valid.join(' and ')} both hold a valid master lease`, valid);
+        return createViolation(step, `${valid.join(' and ')} both hold a valid master lease`, valid);
       },
-      assumed: (ledger) => {
-        const why = clocksFail(ledger, run.params as ChubbyParams) || forgotten(ledger);
+      assumed: (faultStats) => {
+        const why = explainClockDrift(faultStats, run.params as ChubbyParams) || explainDiskWipe(faultStats);
         return { held: why === '', why };
       },
     });
   },
 };
 
-const SERVES: readonly string[] = ['KEEPALIVE_REPLY', 'OPENED', 'LOCK', 'CONTENTS_SET'];
+const CLIENT_REPLY_TYPES: readonly string[] = ['KEEPALIVE_REPLY', 'OPENED', 'LOCK', 'CONTENTS_SET'];
 
-export const stopsInTime: Property = {
+export const noServiceAfterLease: Property = {
   id: 'C8',
   kind: 'MUST',
   claim: 'A master does not serve clients after its lease has expired.',
   assumes: '',
   source: 'Burrows 2006, section 2.1: the master lease',
   start: () =>
-    remembering([], {
+    createStatefulChecker([], {
       see: (step) => {
-        const seen = replicaOf(step);
-        if (seen === null || isValid(seen.after, nowOf(step, seen.node))) return null;
+        const transition = getReplicaTransition(step);
+        if (transition === null || hasValidLease(transition.after, getLocalTime(step, transition.node))) return null;
         for (const effect of step.effects) {
-          if (effect.do !== 'send' || !SERVES.includes(effect.message.type)) continue;
-          const why = `${seen.node} sends ${effect.message.type} without a valid lease`;
-          return breach(step, why, [seen.node]);
+          if (effect.do !== 'send' || !CLIENT_REPLY_TYPES.includes(effect.message.type)) continue;
+          const why = `${transition.node} sends ${effect.message.type} without a valid lease`;
+          return createViolation(step, why, [transition.node]);
         }
         return null;
       },
@@ -103,7 +103,7 @@ export const stopsInTime: Property = {
 const LEASES_TO_ELECT = 20;
 
 /** Returns the largest group of connected replicas that are up and not paused. */
-function core(world: WorldView): readonly NodeId[] {
+function findLargestLiveGroup(world: WorldView): readonly NodeId[] {
   let largest: readonly NodeId[] = [];
   for (const group of world.groups) {
     const live = group.filter((id) => {
@@ -116,27 +116,27 @@ function core(world: WorldView): readonly NodeId[] {
 }
 
 /** Explains why no master can be elected; returns '' if one can. */
-function unfit(world: WorldView, voters: readonly NodeId[]): string {
-  const live = core(world);
+function explainNoQuorum(world: WorldView, voters: readonly NodeId[]): string {
+  const live = findLargestLiveGroup(world);
   if (live.length * 2 <= voters.length)
     return 'no majority of nodes is running and able to communicate';
-  const isWhole = live.every((a) => live.every((b) => a === b || world.linked(a, b)));
-  return isWhole ? '' : 'the nodes in the majority are not fully connected';
+  const isFullyConnected = live.every((a) => live.every((b) => a === b || world.linked(a, b)));
+  return isFullyConnected ? '' : 'the nodes in the majority are not fully connected';
 }
 
 /**
  * Explains why messages, disks or clocks were too slow for an election; returns '' if they were
  * not.
  */
-function tooSlow(params: ChubbyParams, ledger: Ledger): string {
+function explainTimingFailure(params: ChubbyParams, faultStats: FaultStats): string {
   const { leaseUs, marginPpm, renewEveryUs, backoffUs } = params;
   const trustUs = leaseUs - (leaseUs / 1_000_000) * marginPpm;
-  const tripUs = 2 * ledger.delayUsMax + 2 * ledger.writeUsMax;
-  if (renewEveryUs + 3 * tripUs > trustUs) return 'renewals take too long for the lease';
-  if (backoffUs[1] - backoffUs[0] < 5 * (ledger.delayUsMax + ledger.writeUsMax)) {
+  const roundTripUs = 2 * faultStats.delayUsMax + 2 * faultStats.writeUsMax;
+  if (renewEveryUs + 3 * roundTripUs > trustUs) return 'renewals take too long for the lease';
+  if (backoffUs[1] - backoffUs[0] < 5 * (faultStats.delayUsMax + faultStats.writeUsMax)) {
     return 'the backoff range is too narrow to prevent repeated split votes';
   }
-  return clocksFail(ledger, params);
+  return explainClockDrift(faultStats, params);
 }
 
 /** True if the step dropped a message although its link and its receiver were up. */
@@ -145,7 +145,7 @@ function losesMessage({ event, node, from, world }: Step): boolean {
   return world.node(node).up && world.linked(from, node);
 }
 
-export const masterInTime: Property = {
+export const masterEventuallyElected: Property = {
   id: 'C6',
   kind: 'IF',
   liveness: true,
@@ -154,31 +154,31 @@ export const masterInTime: Property = {
     'A majority is running and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Burrows 2006, sections 2.1 and 4.1: elections take a few seconds',
   start: (run) => {
-    const lost = cell<number>(0);
-    return remembering([lost], {
+    const lost = createRewindableValue<number>(0);
+    return createStatefulChecker([lost], {
       see: (step) => {
         if (losesMessage(step)) lost.now = step.event.us;
         return null;
       },
-      judge: (world, ledger) => {
+      judge: (world, faultStats) => {
         const { leaseUs, backoffUs } = run.params as ChubbyParams;
-        const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
-        if (world.seats.length > 0 || unfit(world, run.candidates) !== '') return null;
+        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
+        if (world.leaderships.length > 0 || explainNoQuorum(world, run.candidates) !== '') return null;
         if (waitedUs <= LEASES_TO_ELECT * (leaseUs + backoffUs[1])) return null;
         const why = `there has been no master for ${waitedUs / 1000} ms, even though a majority is running and connected`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
-      assumed: (ledger, world) => {
+      assumed: (faultStats, world) => {
         const held = world.holding.length > 0 ? 'messages or timers are being held manually' : '';
-        const hand = ledger.byHand > 0 ? 'messages or timers were scheduled manually' : '';
+        const manual = faultStats.byHand > 0 ? 'messages or timers were scheduled manually' : '';
         const why =
-          unfit(world, run.candidates) ||
+          explainNoQuorum(world, run.candidates) ||
           held ||
-          hand ||
-          tooSlow(run.params as ChubbyParams, ledger);
+          manual ||
+          explainTimingFailure(run.params as ChubbyParams, faultStats);
         return { held: why === '', why };
       },
-      remark: (world) => unfit(world, run.candidates),
+      remark: (world) => explainNoQuorum(world, run.candidates),
     });
   },
 };

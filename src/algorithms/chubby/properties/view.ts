@@ -4,57 +4,57 @@
  */
 import type { ChubbyMessages, ChubbyParams, ClientState, ReplicaState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
-import type { Ledger } from '../../../properties/types';
+import type { FaultStats } from '../../../properties/types';
 import { findSends, readStepOfKind } from '../../../properties/steps';
-import type { SendFinder, Stepped } from '../../../properties/steps';
+import type { SendFinder, NodeTransition } from '../../../properties/steps';
 
 /** Returns null unless a replica took the step. */
-export function replicaOf(step: Step): Stepped<ReplicaState> | null {
+export function getReplicaTransition(step: Step): NodeTransition<ReplicaState> | null {
   return readStepOfKind<ReplicaState>(step, 'replica');
 }
 
 /** Returns null unless a client took the step. */
-export function clientOf(step: Step): Stepped<ClientState> | null {
+export function getClientTransition(step: Step): NodeTransition<ClientState> | null {
   return readStepOfKind<ClientState>(step, 'client');
 }
 
-export function paramsOf(step: Step): ChubbyParams {
+export function getParams(step: Step): ChubbyParams {
   return step.params as ChubbyParams;
 }
 
 /** Returns the node's local clock reading in this step. */
-export function nowOf({ world }: Step, node: NodeId): Micros {
+export function getLocalTime({ world }: Step, node: NodeId): Micros {
   return world.node(node).clock.localUs;
 }
 
 /** True for a master whose lease has not expired by its own clock. */
-export function isValid({ role, leaseEnd }: ReplicaState, now: Micros): boolean {
+export function hasValidLease({ role, leaseEnd }: ReplicaState, now: Micros): boolean {
   return role === 'master' && leaseEnd !== null && now < leaseEnd;
 }
 
 /**
  * True for a master that has committed its epoch. Checkers count it as a master from that point.
  */
-export function isInOffice({ role, stage }: ReplicaState): boolean {
+export function isActiveMaster({ role, stage }: ReplicaState): boolean {
   return role === 'master' && (stage === 'keepalives' || stage === 'open');
 }
 
 /** Returns the messages of one type sent in the step, excluding duplicates made by the network. */
-export const sends: SendFinder<ChubbyMessages> = findSends;
+export const getSentMessages: SendFinder<ChubbyMessages> = findSends;
 
 /** Explains how clock rates broke the lease assumption; returns '' if they did not. */
-export function clocksFail(ledger: Ledger, { marginPpm }: ChubbyParams): string {
+export function explainClockDrift(faultStats: FaultStats, { marginPpm }: ChubbyParams): string {
   // The assumption is fastest / slowest <= 1 / (1 - margin).
-  if (ledger.fastestPpm * (1_000_000 - marginPpm) > ledger.slowestPpm * 1_000_000) {
+  if (faultStats.fastestPpm * (1_000_000 - marginPpm) > faultStats.slowestPpm * 1_000_000) {
     return 'clock rates differed by more than the drift margin';
   }
   return '';
 }
 
-export const DURABLE =
+export const DURABILITY_ASSUMPTION =
   'No disk is wiped, so promised ballots and the database survive every crash.';
 
 /** Explains why persisted promises cannot be trusted in this run; returns '' if they can. */
-export function forgotten({ wiped }: Ledger): string {
+export function explainDiskWipe({ wiped }: FaultStats): string {
   return wiped > 0 ? 'a disk was wiped, so a replica forgot its promises' : '';
 }

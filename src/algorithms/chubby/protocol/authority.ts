@@ -7,7 +7,7 @@ import type { NodeId, WorldView } from '../../../engine/protocol';
 import type { ReplicaState } from './types';
 
 /** Returns the master with a valid lease and its ballot, or null if there is none. */
-export function authority(
+export function findActiveMaster(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
   let best: { readonly leader: NodeId; readonly token: number } | null = null;

@@ -6,8 +6,8 @@
  */
 import type { Micros } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
-import { trusted } from './params';
-import { FAILOVER } from './sessions';
+import { applyDriftMargin } from './params';
+import { FAILOVER_EVENT } from './sessions';
 import { isBefore } from './voting';
 import type {
   ChubbyParams,
@@ -16,9 +16,9 @@ import type {
   ClientState,
   ContentsSet,
   KeepAliveReply,
-  Located,
-  Lock,
-  Opened,
+  MasterReply,
+  LockReply,
+  OpenReply,
   SessionExpired,
   WrongEpoch,
 } from './types';
@@ -27,11 +27,11 @@ import type {
 export function onClientStart(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CS0');
   ctx.becomes('outside', 'started');
-  seek(s, ctx);
+  locateMaster(s, ctx);
 }
 
 /** Sends WHO_IS_MASTER to the next replica in turn. */
-function seek(s: ClientState, ctx: ClientContext): void {
+function locateMaster(s: ClientState, ctx: ClientContext): void {
   const replicas = ctx.of('replica');
   const to = replicas[s.asked % replicas.length];
   if (to === undefined) return;
@@ -43,21 +43,21 @@ function seek(s: ClientState, ctx: ClientContext): void {
 }
 
 /** No reply arrived in time. The replica may be down, so the client tries the next one. */
-export function onSeek(s: ClientState, ctx: ClientContext): void {
-  seek(s, ctx);
+export function onLookupTimeout(s: ClientState, ctx: ClientContext): void {
+  locateMaster(s, ctx);
 }
 
 /**
  * True for a reply to the current search, or a redirect from the presumed master. Acting on a stale or duplicate
  * reply would send a new request for each one, and the requests would multiply.
  */
-function listens(s: ClientState, m: Located, from: string): boolean {
+function isRelevantReply(s: ClientState, m: MasterReply, from: string): boolean {
   if (s.seeking) return m.number === s.number;
   return from === s.master && m.master !== from && (m.number ?? s.number) === s.number;
 }
 
 /** True for a redirect that names no master, or that follows another: replicas disagree, so retrying at once would loop. */
-function shouldBackOff(s: ClientState, m: Located): boolean {
+function shouldBackOff(s: ClientState, m: MasterReply): boolean {
   return !s.seeking && (m.master === null || s.redirects > 0);
 }
 
@@ -66,8 +66,8 @@ export function computeBackoff({ redirects }: ClientState, { retryUs }: ChubbyPa
   return retryUs * (1 << Math.min(redirects, 2));
 }
 
-export function onMaster(s: ClientState, m: Located, ctx: ClientMessageContext): void {
-  if (!givenAll(ctx, ['CS2', 'CS3', 'CS11'], listens(s, m, ctx.from))) return;
+export function onMaster(s: ClientState, m: MasterReply, ctx: ClientMessageContext): void {
+  if (!givenAll(ctx, ['CS2', 'CS3', 'CS11'], isRelevantReply(s, m, ctx.from))) return;
   const { master } = m;
   const backsOff = shouldBackOff(s, m);
   if (ctx.when('CS11', backsOff)) {
@@ -83,24 +83,24 @@ export function onMaster(s: ClientState, m: Located, ctx: ClientMessageContext):
   if (!ctx.given('CS2', master !== null, { master }) || !ctx.when('CS2', !backsOff)) return;
   if (!s.seeking) s.redirects += 1;
   s.master = m.master;
-  if (s.session === null) open(s, ctx);
-  else keepAlive(s, ctx);
+  if (s.session === null) sendOpen(s, ctx);
+  else sendKeepAlive(s, ctx);
 }
 
 /**
  * Opening a session requires a write, so the timeout grows with each retry to avoid flooding a slow
  * cell.
  */
-function openWait(tries: number, { retryUs }: ChubbyParams): Micros {
+function computeOpenTimeout(tries: number, { retryUs }: ChubbyParams): Micros {
   return retryUs * (4 << Math.min(tries, 3));
 }
 
-function open(s: ClientState, ctx: ClientContext): void {
+function sendOpen(s: ClientState, ctx: ClientContext): void {
   if (s.master === null) return;
   s.seeking = false;
   s.number += 1;
   s.awaited = { number: s.number, sentUs: ctx.now };
-  ctx.setTimer('seek', openWait(s.tries, ctx.params));
+  ctx.setTimer('seek', computeOpenTimeout(s.tries, ctx.params));
   s.tries += 1;
   ctx.send(s.master, { type: 'OPEN', number: s.number });
 }
@@ -109,7 +109,7 @@ function open(s: ClientState, ctx: ClientContext): void {
  * The client always has one KeepAlive outstanding. The master replies when the lease is about to
  * expire.
  */
-function keepAlive(s: ClientState, ctx: ClientContext): void {
+function sendKeepAlive(s: ClientState, ctx: ClientContext): void {
   if (s.master === null || s.session === null) return;
   s.seeking = false;
   s.number += 1;
@@ -131,11 +131,11 @@ function findSendTime(
   return isAwaited ? awaited.sentUs : null;
 }
 
-export function onOpened(s: ClientState, m: Opened, ctx: ClientMessageContext): void {
+export function onOpened(s: ClientState, m: OpenReply, ctx: ClientMessageContext): void {
   if (!ctx.given('CS4', s.session === null, { session: s.session })) return;
   const sentUs = findSendTime(s, m.number, 'CS4', ctx);
   if (sentUs === null) return;
-  const leaseEnd = sentUs + trusted(m.leaseLen, ctx.params);
+  const leaseEnd = sentUs + applyDriftMargin(m.leaseLen, ctx.params);
   if (!ctx.when('CS4', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) return;
   s.session = m.session;
   s.tries = 0;
@@ -148,13 +148,13 @@ export function onOpened(s: ClientState, m: Opened, ctx: ClientMessageContext): 
   ctx.becomes('client', 'opened');
   ctx.believes(s.master, m.epoch);
   ctx.setTimer('clientLease', leaseEnd - ctx.now);
-  acquire(s, ctx);
-  keepAlive(s, ctx);
+  sendAcquire(s, ctx);
+  sendKeepAlive(s, ctx);
 }
 
 /** Computes the client's conservative lease end, measured from the time the KeepAlive was sent. */
-function trustedUntil(sentUs: Micros, m: KeepAliveReply, params: ChubbyParams): Micros {
-  return sentUs + trusted(m.held + m.leaseLen, params);
+function computeLocalLeaseEnd(sentUs: Micros, m: KeepAliveReply, params: ChubbyParams): Micros {
+  return sentUs + applyDriftMargin(m.held + m.leaseLen, params);
 }
 
 export function onKeepAliveReply(
@@ -170,20 +170,20 @@ export function onKeepAliveReply(
   s.acks = m.events;
   // Clear the cache after a failover: the new master does not know what earlier masters let the
   // client cache.
-  s.primary = m.events.includes(FAILOVER) ? null : m.primary;
-  extend(s, trustedUntil(sentUs, m, ctx.params), ctx);
+  s.primary = m.events.includes(FAILOVER_EVENT) ? null : m.primary;
+  extendLease(s, computeLocalLeaseEnd(sentUs, m, ctx.params), ctx);
   const { holds, resting } = s;
   const safe = isSafe(s, ctx.now);
   if (givenAll(ctx, ['CL1', 'CL3'], safe, { safe })) {
-    if (ctx.given('CL3', holds !== null, { holds })) setContents(s, ctx);
+    if (ctx.given('CL3', holds !== null, { holds })) sendSetContents(s, ctx);
     if (ctx.given('CL1', holds === null, { holds }) && ctx.given('CL1', !resting, { resting }))
-      acquire(s, ctx);
+      sendAcquire(s, ctx);
   }
   s.resting = false;
-  keepAlive(s, ctx);
+  sendKeepAlive(s, ctx);
 }
 
-function extend(s: ClientState, leaseEnd: Micros, ctx: ClientMessageContext): void {
+function extendLease(s: ClientState, leaseEnd: Micros, ctx: ClientMessageContext): void {
   if (!ctx.given('CS7', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) return;
   s.leaseEnd = leaseEnd;
   ctx.setTimer('clientLease', leaseEnd - ctx.now);
@@ -204,7 +204,7 @@ function isSafe(s: ClientState, now: Micros): boolean {
 }
 
 /** When the local lease expires, the session is in jeopardy until a master extends it. */
-export function onClientLease(s: ClientState, ctx: ClientContext): void {
+export function onClientLeaseTimeout(s: ClientState, ctx: ClientContext): void {
   if (s.leaseEnd === null || !ctx.given('CS6', s.status === 'safe', { status: s.status })) return;
   if (!ctx.when('CS6', ctx.now >= s.leaseEnd, { now: ctx.now, leaseEnd: s.leaseEnd })) {
     ctx.setTimer('clientLease', s.leaseEnd - ctx.now);
@@ -216,21 +216,21 @@ export function onClientLease(s: ClientState, ctx: ClientContext): void {
   ctx.becomes('jeopardy', 'leaseOver');
   ctx.believes(null, null);
   ctx.setTimer('grace', Math.max(0, s.graceEnd - ctx.now));
-  if (ctx.given('CS1', !s.seeking)) seek(s, ctx);
+  if (ctx.given('CS1', !s.seeking)) locateMaster(s, ctx);
 }
 
-export function onGrace(s: ClientState, ctx: ClientContext): void {
+export function onGraceTimeout(s: ClientState, ctx: ClientContext): void {
   if (s.graceEnd === null || !ctx.given('CS8', s.status === 'jeopardy', { status: s.status }))
     return;
   if (!ctx.when('CS8', ctx.now >= s.graceEnd, { now: ctx.now, graceEnd: s.graceEnd })) {
     ctx.setTimer('grace', s.graceEnd - ctx.now);
     return;
   }
-  expire(s, 'graceOver', ctx);
+  expireSession(s, 'graceOver', ctx);
 }
 
 /** Drops the session, the lock and the cached data, then starts over by locating the master. */
-function expire(s: ClientState, why: string, ctx: ClientContext): void {
+function expireSession(s: ClientState, why: string, ctx: ClientContext): void {
   s.status = 'expired';
   s.session = null;
   s.leaseEnd = null;
@@ -243,7 +243,7 @@ function expire(s: ClientState, why: string, ctx: ClientContext): void {
   ctx.cancelTimer('grace');
   ctx.becomes('expired', why);
   ctx.believes(null, null);
-  seek(s, ctx);
+  locateMaster(s, ctx);
 }
 
 export function onSessionExpired(
@@ -253,7 +253,7 @@ export function onSessionExpired(
 ): void {
   if (!ctx.when('CS9', m.session === s.session, { reported: m.session, session: s.session }))
     return;
-  expire(s, 'told', ctx);
+  expireSession(s, 'told', ctx);
 }
 
 /** A new master has taken over, so the client resends its KeepAlive with the new epoch. */
@@ -261,12 +261,12 @@ export function onWrongEpoch(s: ClientState, m: WrongEpoch, ctx: ClientMessageCo
   if (!ctx.given('CS10', s.session !== null, { session: s.session })) return;
   if (!ctx.when('CS10', m.epoch > s.epoch, { epoch: m.epoch, mine: s.epoch })) return;
   s.epoch = m.epoch;
-  keepAlive(s, ctx);
+  sendKeepAlive(s, ctx);
 }
 
 // Lock and file
 
-function acquire(s: ClientState, ctx: ClientContext): void {
+function sendAcquire(s: ClientState, ctx: ClientContext): void {
   const { master, session, epoch } = s;
   const canCall = master !== null && session !== null;
   ctx.when('CL1', canCall, { master });
@@ -277,11 +277,11 @@ function acquire(s: ClientState, ctx: ClientContext): void {
  * True if the reply grants the lock, and the client has a session and does not already hold the
  * lock.
  */
-function isGranted(s: ClientState, m: Lock): boolean {
+function isGranted(s: ClientState, m: LockReply): boolean {
   return m.generation !== null && s.session !== null && s.holds === null;
 }
 
-export function onLock(s: ClientState, m: Lock, ctx: ClientMessageContext): void {
+export function onLock(s: ClientState, m: LockReply, ctx: ClientMessageContext): void {
   if (!ctx.when('CL2', isGranted(s, m), { generation: m.generation })) {
     if (s.holds === null) s.primary = m.holder;
     return;
@@ -290,11 +290,11 @@ export function onLock(s: ClientState, m: Lock, ctx: ClientMessageContext): void
   const safe = isSafe(s, ctx.now);
   if (!ctx.given('CL3', safe, { safe })) return;
   ctx.becomes('primary', 'locked');
-  setContents(s, ctx);
+  sendSetContents(s, ctx);
 }
 
 /** The primary writes its name to the file, with the sequencer as proof that it holds the lock. */
-function setContents(s: ClientState, ctx: ClientContext): void {
+function sendSetContents(s: ClientState, ctx: ClientContext): void {
   const { master, session, epoch, holds } = s;
   const canCall = master !== null && session !== null && holds !== null;
   ctx.when('CL3', canCall, { master });
@@ -313,7 +313,7 @@ export function onContentsSet(s: ClientState, m: ContentsSet, ctx: ClientMessage
 }
 
 /** Handles the user action that releases the lock. */
-export function release(s: ClientState, _args: unknown, ctx: ClientContext): void {
+export function releaseLock(s: ClientState, _args: unknown, ctx: ClientContext): void {
   const { master, session, epoch, holds } = s;
   ctx.given('CL4', holds !== null, { holds });
   if (holds === null) return ctx.refuse('nothingHeld');

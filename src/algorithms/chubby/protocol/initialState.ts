@@ -2,17 +2,17 @@
  * Initializes a cell whose scenario names a master: every replica has promised that master in the
  * first ballot and has stored its epoch. Clients start normally.
  */
-import type { Seating } from '../../../engine/protocol';
-import { announce, leaseFrom, nextBallot, onStart, promise } from './voting';
+import type { InitialState } from '../../../engine/protocol';
+import { broadcastRenew, computeLeaseEnd, computeNextBallot, onStart, makePromise } from './voting';
 import type { ReplicaContext, ReplicaState } from './types';
 
-export function onSeat(s: ReplicaState, { leader }: Seating, ctx: ReplicaContext): void {
+export function onInitialState(s: ReplicaState, { leader }: InitialState, ctx: ReplicaContext): void {
   if (leader === null) {
     onStart(s, ctx);
     return;
   }
   ctx.rule('ST4');
-  const ballot = nextBallot(s, ctx.all, leader);
+  const ballot = computeNextBallot(s, ctx.all, leader);
   s.heard = ballot;
   s.master = leader;
   s.stable.promisedBallot = ballot;
@@ -20,7 +20,7 @@ export function onSeat(s: ReplicaState, { leader }: Seating, ctx: ReplicaContext
   s.stable.acceptedBallot = ballot;
   s.stable.version = 1;
   s.stable.database = { ...s.stable.database, epoch: 1 };
-  promise(s, leader, ctx);
+  makePromise(s, leader, ctx);
   ctx.believes(leader, ballot);
   if (leader === ctx.self) {
     s.role = 'master';
@@ -28,11 +28,11 @@ export function onSeat(s: ReplicaState, { leader }: Seating, ctx: ReplicaContext
     s.stage = 'open';
     s.committed = 1;
     s.synced = ctx.all.map((node) => ({ node, version: 1 }));
-    s.leaseEnd = leaseFrom(ctx.now, ctx.params);
+    s.leaseEnd = computeLeaseEnd(ctx.now, ctx.params);
     ctx.becomes('master', 'seated');
     ctx.cancelTimer('promise');
     ctx.setTimer('lease', s.leaseEnd - ctx.now);
-    announce(s, ctx);
+    broadcastRenew(s, ctx);
   } else {
     ctx.becomes('replica', 'seated');
   }

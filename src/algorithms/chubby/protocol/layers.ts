@@ -2,12 +2,12 @@
  * Handler tables that map each message and timer to its handler, for replicas and for clients.
  * Start reading here, then the voting handlers.
  */
-import type { Json, Part } from '../../../engine/protocol';
+import type { Json, ProtocolLayer } from '../../../engine/protocol';
 import * as changing from './changing';
 import * as client from './client';
-import { AMONG_REPLICAS, TO_CLIENTS, TO_REPLICAS } from './messages';
+import { INTER_REPLICA_MESSAGES, MESSAGES_TO_CLIENTS, MESSAGES_TO_REPLICAS } from './messages';
 import * as renewing from './renewing';
-import { onSeat } from './initialState';
+import { onInitialState } from './initialState';
 import * as sessions from './sessions';
 import { copyClient, copyReplica, initClient, initReplica } from './state';
 import type {
@@ -24,27 +24,27 @@ import type {
 import * as voting from './voting';
 
 /** Wraps a handler so that a master whose lease has expired steps down before the handler runs. */
-function timely<A extends readonly unknown[]>(
+function withLeaseCheck<A extends readonly unknown[]>(
   handle: (s: ReplicaState, ...rest: A) => void,
-  ctxAt: 0 | 1,
+  ctxIndex: 0 | 1,
 ): (s: ReplicaState, ...rest: A) => void {
   return (s, ...rest) => {
-    voting.stopIfLeaseOver(s, rest[ctxAt] as ReplicaContext);
+    voting.stepDownIfLeaseExpired(s, rest[ctxIndex] as ReplicaContext);
     handle(s, ...rest);
   };
 }
 
 type OnMessage<M> = (s: ReplicaState, message: M, ctx: ReplicaMessageContext) => void;
 
-const on = <M>(handle: OnMessage<M>): OnMessage<M> => timely(handle, 1);
+const guardMessage = <M>(handle: OnMessage<M>): OnMessage<M> => withLeaseCheck(handle, 1);
 
 type OnTimer = (s: ReplicaState, ctx: ReplicaContext, key: string) => void;
 
-const ring = (handle: OnTimer): OnTimer => timely(handle, 0);
+const guardTimer = (handle: OnTimer): OnTimer => withLeaseCheck(handle, 0);
 
-export const replicaPart: Part<ReplicaState, ReplicaMessages, ReplicaTimer, ChubbyParams> = {
-  messages: { ...AMONG_REPLICAS, ...TO_REPLICAS },
-  sends: TO_CLIENTS,
+export const replicaLayer: ProtocolLayer<ReplicaState, ReplicaMessages, ReplicaTimer, ChubbyParams> = {
+  messages: { ...INTER_REPLICA_MESSAGES, ...MESSAGES_TO_REPLICAS },
+  sends: MESSAGES_TO_CLIENTS,
   timers: [
     'backoff',
     'promise',
@@ -61,37 +61,37 @@ export const replicaPart: Part<ReplicaState, ReplicaMessages, ReplicaTimer, Chub
   copyState: copyReplica,
   onStart: voting.onStart,
   onRestart: voting.onRestart,
-  onSeat,
+  onInitialState,
   on: {
-    VOTE_REQ: on(voting.onVoteReq),
-    VOTE: on(voting.onVote),
-    RENEW: on(renewing.onRenew),
-    RENEW_ACK: on(renewing.onRenewAck),
-    WRITE: on(renewing.onWrite),
-    WRITE_ACK: on(renewing.onWriteAck),
-    WHO_IS_MASTER: on(sessions.onWhoIsMaster),
-    OPEN: on(changing.onOpen),
-    KEEPALIVE: on(sessions.onKeepAlive),
-    ACQUIRE: on(changing.onAcquire),
-    SET_CONTENTS: on(changing.onSetContents),
-    RELEASE: on(changing.onRelease),
+    VOTE_REQ: guardMessage(voting.onVoteReq),
+    VOTE: guardMessage(voting.onVote),
+    RENEW: guardMessage(renewing.onRenew),
+    RENEW_ACK: guardMessage(renewing.onRenewAck),
+    WRITE: guardMessage(renewing.onWrite),
+    WRITE_ACK: guardMessage(renewing.onWriteAck),
+    WHO_IS_MASTER: guardMessage(sessions.onWhoIsMaster),
+    OPEN: guardMessage(changing.onOpen),
+    KEEPALIVE: guardMessage(sessions.onKeepAlive),
+    ACQUIRE: guardMessage(changing.onAcquire),
+    SET_CONTENTS: guardMessage(changing.onSetContents),
+    RELEASE: guardMessage(changing.onRelease),
   },
   timeouts: {
-    backoff: ring(voting.onBackoff),
-    promise: ring(voting.onPromiseOver),
-    wait: ring(voting.onWaitOver),
-    lease: ring(voting.onLease),
-    renew: ring(renewing.onRenewDue),
-    takeOver: ring(changing.onTakeOver),
-    hold: ring(sessions.onHoldOver),
-    session: ring(changing.onSessionOver),
-    lockDelay: ring(changing.onLockDelayOver),
+    backoff: guardTimer(voting.onBackoffTimeout),
+    promise: guardTimer(voting.onPromiseTimeout),
+    wait: guardTimer(voting.onRestartWaitTimeout),
+    lease: guardTimer(voting.onLeaseTimeout),
+    renew: guardTimer(renewing.onRenewDue),
+    takeOver: guardTimer(changing.onTakeOver),
+    hold: guardTimer(sessions.onHoldTimeout),
+    session: guardTimer(changing.onSessionTimeout),
+    lockDelay: guardTimer(changing.onLockDelayTimeout),
   },
 };
 
-export const clientPart: Part<ClientState, ClientMessages, ClientTimer, ChubbyParams> = {
-  messages: TO_CLIENTS,
-  sends: TO_REPLICAS,
+export const clientLayer: ProtocolLayer<ClientState, ClientMessages, ClientTimer, ChubbyParams> = {
+  messages: MESSAGES_TO_CLIENTS,
+  sends: MESSAGES_TO_REPLICAS,
   timers: ['seek', 'clientLease', 'grace'],
   suspect: 'seek',
   init: initClient,
@@ -108,13 +108,13 @@ export const clientPart: Part<ClientState, ClientMessages, ClientTimer, ChubbyPa
     CONTENTS_SET: client.onContentsSet,
   },
   timeouts: {
-    seek: client.onSeek,
-    clientLease: client.onClientLease,
-    grace: client.onGrace,
+    seek: client.onLookupTimeout,
+    clientLease: client.onClientLeaseTimeout,
+    grace: client.onGraceTimeout,
   },
   actions: {
     release: (s, args: Json, ctx) => {
-      client.release(s, args, ctx);
+      client.releaseLock(s, args, ctx);
     },
   },
 };

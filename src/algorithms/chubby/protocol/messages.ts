@@ -5,7 +5,7 @@
 import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/orNull';
 
-const DATABASE = {
+const DATABASE_FIELDS = {
   epoch: 'int',
   lastSession: 'int',
   sessions: { list: { session: 'int', client: 'id' } },
@@ -16,20 +16,20 @@ const DATABASE = {
   writtenBy: 'int',
 } as const;
 
-const CALL = { session: 'int', epoch: 'int' } as const;
+const CALL_FIELDS = { session: 'int', epoch: 'int' } as const;
 /** A call that carries the sequencer of the lock. */
-const SEQUENCED = { ...CALL, generation: 'int' } as const;
+const SEQUENCED_CALL_FIELDS = { ...CALL_FIELDS, generation: 'int' } as const;
 
-export const TO_REPLICAS = {
+export const MESSAGES_TO_REPLICAS = {
   WHO_IS_MASTER: { number: 'int' },
   OPEN: { number: 'int' },
-  KEEPALIVE: { ...CALL, number: 'int', acks: { list: 'text' } },
-  ACQUIRE: CALL,
-  SET_CONTENTS: SEQUENCED,
-  RELEASE: SEQUENCED,
+  KEEPALIVE: { ...CALL_FIELDS, number: 'int', acks: { list: 'text' } },
+  ACQUIRE: CALL_FIELDS,
+  SET_CONTENTS: SEQUENCED_CALL_FIELDS,
+  RELEASE: SEQUENCED_CALL_FIELDS,
 } as const;
 
-export const AMONG_REPLICAS = {
+export const INTER_REPLICA_MESSAGES = {
   VOTE_REQ: { ballot: 'int', candidate: 'id', leaseLen: 'int' },
   /**
    * A vote carries the voter's durable state, so that the new master learns every committed write.
@@ -40,7 +40,7 @@ export const AMONG_REPLICAS = {
     promised: 'int',
     writtenIn: 'int',
     version: 'int',
-    ...DATABASE,
+    ...DATABASE_FIELDS,
   },
   RENEW: { ballot: 'int', round: 'int', leaseLen: 'int' },
   /**
@@ -48,11 +48,11 @@ export const AMONG_REPLICAS = {
    * sender rejects that master's writes.
    */
   RENEW_ACK: { ballot: 'int', round: 'int', version: 'int', promised: 'int' },
-  WRITE: { ballot: 'int', version: 'int', ...DATABASE },
+  WRITE: { ballot: 'int', version: 'int', ...DATABASE_FIELDS },
   WRITE_ACK: { ballot: 'int', version: 'int' },
 } as const;
 
-export const TO_CLIENTS = {
+export const MESSAGES_TO_CLIENTS = {
   /** `number` echoes the request; null for a call on the lock or the file, which has none. */
   MASTER: { master: idOrNull, number: intOrNull },
   OPENED: { number: 'int', session: 'int', epoch: 'int', leaseLen: 'int' },
@@ -77,7 +77,7 @@ export const TO_CLIENTS = {
 /**
  * Messages of the master election. Replicas learn the result from `RENEW`, the master's heartbeat.
  */
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof AMONG_REPLICAS> = {
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof INTER_REPLICA_MESSAGES> = {
   VOTE_REQ: 'always',
   VOTE: 'always',
 };

@@ -1,28 +1,28 @@
 /** Chubby's scenario parameters, and their conversion to the values that handlers read. */
-import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
+import type { NonCandidateNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
 import type { ChubbyParams } from './types';
 
 /** Four hours: the longest duration that a scenario may specify. */
-const LONGEST_MS = 14_400_000;
+const MAX_DURATION_MS = 14_400_000;
 /** Keeps a cell and its clients within fifty nodes. */
-const CLIENTS_MAX = 20;
+const MAX_CLIENTS = 20;
 
-function time(name: string, ms: number, source: string, min = 0.001): ParamSpec {
+function createDurationParam(name: string, ms: number, source: string, min = 0.001): ParamSpec {
   return {
     name,
     unit: 'ms',
     shape: 'number',
     default: ms,
     min,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     source,
     help: `param.${name}`,
   };
 }
 
-export const params: readonly ParamSpec[] = [
-  time('leaseMs', 3000, 'Chubby paper, section 2.1: the master lease is "a few seconds"'),
-  time(
+export const paramSpecs: readonly ParamSpec[] = [
+  createDurationParam('leaseMs', 3000, 'Chubby paper, section 2.1: the master lease is "a few seconds"'),
+  createDurationParam(
     'renewEveryMs',
     1000,
     'Conclave default: one third of the lease, to tolerate two lost renewals',
@@ -33,7 +33,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'range',
     default: [100, 1000],
     min: 0,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     source: 'Conclave default: much longer than a message delay, so that split votes are rare',
     help: 'param.backoffMs',
   },
@@ -54,13 +54,13 @@ export const params: readonly ParamSpec[] = [
     shape: 'number',
     default: 2,
     min: 0,
-    max: CLIENTS_MAX,
+    max: MAX_CLIENTS,
     source: 'Conclave default: two clients that compete to be the primary',
     help: 'param.clients',
   },
-  time('sessionLeaseMs', 12_000, 'Chubby paper, section 2.8: 12 s by default'),
-  time('graceMs', 45_000, 'Chubby paper, section 2.8: 45 s by default'),
-  time(
+  createDurationParam('sessionLeaseMs', 12_000, 'Chubby paper, section 2.8: 12 s by default'),
+  createDurationParam('graceMs', 45_000, 'Chubby paper, section 2.8: 45 s by default'),
+  createDurationParam(
     'lockDelayMs',
     60_000,
     'Chubby paper, section 2.4: chosen by the holder, at most one minute',
@@ -69,10 +69,10 @@ export const params: readonly ParamSpec[] = [
 ];
 
 /** Creates the clients c1, c2 and so on. The parameters may not have been validated yet. */
-export function otherNodes(given: { readonly [name: string]: Json }): readonly OtherNode[] {
+export function createClientNodes(given: { readonly [name: string]: Json }): readonly NonCandidateNode[] {
   const count = Number(given['clients']);
-  const isKnown = Number.isSafeInteger(count) && count >= 0 && count <= CLIENTS_MAX;
-  return Array.from({ length: isKnown ? count : 0 }, (_, index) => ({
+  const isValidCount = Number.isSafeInteger(count) && count >= 0 && count <= MAX_CLIENTS;
+  return Array.from({ length: isValidCount ? count : 0 }, (_, index) => ({
     id: `c${index + 1}`,
     kind: 'client',
   }));
@@ -81,7 +81,7 @@ export function otherNodes(given: { readonly [name: string]: Json }): readonly O
 const MILLION = 1_000_000;
 
 /** Shortens a duration to the part that a leaseholder may rely on, allowing for clock drift. */
-export function trusted(us: Micros, { marginPpm }: ChubbyParams): Micros {
+export function applyDriftMargin(us: Micros, { marginPpm }: ChubbyParams): Micros {
   return Math.floor((us / MILLION) * (MILLION - marginPpm));
 }
 
@@ -90,7 +90,7 @@ export function trusted(us: Micros, { marginPpm }: ChubbyParams): Micros {
  * deducted twice (from the hold time and from the new lease), so that the reply arrives before the
  * old lease expires.
  */
-function holdOf(sessionLeaseUs: Micros, marginPpm: number): Micros {
+function computeHoldUs(sessionLeaseUs: Micros, marginPpm: number): Micros {
   return Math.floor(((sessionLeaseUs / MILLION) * (MILLION - 2 * marginPpm) * 3) / 4);
 }
 
@@ -109,7 +109,7 @@ export function resolveParams(given: { readonly [name: string]: Json }): ChubbyP
     sessionLeaseUs,
     graceUs: us('graceMs'),
     lockDelayUs: us('lockDelayMs'),
-    holdUs: holdOf(sessionLeaseUs, marginPpm),
+    holdUs: computeHoldUs(sessionLeaseUs, marginPpm),
     // 250 ms for the default 12 s lease.
     retryUs: Math.max(1000, Math.floor(sessionLeaseUs / 48)),
   };

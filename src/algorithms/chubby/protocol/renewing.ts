@@ -4,46 +4,46 @@
  * replicas agree on a log instead.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { majority, majorityReached } from '../../shared/quorum';
-import { onWritten } from './sessions';
-import { databaseOf } from './state';
-import { announce, isPromisedAway, leaseFrom, promise, stand, stop } from './voting';
+import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
+import { onWriteCommitted } from './sessions';
+import { pickDatabaseFields } from './state';
+import { broadcastRenew, hasPromisedAnother, computeLeaseEnd, makePromise, startElection, clearMasterState } from './voting';
 import type {
-  Answer,
+  PendingReply,
   Database,
   Renew,
   RenewAck,
   ReplicaContext,
   ReplicaMessageContext,
   ReplicaState,
-  Write,
+  WriteRequest,
   WriteAck,
 } from './types';
 
 export function onRenewDue(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.when('RN1', s.role === 'master', { role: s.role })) return;
-  announce(s, ctx);
+  broadcastRenew(s, ctx);
   // In a single-replica cell, the master alone is a majority.
-  extend(s, ctx);
+  extendLease(s, ctx);
 }
 
 /**
  * True unless the replica has an active promise to another node. A replica that saw a higher ballot
  * in a failed election still follows the master, but rejects its writes.
  */
-function mayFollow(s: ReplicaState, from: NodeId, now: number): boolean {
-  return !isPromisedAway(s, from, now);
+function canFollow(s: ReplicaState, from: NodeId, now: number): boolean {
+  return !hasPromisedAnother(s, from, now);
 }
 
 export function onRenew(s: ReplicaState, m: Renew, ctx: ReplicaMessageContext): void {
   s.heard = Math.max(s.heard, m.ballot);
-  if (!ctx.when('RN2', mayFollow(s, ctx.from, ctx.now), { promisedTo: s.promisedTo })) return;
+  if (!ctx.when('RN2', canFollow(s, ctx.from, ctx.now), { promisedTo: s.promisedTo })) return;
   if (s.role === 'candidate') {
     s.role = 'replica';
     ctx.becomes('replica', 'follows');
   }
   s.master = ctx.from;
-  promise(s, ctx.from, ctx);
+  makePromise(s, ctx.from, ctx);
   ctx.believes(ctx.from, m.ballot);
   const isNew = m.ballot > s.stable.promisedBallot;
   if (isNew) {
@@ -57,14 +57,14 @@ export function onRenew(s: ReplicaState, m: Renew, ctx: ReplicaMessageContext): 
 }
 
 /** Returns the renewal rounds with this acknowledgment added to its round. */
-function answered(s: ReplicaState, m: RenewAck, from: NodeId): ReplicaState['rounds'] {
+function addRenewAck(s: ReplicaState, m: RenewAck, from: NodeId): ReplicaState['rounds'] {
   return s.rounds.map((one) =>
     one.round === m.round && !one.acks.includes(from) ? { ...one, acks: [...one.acks, from] } : one,
   );
 }
 
 /** True if this replica is the master and the acknowledgment is for its ballot. */
-function isCurrent(s: ReplicaState, b: number, rule: string, ctx: ReplicaContext): boolean {
+function isAckForCurrentBallot(s: ReplicaState, b: number, rule: string, ctx: ReplicaContext): boolean {
   const { role, ballot } = s;
   return (
     ctx.given(rule, role === 'master', { role }) && ctx.given(rule, b === ballot, { b, ballot })
@@ -72,43 +72,43 @@ function isCurrent(s: ReplicaState, b: number, rule: string, ctx: ReplicaContext
 }
 
 export function onRenewAck(s: ReplicaState, m: RenewAck, ctx: ReplicaMessageContext): void {
-  if (!isCurrent(s, m.ballot, 'RN4', ctx)) return;
+  if (!isAckForCurrentBallot(s, m.ballot, 'RN4', ctx)) return;
   s.heard = Math.max(s.heard, m.promised);
-  s.beyond = beyondWith(s, m, ctx.from);
-  if (ctx.when('RN4', isBeyond(s, ctx.all), { rejections: s.beyond.length })) {
-    stop(s, ctx);
-    stand(s, ctx);
+  s.beyond = updateRejectors(s, m, ctx.from);
+  if (ctx.when('RN4', hasLostWriteQuorum(s, ctx.all), { rejections: s.beyond.length })) {
+    clearMasterState(s, ctx);
+    startElection(s, ctx);
     return;
   }
-  s.rounds = answered(s, m, ctx.from);
-  extend(s, ctx);
+  s.rounds = addRenewAck(s, m, ctx.from);
+  extendLease(s, ctx);
   const { stage, ballot, stable } = s;
   if (
     ctx.given('WR3', stage !== 'elected', { stage }) &&
     ctx.given('WR3', m.version < stable.version, { theirs: m.version, mine: stable.version }) &&
     ctx.when('WR3', m.promised <= ballot, { promised: m.promised, ballot })
   ) {
-    ctx.send(ctx.from, writeOf(s));
+    ctx.send(ctx.from, createWriteMessage(s));
   }
 }
 
 /** Returns the replicas that reject this master's writes, updated with this acknowledgment. */
-function beyondWith(s: ReplicaState, m: RenewAck, from: NodeId): readonly NodeId[] {
+function updateRejectors(s: ReplicaState, m: RenewAck, from: NodeId): readonly NodeId[] {
   const others = s.beyond.filter((id) => id !== from);
   return m.promised > s.ballot ? [...others, from] : others;
 }
 
 /** True if the replicas that still accept this master's writes are not a majority. */
-function isBeyond({ beyond }: Pick<ReplicaState, 'beyond'>, all: readonly NodeId[]): boolean {
-  return beyond.length > all.length - majority(all.length);
+function hasLostWriteQuorum({ beyond }: Pick<ReplicaState, 'beyond'>, all: readonly NodeId[]): boolean {
+  return beyond.length > all.length - getMajoritySize(all.length);
 }
 
 /** Returns the newest renewal round that a majority has acknowledged. */
-function newestRound(
+function findNewestAckedRound(
   s: ReplicaState,
   all: readonly NodeId[],
 ): ReplicaState['rounds'][number] | null {
-  const done = s.rounds.filter(({ acks }) => acks.length >= majority(all.length));
+  const done = s.rounds.filter(({ acks }) => acks.length >= getMajoritySize(all.length));
   return done.at(-1) ?? null;
 }
 
@@ -116,11 +116,11 @@ function newestRound(
  * Once a majority acknowledges a round, the lease is extended, measured from the time the round was
  * sent.
  */
-function extend(s: ReplicaState, ctx: ReplicaContext): void {
-  const done = newestRound(s, ctx.all);
+function extendLease(s: ReplicaState, ctx: ReplicaContext): void {
+  const done = findNewestAckedRound(s, ctx.all);
   ctx.given('RN3', done !== null, { round: done?.round ?? null });
   if (done === null) return;
-  const leaseEnd = leaseFrom(done.sentUs, ctx.params);
+  const leaseEnd = computeLeaseEnd(done.sentUs, ctx.params);
   const oldEnd = s.leaseEnd ?? 0;
   if (!ctx.when('RN3', leaseEnd > oldEnd, { leaseEnd, oldEnd })) return;
   s.leaseEnd = leaseEnd;
@@ -130,9 +130,9 @@ function extend(s: ReplicaState, ctx: ReplicaContext): void {
 
 // Replication
 
-function writeOf(s: ReplicaState): { readonly type: 'WRITE' } & Write {
+function createWriteMessage(s: ReplicaState): { readonly type: 'WRITE' } & WriteRequest {
   const { version, database } = s.stable;
-  return { type: 'WRITE', ballot: s.ballot, version, ...databaseOf(database) };
+  return { type: 'WRITE', ballot: s.ballot, version, ...pickDatabaseFields(database) };
 }
 
 /**
@@ -140,10 +140,10 @@ function writeOf(s: ReplicaState): { readonly type: 'WRITE' } & Write {
  * stored it. Call this at most once per step, and last, because anything after it would wait for
  * the disk.
  */
-export function change(
+export function writeDatabase(
   s: ReplicaState,
   database: Database,
-  answer: Omit<Answer, 'version'> | null,
+  answer: Omit<PendingReply, 'version'> | null,
   ctx: ReplicaContext,
 ): void {
   ctx.rule('WR1');
@@ -154,28 +154,28 @@ export function change(
   if (answer !== null) s.answers = [...s.answers, { version, ...answer }];
   ctx.persist();
   ctx.send(ctx.self, { type: 'WRITE_ACK', ballot: s.ballot, version });
-  ctx.broadcast(writeOf(s));
+  ctx.broadcast(createWriteMessage(s));
 }
 
 /** True if the write is from the promised ballot and is newer than the stored database. */
-function mayWrite(s: ReplicaState, m: Write): boolean {
+function canAcceptWrite(s: ReplicaState, m: WriteRequest): boolean {
   const { promisedBallot, acceptedBallot, version } = s.stable;
   if (m.ballot !== promisedBallot) return false;
   return m.ballot > acceptedBallot || m.version > version;
 }
 
-export function onWrite(s: ReplicaState, m: Write, ctx: ReplicaMessageContext): void {
+export function onWrite(s: ReplicaState, m: WriteRequest, ctx: ReplicaMessageContext): void {
   const { promisedBallot } = s.stable;
-  if (!ctx.when('WR2', mayWrite(s, m), { b: m.ballot, promisedBallot })) return;
+  if (!ctx.when('WR2', canAcceptWrite(s, m), { b: m.ballot, promisedBallot })) return;
   s.stable.acceptedBallot = m.ballot;
   s.stable.version = m.version;
-  s.stable.database = databaseOf(m);
+  s.stable.database = pickDatabaseFields(m);
   ctx.persist();
   ctx.reply({ type: 'WRITE_ACK', ballot: m.ballot, version: m.version });
 }
 
 /** Computes the version that a majority has stored, including this acknowledgment. */
-function committedWith(
+function computeCommitProgress(
   s: ReplicaState,
   m: WriteAck,
   from: NodeId,
@@ -185,17 +185,17 @@ function committedWith(
   const others = s.synced.filter(({ node }) => node !== from);
   const synced = [...others, { node: from, version: Math.max(before, m.version) }];
   const reached = all.map((id) => synced.find(({ node }) => node === id)?.version ?? 0);
-  return { synced, committed: majorityReached(reached) };
+  return { synced, committed: getHighestReachedByMajority(reached) };
 }
 
 export function onWriteAck(s: ReplicaState, m: WriteAck, ctx: ReplicaMessageContext): void {
-  if (!isCurrent(s, m.ballot, 'WR4', ctx)) return;
-  const { synced, committed } = committedWith(s, m, ctx.from, ctx.all);
+  if (!isAckForCurrentBallot(s, m.ballot, 'WR4', ctx)) return;
+  const { synced, committed } = computeCommitProgress(s, m, ctx.from, ctx.all);
   s.synced = synced;
   if (!ctx.when('WR4', committed > s.committed, { committed, before: s.committed })) return;
   s.committed = committed;
   const due = s.answers.filter(({ version }) => version <= committed);
   s.answers = s.answers.filter(({ version }) => version > committed);
   for (const { to, message } of due) ctx.send(to, message);
-  onWritten(s, ctx);
+  onWriteCommitted(s, ctx);
 }

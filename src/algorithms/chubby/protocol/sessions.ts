@@ -6,11 +6,11 @@ import type { NodeId, Micros } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
 import { isBefore } from './voting';
 import type {
-  Call,
+  SessionCall,
   ChubbyParams,
   KeepAlive,
-  Lease,
-  Parked,
+  SessionLease,
+  DeferredKeepAlive,
   ReplicaContext,
   ReplicaMessageContext,
   ReplicaState,
@@ -18,11 +18,11 @@ import type {
 } from './types';
 
 /** Notifies a session of a failover. The client flushes its cache and acknowledges the event. */
-export const FAILOVER = 'failover';
+export const FAILOVER_EVENT = 'failover';
 /** Notifies a session that the master serves all requests again. */
-export const OPEN_AGAIN = 'open';
+export const SERVICE_RESUMED_EVENT = 'open';
 /** Notifies a session that the lock is available. */
-export const LOCK_FREE = 'lockFree';
+export const LOCK_FREE_EVENT = 'lockFree';
 
 export function onWhoIsMaster(s: ReplicaState, m: WhoIsMaster, ctx: ReplicaMessageContext): void {
   ctx.rule('SE1');
@@ -64,8 +64,8 @@ function checkSession(
   session: number,
   rules: readonly string[],
   ctx: ReplicaContext,
-): Lease | undefined {
-  const lease = leaseOf(s, session);
+): SessionLease | undefined {
+  const lease = findSessionLease(s, session);
   if (ctx.when('SE4', lease === undefined, { session })) {
     ctx.send(client, { type: 'SESSION_EXPIRED', session });
   }
@@ -73,11 +73,11 @@ function checkSession(
   return lease;
 }
 
-export function leaseOf(s: ReplicaState, session: number): Lease | undefined {
+export function findSessionLease(s: ReplicaState, session: number): SessionLease | undefined {
   return s.leases.find((lease) => lease.session === session);
 }
 
-function put(s: ReplicaState, lease: Lease): void {
+function replaceLease(s: ReplicaState, lease: SessionLease): void {
   s.leases = s.leases.map((one) => (one.session === lease.session ? lease : one));
 }
 
@@ -90,7 +90,7 @@ export function grantLease(
 ): void {
   const { sessionLeaseUs } = ctx.params;
   const endUs = ctx.now + sessionLeaseUs;
-  const events = acknowledged ? [] : [FAILOVER];
+  const events = acknowledged ? [] : [FAILOVER_EVENT];
   s.leases = [
     ...s.leases,
     { session, client, endUs, fromUs: ctx.now, acknowledged, kept: null, events },
@@ -109,44 +109,44 @@ export function onKeepAlive(s: ReplicaState, m: KeepAlive, ctx: ReplicaMessageCo
     s.parked = [...others, { client: ctx.from, session, epoch, number }];
     return;
   }
-  take(s, { client: ctx.from, ...m }, m.acks, ctx);
+  acceptKeepAlive(s, { client: ctx.from, ...m }, m.acks, ctx);
 }
 
 /** Validates a KeepAlive, then holds it or replies at once. */
-function take(
+function acceptKeepAlive(
   s: ReplicaState,
-  { client, session, epoch, number }: Parked,
+  { client, session, epoch, number }: DeferredKeepAlive,
   acks: readonly string[],
   ctx: ReplicaContext,
 ): void {
   const lease = checkSession(s, client, session, ['SE5', 'SE6'], ctx);
   if (lease === undefined || !checkEpoch(s, client, epoch, ['SE6'], ctx)) return;
   ctx.rule('SE6');
-  const acknowledged = lease.acknowledged || acks.includes(FAILOVER);
-  put(s, { ...lease, acknowledged, kept: { number, sinceUs: ctx.now } });
-  const due = isDue(leaseOf(s, session), ctx.now, ctx.params);
-  if (ctx.given('SE7', due, { due })) answerKept(s, session, ctx);
+  const acknowledged = lease.acknowledged || acks.includes(FAILOVER_EVENT);
+  replaceLease(s, { ...lease, acknowledged, kept: { number, sinceUs: ctx.now } });
+  const due = isReplyDue(findSessionLease(s, session), ctx.now, ctx.params);
+  if (ctx.given('SE7', due, { due })) replyToHeldKeepAlive(s, session, ctx);
   else ctx.setTimer('hold', lease.fromUs + ctx.params.holdUs - ctx.now, String(session));
-  openIfAllKnow(s, ctx);
+  resumeServiceIfAllAcked(s, ctx);
 }
 
 /**
  * True if a held KeepAlive needs a reply now, because the lease is about to expire or an event is
  * pending.
  */
-function isDue(lease: Lease | undefined, now: Micros, { holdUs }: ChubbyParams): boolean {
+function isReplyDue(lease: SessionLease | undefined, now: Micros, { holdUs }: ChubbyParams): boolean {
   if (lease === undefined || lease.kept === null) return false;
   return lease.events.length > 0 || !isBefore(now, lease.fromUs + holdUs);
 }
 
 /** Replies to the held KeepAlive and extends the session lease. */
-function answerKept(s: ReplicaState, session: number, ctx: ReplicaContext): void {
-  const lease = leaseOf(s, session);
+function replyToHeldKeepAlive(s: ReplicaState, session: number, ctx: ReplicaContext): void {
+  const lease = findSessionLease(s, session);
   const isHeld = lease !== undefined && lease.kept !== null;
   if (!ctx.when('SE7', isHeld, { isHeld }) || !lease?.kept) return;
   const { sessionLeaseUs } = ctx.params;
   const { kept, client, events } = lease;
-  put(s, {
+  replaceLease(s, {
     ...lease,
     endUs: ctx.now + sessionLeaseUs,
     fromUs: ctx.now,
@@ -165,24 +165,24 @@ function answerKept(s: ReplicaState, session: number, ctx: ReplicaContext): void
   });
 }
 
-export function onHoldOver(s: ReplicaState, ctx: ReplicaContext, key: string): void {
-  const lease = leaseOf(s, Number(key));
+export function onHoldTimeout(s: ReplicaState, ctx: ReplicaContext, key: string): void {
+  const lease = findSessionLease(s, Number(key));
   if (lease === undefined || lease.kept === null) return;
-  const due = isDue(lease, ctx.now, ctx.params);
-  if (ctx.given('SE7', due, { due })) answerKept(s, lease.session, ctx);
+  const due = isReplyDue(lease, ctx.now, ctx.params);
+  if (ctx.given('SE7', due, { due })) replyToHeldKeepAlive(s, lease.session, ctx);
   else ctx.setTimer('hold', lease.fromUs + ctx.params.holdUs - ctx.now, key);
 }
 
 /** Queues an event for every session, and replies immediately to the KeepAlives that are held. */
-export function tellAll(s: ReplicaState, event: string, ctx: ReplicaContext): void {
+export function notifyAllSessions(s: ReplicaState, event: string, ctx: ReplicaContext): void {
   s.leases = s.leases.map((lease) =>
     lease.events.includes(event) ? lease : { ...lease, events: [...lease.events, event] },
   );
-  for (const { session } of s.leases) answerKept(s, session, ctx);
+  for (const { session } of s.leases) replyToHeldKeepAlive(s, session, ctx);
 }
 
 /** Restores the sessions once a majority has stored the new epoch. */
-export function onWritten(s: ReplicaState, ctx: ReplicaContext): void {
+export function onWriteCommitted(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.when('TK2', s.stage === 'epoch', { stage: s.stage })) return;
   s.stage = 'keepalives';
   // Grant full leases starting now, so that they outlast any lease from the old master.
@@ -193,17 +193,17 @@ export function onWritten(s: ReplicaState, ctx: ReplicaContext): void {
   }
   const { parked } = s;
   s.parked = [];
-  for (const one of parked) take(s, one, [], ctx);
-  openIfAllKnow(s, ctx);
+  for (const one of parked) acceptKeepAlive(s, one, [], ctx);
+  resumeServiceIfAllAcked(s, ctx);
 }
 
 /** Starts serving all requests once every session has acknowledged the failover or expired. */
-export function openIfAllKnow(s: ReplicaState, ctx: ReplicaContext): void {
+export function resumeServiceIfAllAcked(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.given('TK3', s.stage === 'keepalives', { stage: s.stage })) return;
   const count = s.leases.filter(({ acknowledged }) => acknowledged).length;
   if (!ctx.when('TK3', count === s.leases.length, { count, total: s.leases.length })) return;
   s.stage = 'open';
-  tellAll(s, OPEN_AGAIN, ctx);
+  notifyAllSessions(s, SERVICE_RESUMED_EVENT, ctx);
 }
 
 /**
@@ -211,9 +211,9 @@ export function openIfAllKnow(s: ReplicaState, ctx: ReplicaContext): void {
  * current and the session is known. Otherwise any error reply is sent here. A call with a sequencer
  * needs no session check, because the sequencer is validated instead.
  */
-export function admits(
+export function admitCall(
   s: ReplicaState,
-  m: Call,
+  m: SessionCall,
   rules: readonly string[],
   ctx: ReplicaMessageContext,
   needsSession = true,

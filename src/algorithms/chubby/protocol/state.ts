@@ -1,8 +1,8 @@
 /** Creates and copies replica and client states. Contains no protocol logic. */
-import type { Env } from '../../../engine/protocol';
-import type { ChubbyParams, ClientState, Database, Durable, ReplicaState } from './types';
+import type { NodeEnv } from '../../../engine/protocol';
+import type { ChubbyParams, ClientState, Database, DurableState, ReplicaState } from './types';
 
-const EMPTY: Database = {
+const EMPTY_DATABASE: Database = {
   epoch: 0,
   lastSession: 0,
   sessions: [],
@@ -13,17 +13,17 @@ const EMPTY: Database = {
   writtenBy: 0,
 };
 
-const BLANK: Durable = {
+const INITIAL_DURABLE_STATE: DurableState = {
   promisedBallot: 0,
   acceptedMaster: null,
   acceptedBallot: 0,
   version: 0,
-  database: EMPTY,
+  database: EMPTY_DATABASE,
 };
 
 export function initReplica(): ReplicaState {
   return {
-    stable: { ...BLANK },
+    stable: { ...INITIAL_DURABLE_STATE },
     role: 'replica',
     master: null,
     promiseUntil: null,
@@ -33,7 +33,7 @@ export function initReplica(): ReplicaState {
     ballot: 0,
     sentUs: 0,
     votes: [],
-    newest: BLANK,
+    newest: INITIAL_DURABLE_STATE,
     leaseEnd: null,
     round: 0,
     rounds: [],
@@ -52,7 +52,7 @@ export function copyReplica(s: ReplicaState): ReplicaState {
   return { ...s, stable: { ...s.stable } };
 }
 
-export function initClient(env: Env<ChubbyParams>): ClientState {
+export function initClient(env: NodeEnv<ChubbyParams>): ClientState {
   return {
     stable: { id: env.self },
     status: 'outside',
@@ -79,7 +79,7 @@ export function copyClient(s: ClientState): ClientState {
 }
 
 /** Copies only the database fields, from a database or from a message that carries one. */
-export function databaseOf(of: Database): Database {
-  const { epoch, lastSession, sessions, generation, holder, delayed, primary, writtenBy } = of;
+export function pickDatabaseFields(source: Database): Database {
+  const { epoch, lastSession, sessions, generation, holder, delayed, primary, writtenBy } = source;
   return { epoch, lastSession, sessions, generation, holder, delayed, primary, writtenBy };
 }

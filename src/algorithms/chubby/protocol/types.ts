@@ -8,9 +8,9 @@ import type {
   MessagesOf,
   Micros,
   NodeId,
-  PartState,
+  LayerState,
 } from '../../../engine/protocol';
-import type { AMONG_REPLICAS, TO_CLIENTS, TO_REPLICAS } from './messages';
+import type { INTER_REPLICA_MESSAGES, MESSAGES_TO_CLIENTS, MESSAGES_TO_REPLICAS } from './messages';
 
 // Database
 
@@ -48,7 +48,7 @@ export interface Database {
 }
 
 /** The state that a replica keeps on disk. */
-export interface Durable {
+export interface DurableState {
   /**
    * The highest ballot in which the replica made a promise. `acceptedMaster` is the node it
    * promised.
@@ -70,22 +70,22 @@ export type ReplicaRole = 'waiting' | 'replica' | 'candidate' | 'master';
  * A new master's progress. `elected`: nothing is done yet. `epoch`: the new epoch is being
  * replicated. `keepalives`: only KeepAlives are accepted. `open`: all requests are served.
  */
-export type Stage = 'elected' | 'epoch' | 'keepalives' | 'open';
+export type FailoverStage = 'elected' | 'epoch' | 'keepalives' | 'open';
 
-export interface Ballotted {
+export interface RecordedVote {
   readonly node: NodeId;
   readonly granted: boolean;
 }
 
 /** A lease renewal round that is still collecting acknowledgments. */
-export interface Round {
+export interface RenewalRound {
   readonly round: number;
   readonly sentUs: Micros;
   readonly acks: readonly NodeId[];
 }
 
 /** The master's in-memory state for a session. It is never persisted. */
-export interface Lease {
+export interface SessionLease {
   readonly session: number;
   readonly client: NodeId;
   /** The master keeps the session until this time, by its own clock. */
@@ -103,7 +103,7 @@ export interface Lease {
 }
 
 /** A KeepAlive that arrived before the new epoch was committed. */
-export interface Parked {
+export interface DeferredKeepAlive {
   readonly client: NodeId;
   readonly session: number;
   readonly epoch: number;
@@ -111,25 +111,25 @@ export interface Parked {
 }
 
 /** A reply to send once a majority has stored this database version. */
-export interface Answer {
+export interface PendingReply {
   readonly version: number;
   readonly to: NodeId;
   readonly message:
-    | ({ readonly type: 'OPENED' } & Opened)
-    | ({ readonly type: 'LOCK' } & Lock)
+    | ({ readonly type: 'OPENED' } & OpenReply)
+    | ({ readonly type: 'LOCK' } & LockReply)
     | ({ readonly type: 'CONTENTS_SET' } & ContentsSet)
     | ({ readonly type: 'SESSION_EXPIRED' } & SessionExpired);
 }
 
 /** The latest database version that a replica has acknowledged in this master's ballot. */
-export interface Synced {
+export interface ReplicaProgress {
   readonly node: NodeId;
   readonly version: number;
 }
 
 /** A replica's state. Everything outside `stable` is lost in a crash. */
-export interface ReplicaState extends PartState {
-  stable: { -readonly [K in keyof Durable]: Durable[K] };
+export interface ReplicaState extends LayerState {
+  stable: { -readonly [K in keyof DurableState]: DurableState[K] };
   role: ReplicaRole;
   /** The master as far as this replica knows, or null if unknown. */
   master: NodeId | null;
@@ -148,22 +148,22 @@ export interface ReplicaState extends PartState {
    */
   ballot: number;
   sentUs: Micros;
-  votes: readonly Ballotted[];
+  votes: readonly RecordedVote[];
   /** The newest database among the votes received. */
-  newest: Durable;
+  newest: DurableState;
   /** Master only: the local time at which the lease ends, and the renewal rounds in progress. */
   leaseEnd: Micros | null;
   round: number;
-  rounds: readonly Round[];
-  stage: Stage | null;
-  synced: readonly Synced[];
+  rounds: readonly RenewalRound[];
+  stage: FailoverStage | null;
+  synced: readonly ReplicaProgress[];
   /** Replicas that have promised a higher ballot and therefore reject this master's writes. */
   beyond: readonly NodeId[];
   /** The latest database version that a majority has stored. */
   committed: number;
-  answers: readonly Answer[];
-  leases: readonly Lease[];
-  parked: readonly Parked[];
+  answers: readonly PendingReply[];
+  leases: readonly SessionLease[];
+  parked: readonly DeferredKeepAlive[];
   /** The end of the lock-delay by the master's clock, or null if no lock-delay is active. */
   freeAt: Micros | null;
 }
@@ -177,7 +177,7 @@ export interface ReplicaState extends PartState {
 export type ClientStatus = 'outside' | 'safe' | 'jeopardy' | 'expired';
 
 /** A request awaiting its reply. The resulting lease is measured from `sentUs`. */
-export interface Awaited {
+export interface PendingRequest {
   readonly number: number;
   readonly sentUs: Micros;
 }
@@ -186,7 +186,7 @@ export interface Awaited {
  * A client's state. The client is a library inside an application, so it loses its session in a
  * crash.
  */
-export interface ClientState extends PartState {
+export interface ClientState extends LayerState {
   stable: { readonly id: NodeId };
   status: ClientStatus;
   session: number | null;
@@ -204,7 +204,7 @@ export interface ClientState extends PartState {
    * an earlier lookup do not match.
    */
   number: number;
-  awaited: Awaited | null;
+  awaited: PendingRequest | null;
   /** Local times at which the session lease and the grace period end. */
   leaseEnd: Micros | null;
   graceEnd: Micros | null;
@@ -225,26 +225,26 @@ export interface ClientState extends PartState {
 
 // Messages
 
-export type ReplicaMessages = MessagesOf<typeof AMONG_REPLICAS & typeof TO_REPLICAS>;
+export type ReplicaMessages = MessagesOf<typeof INTER_REPLICA_MESSAGES & typeof MESSAGES_TO_REPLICAS>;
 export type VoteReq = ReplicaMessages['VOTE_REQ'];
 export type Vote = ReplicaMessages['VOTE'];
 export type Renew = ReplicaMessages['RENEW'];
 export type RenewAck = ReplicaMessages['RENEW_ACK'];
-export type Write = ReplicaMessages['WRITE'];
+export type WriteRequest = ReplicaMessages['WRITE'];
 export type WriteAck = ReplicaMessages['WRITE_ACK'];
 export type WhoIsMaster = ReplicaMessages['WHO_IS_MASTER'];
-export type Open = ReplicaMessages['OPEN'];
+export type OpenRequest = ReplicaMessages['OPEN'];
 export type KeepAlive = ReplicaMessages['KEEPALIVE'];
-export type Call = ReplicaMessages['ACQUIRE'];
-export type Sequenced = ReplicaMessages['RELEASE'];
+export type SessionCall = ReplicaMessages['ACQUIRE'];
+export type SequencedCall = ReplicaMessages['RELEASE'];
 
-export type ClientMessages = MessagesOf<typeof TO_CLIENTS>;
-export type Located = ClientMessages['MASTER'];
-export type Opened = ClientMessages['OPENED'];
+export type ClientMessages = MessagesOf<typeof MESSAGES_TO_CLIENTS>;
+export type MasterReply = ClientMessages['MASTER'];
+export type OpenReply = ClientMessages['OPENED'];
 export type KeepAliveReply = ClientMessages['KEEPALIVE_REPLY'];
 export type WrongEpoch = ClientMessages['WRONG_EPOCH'];
 export type SessionExpired = ClientMessages['SESSION_EXPIRED'];
-export type Lock = ClientMessages['LOCK'];
+export type LockReply = ClientMessages['LOCK'];
 export type ContentsSet = ClientMessages['CONTENTS_SET'];
 
 export type ChubbyMessages = ReplicaMessages & ClientMessages;

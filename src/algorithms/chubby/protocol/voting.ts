@@ -4,12 +4,12 @@
  * its consensus layer; this is a minimal protocol that provides them.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
-import { majority } from '../../shared/quorum';
-import { trusted } from './params';
-import { databaseOf } from './state';
+import { getMajoritySize } from '../../shared/quorum';
+import { applyDriftMargin } from './params';
+import { pickDatabaseFields } from './state';
 import type {
   ChubbyParams,
-  Durable,
+  DurableState,
   ReplicaContext,
   ReplicaMessageContext,
   ReplicaState,
@@ -23,12 +23,12 @@ export function isBefore(now: Micros, endUs: Micros | null): boolean {
 }
 
 /** True if the replica has an unexpired promise to a node other than `to`. */
-export function isPromisedAway(s: ReplicaState, to: NodeId | null, now: Micros): boolean {
+export function hasPromisedAnother(s: ReplicaState, to: NodeId | null, now: Micros): boolean {
   return isBefore(now, s.promiseUntil) && s.promisedTo !== to;
 }
 
 /** Returns a ballot that is unique to this replica and higher than any it has seen. */
-export function nextBallot(s: ReplicaState, all: readonly NodeId[], self: NodeId): number {
+export function computeNextBallot(s: ReplicaState, all: readonly NodeId[], self: NodeId): number {
   const highest = Math.max(s.heard, s.stable.promisedBallot);
   const rounds = Math.floor(highest / all.length) + 1;
   return rounds * all.length + all.indexOf(self);
@@ -39,7 +39,7 @@ export function onStart(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.rule('ST1');
   s.role = 'replica';
   ctx.becomes('replica', 'started');
-  drawBackoff(ctx);
+  startRandomBackoff(ctx);
 }
 
 /** Promises are lost in a crash, so a restarted replica waits a full lease period before voting. */
@@ -53,7 +53,7 @@ export function onRestart(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 /** Any promise made before the crash has now expired. */
-export function onWaitOver(s: ReplicaState, ctx: ReplicaContext): void {
+export function onRestartWaitTimeout(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.waitUntil === null) return;
   if (!ctx.when('ST3', ctx.now >= s.waitUntil, { now: ctx.now, waitUntil: s.waitUntil })) {
     ctx.setTimer('wait', s.waitUntil - ctx.now);
@@ -62,16 +62,16 @@ export function onWaitOver(s: ReplicaState, ctx: ReplicaContext): void {
   s.waitUntil = null;
   s.role = 'replica';
   ctx.becomes('replica', 'waited');
-  if (!isBefore(ctx.now, s.promiseUntil)) drawBackoff(ctx);
+  if (!isBefore(ctx.now, s.promiseUntil)) startRandomBackoff(ctx);
 }
 
-function drawBackoff(ctx: ReplicaContext): void {
+function startRandomBackoff(ctx: ReplicaContext): void {
   const [lo, hi] = ctx.params.backoffUs;
   ctx.setTimer('backoff', ctx.random.between(lo, hi));
 }
 
 /** Promises not to elect any other node for one lease period. */
-export function promise(s: ReplicaState, to: NodeId, ctx: ReplicaContext): void {
+export function makePromise(s: ReplicaState, to: NodeId, ctx: ReplicaContext): void {
   s.promisedTo = to;
   s.promiseUntil = ctx.now + ctx.params.leaseUs;
   ctx.cancelTimer('backoff');
@@ -79,7 +79,7 @@ export function promise(s: ReplicaState, to: NodeId, ctx: ReplicaContext): void 
 }
 
 /** The promise has expired without a renewal. */
-export function onPromiseOver(s: ReplicaState, ctx: ReplicaContext): void {
+export function onPromiseTimeout(s: ReplicaState, ctx: ReplicaContext): void {
   const { role, promiseUntil } = s;
   if (promiseUntil === null || !ctx.given('PR1', role !== 'master', { role })) return;
   if (!ctx.when('PR1', ctx.now >= promiseUntil, { now: ctx.now, promiseUntil })) {
@@ -93,27 +93,27 @@ export function onPromiseOver(s: ReplicaState, ctx: ReplicaContext): void {
     ctx.becomes('replica', 'noMajority');
   }
   ctx.believes(null, null);
-  if (s.waitUntil === null) drawBackoff(ctx);
+  if (s.waitUntil === null) startRandomBackoff(ctx);
 }
 
 /** No master or candidate was heard from during the backoff, so the replica starts an election. */
-export function onBackoff(s: ReplicaState, ctx: ReplicaContext): void {
+export function onBackoffTimeout(s: ReplicaState, ctx: ReplicaContext): void {
   if (!ctx.given('EL1', s.role !== 'master', { role: s.role })) return;
-  if (mayVote(s, ctx.self, 'EL1', ctx)) stand(s, ctx);
+  if (canVote(s, ctx.self, 'EL1', ctx)) startElection(s, ctx);
 }
 
 /** True unless the restart wait or a promise to another replica rules out a vote for this candidate. */
-function mayVote(s: ReplicaState, candidate: NodeId, rule: string, ctx: ReplicaContext): boolean {
+function canVote(s: ReplicaState, candidate: NodeId, rule: string, ctx: ReplicaContext): boolean {
   const { waitUntil, promisedTo } = s;
   if (!ctx.given(rule, waitUntil === null, { waitUntil })) return false;
-  const isPromised = isPromisedAway(s, candidate, ctx.now);
+  const isPromised = hasPromisedAnother(s, candidate, ctx.now);
   return ctx.given(rule, !isPromised, isPromised ? { promisedTo } : undefined);
 }
 
 /** Requests votes from all replicas in a new ballot. */
-export function stand(s: ReplicaState, ctx: ReplicaContext): void {
+export function startElection(s: ReplicaState, ctx: ReplicaContext): void {
   ctx.rule('EL1');
-  const ballot = nextBallot(s, ctx.all, ctx.self);
+  const ballot = computeNextBallot(s, ctx.all, ctx.self);
   s.role = 'candidate';
   s.master = null;
   s.ballot = ballot;
@@ -123,12 +123,12 @@ export function stand(s: ReplicaState, ctx: ReplicaContext): void {
   s.newest = { ...s.stable };
   s.stable.promisedBallot = ballot;
   s.stable.acceptedMaster = ctx.self;
-  promise(s, ctx.self, ctx);
+  makePromise(s, ctx.self, ctx);
   ctx.becomes('candidate', 'stands');
   ctx.believes(null, null);
   ctx.attempt(ballot);
   ctx.persist();
-  ctx.send(ctx.self, voteOf(s, ballot, true));
+  ctx.send(ctx.self, createVoteMessage(s, ballot, true));
   ctx.broadcast({
     type: 'VOTE_REQ',
     ballot,
@@ -137,7 +137,7 @@ export function stand(s: ReplicaState, ctx: ReplicaContext): void {
   });
 }
 
-function voteOf(
+function createVoteMessage(
   s: ReplicaState,
   ballot: number,
   granted: boolean,
@@ -150,13 +150,13 @@ function voteOf(
     promised: promisedBallot,
     writtenIn: acceptedBallot,
     version,
-    ...databaseOf(database),
+    ...pickDatabaseFields(database),
   };
 }
 
 /** True if the replica may vote for this candidate in this ballot. */
-function mayGrant(s: ReplicaState, { ballot, candidate }: VoteReq, ctx: ReplicaContext): boolean {
-  if (!mayVote(s, candidate, 'VR2', ctx)) return false;
+function canGrantVote(s: ReplicaState, { ballot, candidate }: VoteReq, ctx: ReplicaContext): boolean {
+  if (!canVote(s, candidate, 'VR2', ctx)) return false;
   const { promisedBallot, acceptedMaster } = s.stable;
   const isRepeated = ballot === promisedBallot && candidate === acceptedMaster;
   return ctx.given('VR2', ballot > promisedBallot || isRepeated, { ballot, promisedBallot });
@@ -164,8 +164,8 @@ function mayGrant(s: ReplicaState, { ballot, candidate }: VoteReq, ctx: ReplicaC
 
 export function onVoteReq(s: ReplicaState, m: VoteReq, ctx: ReplicaMessageContext): void {
   s.heard = Math.max(s.heard, m.ballot);
-  if (ctx.when('VR1', !mayGrant(s, m, ctx))) {
-    ctx.reply(voteOf(s, m.ballot, false));
+  if (ctx.when('VR1', !canGrantVote(s, m, ctx))) {
+    ctx.reply(createVoteMessage(s, m.ballot, false));
     return;
   }
   ctx.rule('VR2');
@@ -177,16 +177,16 @@ export function onVoteReq(s: ReplicaState, m: VoteReq, ctx: ReplicaMessageContex
   ctx.believes(null, null);
   s.stable.promisedBallot = m.ballot;
   s.stable.acceptedMaster = m.candidate;
-  promise(s, m.candidate, ctx);
+  makePromise(s, m.candidate, ctx);
   ctx.persist();
-  ctx.reply(voteOf(s, m.ballot, true));
+  ctx.reply(createVoteMessage(s, m.ballot, true));
 }
 
 /**
  * True if `a` was written after `b`: in a later ballot, or with a higher version in the same
  * ballot.
  */
-export function isNewer(a: Durable, b: Durable): boolean {
+export function isNewerDatabase(a: DurableState, b: DurableState): boolean {
   if (a.acceptedBallot !== b.acceptedBallot) return a.acceptedBallot > b.acceptedBallot;
   return a.version > b.version;
 }
@@ -202,18 +202,18 @@ export function onVote(s: ReplicaState, m: Vote, ctx: ReplicaMessageContext): vo
     }
     return;
   }
-  s.votes = withVote(s, ctx.from);
+  s.votes = addGrantedVote(s, ctx.from);
   const theirs = { ...s.newest, acceptedBallot: m.writtenIn, version: m.version };
-  if (isNewer(theirs, s.newest)) s.newest = { ...theirs, database: databaseOf(m) };
+  if (isNewerDatabase(theirs, s.newest)) s.newest = { ...theirs, database: pickDatabaseFields(m) };
   const votes = s.votes.filter(({ granted }) => granted).length;
   const total = ctx.all.length;
-  if (!ctx.given('VO3', votes >= majority(total), { votes, total })) return;
-  const leaseEnd = leaseFrom(s.sentUs, ctx.params);
-  if (ctx.when('VO3', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) win(s, leaseEnd, ctx);
+  if (!ctx.given('VO3', votes >= getMajoritySize(total), { votes, total })) return;
+  const leaseEnd = computeLeaseEnd(s.sentUs, ctx.params);
+  if (ctx.when('VO3', ctx.now < leaseEnd, { now: ctx.now, leaseEnd })) becomeMaster(s, leaseEnd, ctx);
 }
 
 /** Returns the votes with a grant from this node, replacing any earlier refusal. */
-function withVote(s: ReplicaState, from: NodeId): ReplicaState['votes'] {
+function addGrantedVote(s: ReplicaState, from: NodeId): ReplicaState['votes'] {
   const others = s.votes.filter(({ node }) => node !== from);
   return [...others, { node: from, granted: true }];
 }
@@ -222,7 +222,7 @@ function withVote(s: ReplicaState, from: NodeId): ReplicaState['votes'] {
  * A majority has promised to elect no other node, so this replica is the master until its lease
  * ends.
  */
-function win(s: ReplicaState, leaseEnd: Micros, ctx: ReplicaContext): void {
+function becomeMaster(s: ReplicaState, leaseEnd: Micros, ctx: ReplicaContext): void {
   s.role = 'master';
   s.master = ctx.self;
   s.stage = 'elected';
@@ -241,13 +241,13 @@ function win(s: ReplicaState, leaseEnd: Micros, ctx: ReplicaContext): void {
   ctx.setTimer('lease', leaseEnd - ctx.now);
   ctx.setTimer('takeOver', 0);
   ctx.cancelTimer('promise');
-  announce(s, ctx);
+  broadcastRenew(s, ctx);
 }
 
 /**
  * Starts a renewal round, which announces the master and asks every replica to extend its promise.
  */
-export function announce(s: ReplicaState, ctx: ReplicaContext): void {
+export function broadcastRenew(s: ReplicaState, ctx: ReplicaContext): void {
   s.round += 1;
   // Keep only the eight most recent rounds.
   s.rounds = [...s.rounds.slice(-7), { round: s.round, sentUs: ctx.now, acks: [ctx.self] }];
@@ -267,11 +267,11 @@ export function announce(s: ReplicaState, ctx: ReplicaContext): void {
  * Runs before every handler, so that a master whose lease has expired steps down even if its timer
  * is late.
  */
-export function stopIfLeaseOver(s: ReplicaState, ctx: ReplicaContext): void {
+export function stepDownIfLeaseExpired(s: ReplicaState, ctx: ReplicaContext): void {
   const { role, leaseEnd } = s;
   if (!ctx.given('LE1', role === 'master', { role })) return;
   if (!ctx.when('LE1', !isBefore(ctx.now, leaseEnd), { now: ctx.now, leaseEnd })) return;
-  stop(s, ctx);
+  clearMasterState(s, ctx);
   ctx.becomes('replica', 'leaseOver');
   ctx.believes(null, null);
   const left = (s.promiseUntil ?? ctx.now) - ctx.now;
@@ -279,7 +279,7 @@ export function stopIfLeaseOver(s: ReplicaState, ctx: ReplicaContext): void {
 }
 
 /** Drops all master-only state and timers. */
-export function stop(s: ReplicaState, ctx: ReplicaContext): void {
+export function clearMasterState(s: ReplicaState, ctx: ReplicaContext): void {
   s.role = 'replica';
   s.master = null;
   s.stage = null;
@@ -300,12 +300,12 @@ export function stop(s: ReplicaState, ctx: ReplicaContext): void {
  * Resets the lease timer if it fired early. Stepping down is handled by the check before every
  * step.
  */
-export function onLease(s: ReplicaState, ctx: ReplicaContext): void {
+export function onLeaseTimeout(s: ReplicaState, ctx: ReplicaContext): void {
   if (s.role !== 'master' || s.leaseEnd === null) return;
   ctx.setTimer('lease', s.leaseEnd - ctx.now);
 }
 
 /** Computes the end of the master lease, with the same drift margin that clients use. */
-export function leaseFrom(sentUs: Micros, params: ChubbyParams): Micros {
-  return sentUs + trusted(params.leaseUs, params);
+export function computeLeaseEnd(sentUs: Micros, params: ChubbyParams): Micros {
+  return sentUs + applyDriftMargin(params.leaseUs, params);
 }

@@ -1,6 +1,6 @@
 /** A client's requests stay bounded while replicas disagree about the master. */
 import { describe, expect, it } from 'vitest';
-import { playDocument } from './runs';
+import { runDocument } from './runs';
 
 /** The master restarts, so that the other replicas keep naming it while it redirects every call. */
 function playMasterRestart(network: object) {
@@ -9,7 +9,7 @@ function playMasterRestart(network: object) {
     { atMs: 5050, do: 'restart', node: ['n1', 'n2', 'n3', 'c1'] },
     { atMs: 5060, do: 'timeout', node: 'c2' },
   ];
-  const run = playDocument({ v: 2, algorithm: 'chubby', nodes: 3, network, commands });
+  const run = runDocument({ v: 2, algorithm: 'chubby', nodes: 3, network, commands });
   // Limited by events, so that a regression fails instead of running out of memory.
   while (run.view.us < 40e6 && run.view.events < 5000 && run.kernel.step());
   return run;

@@ -2,15 +2,15 @@
  * The outcomes that theory predicts for Chubby under each fault, and the reasons why some results
  * differ.
  */
-import type { Expected, Reason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
 
-export const expected: readonly Expected[] = [
+export const expected: readonly ExpectedFaultResults[] = [
   // A leaseholder's belief depends on clock rates. A holder that enforces its own deadline is safe
   // during partitions.
   ['chubby', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
 ];
 
-export const reasons: readonly Reason[] = [
+export const reasons: readonly DeviationReason[] = [
   {
     columns: 'chubby',
     row: 'delay',

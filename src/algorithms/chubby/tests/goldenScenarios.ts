@@ -2,9 +2,9 @@
  * Golden scenarios for Chubby-specific faults in leases, sessions and the lock, including client
  * failures.
  */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-const QUICK = {
+const FAST_PARAMS = {
   leaseMs: 600,
   renewEveryMs: 200,
   backoffMs: [50, 250],
@@ -13,7 +13,7 @@ const QUICK = {
   lockDelayMs: 800,
 };
 
-export const golden: readonly Trouble[] = [
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'the times of the paper, masters and a primary lost',
     nodes: 5,
@@ -32,7 +32,7 @@ export const golden: readonly Trouble[] = [
     seed: '102',
     disk: { writeMs: [1, 6] },
     network: { delayMs: [2, 30], loss: 0.05, duplicate: 0.1 },
-    params: { ...QUICK, clients: 3 },
+    params: { ...FAST_PARAMS, clients: 3 },
     commands: [
       { atMs: 2000, do: 'crash', node: 'leader' },
       { atMs: 4000, do: 'restart', node: 'crashed' },
@@ -46,7 +46,7 @@ export const golden: readonly Trouble[] = [
     nodes: 4,
     seed: '103',
     initial: { leader: 'n2' },
-    params: QUICK,
+    params: FAST_PARAMS,
     clocks: { n1: { ppm: 20_000 }, n2: { ppm: -400_000 }, c1: { ppm: 15_000, offsetMs: -500 } },
     commands: [
       { atMs: 1500, do: 'partition', groups: [['n2', 'c1'], ['rest']] },
@@ -60,7 +60,7 @@ export const golden: readonly Trouble[] = [
     name: 'one replica, six clients, asked by hand',
     nodes: 1,
     seed: '104',
-    params: { ...QUICK, clients: 6 },
+    params: { ...FAST_PARAMS, clients: 6 },
     commands: [
       { atMs: 1500, do: 'act', node: ['c1', 'c2', 'c3', 'c4', 'c5', 'c6'], action: 'release' },
       { atMs: 3000, do: 'crash', node: 'n1' },

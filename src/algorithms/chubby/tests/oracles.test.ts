@@ -4,18 +4,18 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import { params, resolveParams, trusted } from '../protocol/params';
-import { playDocument } from './runs';
-import type { Played } from './runs';
+import { paramSpecs, resolveParams, applyDriftMargin } from '../protocol/params';
+import { runDocument } from './runs';
+import type { ChubbyTestRun } from './runs';
 
-const usual = Object.fromEntries(params.map((spec) => [spec.name, spec.default]));
+const defaults = Object.fromEntries(paramSpecs.map((spec) => [spec.name, spec.default]));
 
 /**
  * Runs a cell with the paper's timings, in which all replicas are down from 30 s until `untilMs`.
  */
-function gone(untilMs: number, seed = '7'): Played {
+function runOutage(untilMs: number, seed = '7'): ChubbyTestRun {
   const node = ['n1', 'n2', 'n3', 'n4', 'n5'];
-  return playDocument({
+  return runDocument({
     v: 2,
     algorithm: 'chubby',
     nodes: 5,
@@ -29,28 +29,28 @@ function gone(untilMs: number, seed = '7'): Played {
   });
 }
 
-const firstMaster = (run: Played): number => run.applied('VO3')[0] ?? 0;
+const getFirstElectionMs = (run: ChubbyTestRun): number => run.applied('VO3')[0] ?? 0;
 
 /** Returns a client's role changes from 30 s on, in order. */
-function told(run: Played, client: string): readonly string[] {
+function listRolesAfterOutage(run: ChubbyTestRun, client: string): readonly string[] {
   return run.roles(client).flatMap(([ms, role]) => (ms < 30_000 ? [] : [role]));
 }
 
 describe('O-L1', () => {
   it("O-L1: the default margin satisfies T_h (1 + rho) <= T_g (1 - rho)", () => {
-    const resolved = resolveParams(usual);
-    const holderUs = trusted(resolved.leaseUs, resolved);
+    const resolved = resolveParams(defaults);
+    const holderUs = applyDriftMargin(resolved.leaseUs, resolved);
     // A 5% margin tolerates clocks that are off by 2.5% in either direction.
     expect(holderUs * 1.025).toBeLessThanOrEqual(resolved.leaseUs * 0.975);
     expect(holderUs * 1.026).toBeGreaterThan(resolved.leaseUs * 0.974);
-    expect(trusted(resolved.sessionLeaseUs, resolved)).toBe(11_400_000);
+    expect(applyDriftMargin(resolved.sessionLeaseUs, resolved)).toBe(11_400_000);
   });
 
   it.each([
     ['within the bound', 26_000, 0],
     ['beyond the bound', 400_000, 1],
   ])("O-L1: master leases overlap only with excessive drift (%s, %s ppm)", (_, ppm, overlaps) => {
-    const run = playDocument({
+    const run = runDocument({
       v: 2,
       algorithm: 'chubby',
       nodes: 5,
@@ -62,20 +62,20 @@ describe('O-L1', () => {
       commands: [{ atMs: 2000, do: 'partition', groups: [['n1'], ['rest']] }],
     }).to(6000);
     const stopped = run.roles('n1').find(([ms, role]) => ms > 2000 && role === 'replica')?.[0] ?? 0;
-    expect(firstMaster(run) > 0).toBe(true);
-    expect(stopped > firstMaster(run)).toBe(overlaps === 1);
+    expect(getFirstElectionMs(run) > 0).toBe(true);
+    expect(stopped > getFirstElectionMs(run)).toBe(overlaps === 1);
   });
 });
 
 describe('O-L2', () => {
   it("O-L2: defaults to a 12 s session lease, 45 s grace period and 60 s lock-delay", () => {
-    expect(usual).toMatchObject({ sessionLeaseMs: 12_000, graceMs: 45_000, lockDelayMs: 60_000 });
-    expect(usual['leaseMs']).toBe(3000);
+    expect(defaults).toMatchObject({ sessionLeaseMs: 12_000, graceMs: 45_000, lockDelayMs: 60_000 });
+    expect(defaults['leaseMs']).toBe(3000);
   });
 
   it("O-L2: elects a new master within 6 s of a crash in all 30 seeds", () => {
     for (let seed = 1; seed <= 30; seed++) {
-      const run = playDocument({
+      const run = runDocument({
         v: 2,
         algorithm: 'chubby',
         nodes: 5,
@@ -83,13 +83,13 @@ describe('O-L2', () => {
         initial: { leader: 'n1' },
         commands: [{ atMs: 10_000, do: 'crash', node: 'n1' }],
       }).to(20_000);
-      expect(firstMaster(run), `seed ${seed}`).toBeGreaterThan(10_000);
-      expect(firstMaster(run), `seed ${seed}`).toBeLessThan(16_000);
+      expect(getFirstElectionMs(run), `seed ${seed}`).toBeGreaterThan(10_000);
+      expect(getFirstElectionMs(run), `seed ${seed}`).toBeLessThan(16_000);
     }
   });
 
   it("O-L2: replaces a crashed primary after its session expires and the 60 s lock-delay ends", () => {
-    const run = playDocument({
+    const run = runDocument({
       v: 2,
       algorithm: 'chubby',
       nodes: 5,
@@ -109,16 +109,16 @@ describe('O-L2', () => {
 describe('O-L4', () => {
   it("O-L4: sessions stay safe if a master returns before the lease expires", () => {
     // A restart takes a 3 s wait plus up to 1 s of backoff.
-    const run = gone(30_100);
-    expect(firstMaster(run)).toBeLessThan(34_200);
-    for (const client of ['c1', 'c2']) expect(told(run.to(60_000), client)).toEqual([]);
+    const run = runOutage(30_100);
+    expect(getFirstElectionMs(run)).toBeLessThan(34_200);
+    for (const client of ['c1', 'c2']) expect(listRolesAfterOutage(run.to(60_000), client)).toEqual([]);
   });
 
   it.each([
     ['44 s', 70_850, ['jeopardy', 'safe']],
     ['58 s', 84_850, ['jeopardy', 'expired']],
-  ])("O-L4: a %s outage causes jeopardy, then recovery or expiry depending on the grace period", (_, untilMs, words) => {
-    const run = gone(untilMs).to(untilMs + 25_000);
+  ])("O-L4: a %s outage causes jeopardy, then recovery or expiry depending on the grace period", (_, untilMs, expectedStates) => {
+    const run = runOutage(untilMs).to(untilMs + 25_000);
     for (const client of ['c1', 'c2']) {
       const roles = run.roles(client).filter(([ms]) => ms > 30_000);
       const [jeopardy, next] = roles;
@@ -126,7 +126,7 @@ describe('O-L4', () => {
       const r = (jeopardy?.[0] ?? 0) - 30_000;
       expect(r).toBeGreaterThan(2000);
       expect(r).toBeLessThanOrEqual(11_400);
-      if (words[1] === 'expired') {
+      if (expectedStates[1] === 'expired') {
         expect(next?.[1]).toBe('expired');
         // The session expires exactly 45 s after jeopardy begins.
         expect(next?.[0]).toBeCloseTo(30_000 + r + 45_000, 2);
@@ -135,8 +135,8 @@ describe('O-L4', () => {
         expect(next?.[0]).toBeLessThan(30_000 + r + 45_000);
       }
     }
-    const goneMs = firstMaster(run) - 30_000;
-    expect(Math.abs(goneMs - (words[1] === 'safe' ? 44_000 : 58_000))).toBeLessThan(500);
+    const goneMs = getFirstElectionMs(run) - 30_000;
+    expect(Math.abs(goneMs - (expectedStates[1] === 'safe' ? 44_000 : 58_000))).toBeLessThan(500);
   });
 });
 
@@ -149,8 +149,8 @@ describe('B6', () => {
     [5, 2],
     [7, 3],
   ])("B6: a cell of %i replicas tolerates %i crashes", (nodes, crashes) => {
-    const played = (down: number): Played =>
-      playDocument({
+    const runWithCrashes = (down: number): ChubbyTestRun =>
+      runDocument({
         v: 2,
         algorithm: 'chubby',
         nodes,
@@ -163,8 +163,8 @@ describe('B6', () => {
           node: `n${index + 1}`,
         })),
       }).to(20_000);
-    expect(played(crashes).kernel.view.seats).toHaveLength(1);
-    expect(played(crashes + 1).kernel.view.seats).toHaveLength(0);
+    expect(runWithCrashes(crashes).kernel.view.leaderships).toHaveLength(1);
+    expect(runWithCrashes(crashes + 1).kernel.view.leaderships).toHaveLength(0);
     expect(algorithm.quorum).toBe(true);
   });
 });

@@ -3,11 +3,11 @@
  * readable diff. `npx vitest run -u` updates them.
  */
 import { describe, expect, it } from 'vitest';
-import { goldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/golden';
 import type { Command, Scenario } from '../../../scenario/types';
-import { playScenario } from './runs';
+import { runScenario } from './runs';
 
-function cell(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
+function createScenario(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {
     v: 2,
     algorithm: 'chubby',
@@ -28,22 +28,22 @@ function cell(commands: readonly Command[], more: Partial<Scenario> = {}): Scena
 }
 
 const TRACES: readonly (readonly [string, Scenario, number])[] = [
-  ['first-election', cell([]), 450],
+  ['first-election', createScenario([]), 450],
   [
     'fail-over',
-    cell([{ atMs: 450, do: 'crash', node: 'n1' }], { initial: { leader: 'n1' } }),
+    createScenario([{ atMs: 450, do: 'crash', node: 'n1' }], { initial: { leader: 'n1' } }),
     1900,
   ],
   [
     'primary-lost',
-    cell([{ atMs: 450, do: 'crash', node: 'c1' }], { initial: { leader: 'n1' }, nodes: 1 }),
+    createScenario([{ atMs: 450, do: 'crash', node: 'c1' }], { initial: { leader: 'n1' }, nodes: 1 }),
     2400,
   ],
 ];
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const { steps, facts } = playScenario(scenario).to(untilMs);
-    await expect(goldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
+    const { steps, facts } = runScenario(scenario).to(untilMs);
+    await expect(formatGoldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -1,14 +1,14 @@
 /** Consul coverage goals that random trials rarely reach, each with a scenario that reaches it. */
-import { refusedByAll, termsBehind, writtenBefore } from '../../../fuzz/coverage/raftInside';
-import type { Sights } from '../../../fuzz/coverage/types';
-import { crashesStanding, hearsOfLoss } from './faultExperiments';
+import { createRejectedPreVoteScenario, createStalePreVoteScenario, createInheritedEntryScenario } from '../../../fuzz/coverage/raftInside';
+import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import { createCrashDuringElectionScenario, createLockLossNotificationScenario } from './faultExperiments';
 
-export const sights: Sights = {
+export const coverageGoals: AlgorithmCoverage = {
   elsewhere: {
-    'rule:LK6': hearsOfLoss,
-    'restart:storeCandidate': crashesStanding,
-    'rule:raft:PV2': termsBehind('consul'),
-    'rule:raft:PVR4': refusedByAll('consul'),
-    'rule:raft:C2': writtenBefore('consul'),
+    'rule:LK6': createLockLossNotificationScenario,
+    'restart:storeCandidate': createCrashDuringElectionScenario,
+    'rule:raft:PV2': createStalePreVoteScenario('consul'),
+    'rule:raft:PVR4': createRejectedPreVoteScenario('consul'),
+    'rule:raft:C2': createInheritedEntryScenario('consul'),
   },
 };

@@ -3,14 +3,14 @@
  * lock-delay, and loss of the Raft quorum.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { breaks, isLeaderless } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
+import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/facts';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold in every Consul fault experiment. */
-const SAFE = ['K1', 'K2', 'K3', 'K4', 'K5'];
+const SAFETY_PROPERTIES = ['K1', 'K2', 'K3', 'K4', 'K5'];
 
 /** Scaled-down timing with a session TTL of one second. */
-const QUICK = {
+const SHORT_TIMEOUTS = {
   ttlMs: 1000,
   lockDelayMs: 500,
   retryMs: 170,
@@ -19,7 +19,7 @@ const QUICK = {
   heartbeatMs: 30,
 } as const;
 
-function three(
+function createScenario(
   seed: string,
   untilMs: number,
   commands: readonly Command[],
@@ -32,46 +32,46 @@ function three(
     seed,
     commands,
     untilMs,
-    params: { ...QUICK, ...params },
+    params: { ...SHORT_TIMEOUTS, ...params },
   };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'consul', properties: SAFE, unbroken: SAFE, ...rest };
+function defineExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'consul', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
-const cutOff = cell({
+const partitionedLeader = defineExperiment({
   id: 'consul/cut-off',
   what: 'Split brain occurs because the old leader is never told that its session renewal failed.',
   fault: 'the leader is partitioned with “careful” off (control: with “careful” on)',
-  properties: [...SAFE, 'K7'],
+  properties: [...SAFETY_PROPERTIES, 'K7'],
   scenario: (seed, isFaulty) =>
-    three(seed, 8000, [{ atMs: [2000, 2400], do: 'partition', groups: [['leader'], ['rest']] }], {
+    createScenario(seed, 8000, [{ atMs: [2000, 2400], do: 'partition', groups: [['leader'], ['rest']] }], {
       careful: !isFaulty,
     }),
-  isSeen: (run) => breaks(run, 'K7'),
+  isSeen: (run) => violatesProperty(run, 'K7'),
 });
 
-const pause = cell({
+const pause = defineExperiment({
   id: 'consul/pause',
   what: 'Split brain occurs because the old leader’s session expires while it is paused.',
   fault: 'the leader is paused for more than four TTLs (control: for about a third of a TTL)',
-  properties: [...SAFE, 'K7'],
+  properties: [...SAFETY_PROPERTIES, 'K7'],
   scenario: (seed, isFaulty) =>
-    three(seed, 8000, [
+    createScenario(seed, 8000, [
       { atMs: [2000, 2400], do: 'pause', node: 'leader', forMs: isFaulty ? 4500 : 300 },
     ]),
-  isSeen: (run) => breaks(run, 'K7'),
+  isSeen: (run) => violatesProperty(run, 'K7'),
 });
 
-const drift = cell({
+const drift = defineExperiment({
   id: 'consul/drift',
   what: 'Split brain occurs because the old leader’s slow clock shows that its session is still valid.',
   fault:
     'the partitioned leader’s clock is 50% slow and the server’s is 50% fast, with no lock-delay (control: 10% each)',
-  properties: [...SAFE, 'K7'],
+  properties: [...SAFETY_PROPERTIES, 'K7'],
   scenario: (seed, isFaulty) =>
-    three(
+    createScenario(
       seed,
       6000,
       [
@@ -81,15 +81,15 @@ const drift = cell({
       ],
       { lockDelayMs: 0 },
     ),
-  isSeen: (run) => breaks(run, 'K7'),
+  isSeen: (run) => violatesProperty(run, 'K7'),
 });
 
-const alone = cell({
+const noMajority = defineExperiment({
   id: 'consul/no-majority',
   what: 'There is no leader, because sessions cannot be renewed without a Raft leader.',
   fault: 'two of three servers are down (control: one)',
   scenario: (seed, isFaulty) =>
-    three(
+    createScenario(
       seed,
       6000,
       [{ atMs: [2000, 2400], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
@@ -102,8 +102,8 @@ const alone = cell({
  * Renewals are blocked but queries are not. The session expires while the leader's slow clock still
  * shows it as valid, and a query reply reports that the lock is free.
  */
-export function hearsOfLoss(seed: string): Scenario {
-  return three(seed, 5000, [
+export function createLockLossNotificationScenario(seed: string): Scenario {
+  return createScenario(seed, 5000, [
     { atMs: 1500, do: 'clock', node: 'leader', ppm: -500_000 },
     { atMs: 1500, do: 'clock', node: 's1', ppm: 500_000 },
     { atMs: [2000, 2500], do: 'block', types: ['SessionRenew'] },
@@ -111,8 +111,8 @@ export function hearsOfLoss(seed: string): Scenario {
 }
 
 /** All servers start a Raft election at once. One crashes before any has won, then restarts. */
-export function crashesStanding(seed: string): Scenario {
-  return three(
+export function createCrashDuringElectionScenario(seed: string): Scenario {
+  return createScenario(
     seed,
     2000,
     [
@@ -124,4 +124,4 @@ export function crashesStanding(seed: string): Scenario {
   );
 }
 
-export const cells: readonly Cell[] = [cutOff, pause, drift, alone];
+export const faultExperiments: readonly FaultExperiment[] = [partitionedLeader, pause, drift, noMajority];

@@ -3,26 +3,26 @@
  * tokens.
  */
 import type { Algorithm } from '../../../engine/protocol';
-import type { clientOf, serverOf } from '../properties/view';
+import type { getClientTransition, getServerTransition } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { as, onMessage } from '../../../fuzz/mutation/wrap';
-import type { Change } from '../../../fuzz/mutation/wrap';
+import { castState, wrapMessageHandler } from '../../../fuzz/mutation/wrap';
+import type { LayerMutation } from '../../../fuzz/mutation/wrap';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
+type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
 >['after'];
-type ServerState = After<typeof serverOf>;
-type ClientState = After<typeof clientOf>;
+type ServerState = StateAfterStep<typeof getServerTransition>;
+type ClientState = StateAfterStep<typeof getClientTransition>;
 
-const mutant = createMutantFactory('consul');
+const defineClientMutant = createMutantFactory('consul');
 
 /** Defines a mutant that changes the servers instead of the clients. */
-function serverMutant(
+function defineServerMutant(
   id: string,
   breaks: string,
   noticedBy: readonly string[],
-  change: Change,
+  change: LayerMutation,
 ): Mutant {
   return {
     ...{ id, of: 'consul', breaks, noticedBy },
@@ -30,7 +30,7 @@ function serverMutant(
   };
 }
 
-function withServers(algorithm: Algorithm, change: Change): Algorithm {
+function withServers(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const { replica } = algorithm.kinds;
   const part = replica?.parts['store'];
   if (replica === undefined || part === undefined) throw new Error('There are no servers');
@@ -38,14 +38,14 @@ function withServers(algorithm: Algorithm, change: Change): Algorithm {
   return { ...algorithm, kinds: { ...algorithm.kinds, replica: { ...replica, parts } } };
 }
 
-const noDelay = onMessage('Acquire', (handle) => (state, m, ctx) => {
-  as<ServerState>(state).freeAt = null;
+const skipsLockDelay = wrapMessageHandler('Acquire', (handle) => (state, m, ctx) => {
+  castState<ServerState>(state).freeAt = null;
   handle(state, m, ctx);
 });
 
-const onceTtl = onMessage('SessionRenew', (handle) => (state, m, ctx) => {
+const expiresAfterOneTtl = wrapMessageHandler('SessionRenew', (handle) => (state, m, ctx) => {
   handle(state, m, ctx);
-  const s = as<ServerState>(state);
+  const s = castState<ServerState>(state);
   const { session } = m as { readonly session: number };
   const { ttlUs } = ctx.params as { readonly ttlUs: number };
   s.timers = s.timers.map((one) =>
@@ -57,7 +57,7 @@ const onceTtl = onMessage('SessionRenew', (handle) => (state, m, ctx) => {
 });
 
 /** Each server writes its local time into the key, so the databases diverge. */
-const ownClock: Change = (part) => {
+const writesLocalTime: LayerMutation = (part) => {
   const apply = part.ups?.['apply'];
   if (apply === undefined) throw new Error('Nothing is applied');
   return {
@@ -66,7 +66,7 @@ const ownClock: Change = (part) => {
       ...part.ups,
       apply: (state, entry, ctx) => {
         apply(state, entry, ctx);
-        const s = as<ServerState>(state);
+        const s = castState<ServerState>(state);
         const { key } = s.database;
         if (key !== null) s.database = { ...s.database, key: { ...key, createIndex: ctx.now } };
       },
@@ -74,7 +74,7 @@ const ownClock: Change = (part) => {
   };
 };
 
-const sameIndex: Change = (part) => {
+const resetsLockIndex: LayerMutation = (part) => {
   const apply = part.ups?.['apply'];
   if (apply === undefined) throw new Error('Nothing is applied');
   return {
@@ -82,11 +82,11 @@ const sameIndex: Change = (part) => {
     ups: {
       ...part.ups,
       apply: (state, entry, ctx) => {
-        const s = as<ServerState>(state);
+        const s = castState<ServerState>(state);
         const { key } = s.database;
         if (key !== null && key.session === null && key.lockIndex > 0) {
-          const less = { ...key, lockIndex: 0 };
-          s.database = { ...s.database, key: less };
+          const resetKey = { ...key, lockIndex: 0 };
+          s.database = { ...s.database, key: resetKey };
         }
         apply(state, entry, ctx);
       },
@@ -95,10 +95,10 @@ const sameIndex: Change = (part) => {
 };
 
 /** The client trusts its session for twice the TTL, which is as long as the servers keep it. */
-const trustsTwice: Change = (part) =>
+const trustsSessionForTwoTtls: LayerMutation = (part) =>
   ['SessionRenewReply', 'SessionCreateReply'].reduce((changed, type) => {
-    const late = onMessage(type, (handle) => (state, m, ctx) => {
-      const s = as<ClientState>(state);
+    const late = wrapMessageHandler(type, (handle) => (state, m, ctx) => {
+      const s = castState<ClientState>(state);
       const { ttlUs } = ctx.params as { readonly ttlUs: number };
       handle(state, m, ctx);
       if (s.sessionEnd === null || s.session === null) return;
@@ -111,34 +111,34 @@ const trustsTwice: Change = (part) =>
 export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [
-  serverMutant(
+  defineServerMutant(
     'consul-no-lock-delay',
     'The lock is available immediately after its session is invalidated',
     ['K3'],
-    noDelay,
+    skipsLockDelay,
   ),
-  serverMutant(
+  defineServerMutant(
     'consul-once-ttl',
     'A server expires a session after one TTL instead of two',
     ['K2'],
-    onceTtl,
+    expiresAfterOneTtl,
   ),
-  serverMutant(
+  defineServerMutant(
     'consul-own-clock',
     'Each server writes its local time into the key',
     ['K1'],
-    ownClock,
+    writesLocalTime,
   ),
-  serverMutant(
+  defineServerMutant(
     'consul-same-index',
     'The LockIndex restarts whenever the lock is freed',
     ['K4'],
-    sameIndex,
+    resetsLockIndex,
   ),
-  mutant(
+  defineClientMutant(
     'consul-trusts-twice',
     'A client treats its session as valid for two TTLs, as the servers do',
     ['K5'],
-    trustsTwice,
+    trustsSessionForTwoTtls,
   ),
 ];

@@ -2,10 +2,10 @@
  * The Consul server and client rules by ID, with pseudocode, conditions and captions. The handlers
  * decide which rule applies. The Raft rules come from the embedded Raft layer.
  */
-import type { Json, RuleText, Values } from '../../../engine/protocol';
-import { embeddedRules } from '../../raft/embedded';
-import { pseudocodeOf } from '../../../sdk/ruleTable';
-import type { Rules, Told } from '../../../sdk/ruleTable';
+import type { Json, PseudocodeRule, ConditionValues } from '../../../engine/protocol';
+import { getEmbeddedRules } from '../../raft/embedded';
+import { buildPseudocode } from '../../../sdk/ruleTable';
+import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
 import type { ClientState, ConsulParams, ServerState } from '../protocol/types';
 
 const SERVER = 'hashicorp/consul agent/consul/leader.go';
@@ -15,21 +15,21 @@ const QUERY = 'hashicorp/consul agent/consul/rpc.go: blocking queries';
 const LOCK = 'hashicorp/consul api/lock.go';
 const SESSION = 'hashicorp/consul api/session.go';
 
-const ms = (us: number): number => Math.round(us) / 1000;
+const toMs = (us: number): number => Math.round(us) / 1000;
 
 // Server rules
 
-type OnServer = Told<ServerState, ConsulParams>;
+type ServerRuleInput = RuleContext<ServerState, ConsulParams>;
 
-const keptMs = ({ params }: OnServer): Values => ({ wholeMs: 2 * ms(params.ttlUs) });
+const getSessionLifetimeValue = ({ params }: ServerRuleInput): ConditionValues => ({ wholeMs: 2 * toMs(params.ttlUs) });
 
-function askedFor({ step }: OnServer): Values {
+function getRequestTypeValue({ step }: ServerRuleInput): ConditionValues {
   return { what: step.message?.type ?? 'a request' };
 }
 
 /** Describes the last entry applied in this step that acquired or freed the lock. */
-function turned({ step }: OnServer): Values {
-  let turn: Values = { turn: 'none' };
+function getLockChangeValues({ step }: ServerRuleInput): ConditionValues {
+  let turn: ConditionValues = { turn: 'none' };
   for (const { rule, values } of step.reasons ?? []) {
     const { held = null, holder = null, lost = false } = values;
     if (rule !== 'AP1' || (held === null) === (holder === null)) continue;
@@ -44,12 +44,12 @@ const onAny = { group: 'On a client request', source: SERVER };
 const onRenew = { group: 'On SessionRenew', source: TTL };
 const onQuery = { group: 'On Query{index}', source: QUERY };
 
-const server = {
+const serverRules = {
   SV1: {
     group: 'On server start',
     source: SERVER,
     do: 'load the log from disk; start Raft',
-    say: {
+    caption: {
       by: 'call',
       start: '{{node}} starts with an empty log.',
       restart: '{{node}} restarts and will rebuild its state from the log on its disk.',
@@ -60,70 +60,70 @@ const server = {
     source: SERVER,
     if: 'the first entry of the current term has been applied',
     do: ['for each session: timer := now + 2 x ttlMs'],
-    say: '{{node}} is now the Raft leader and resets every session timer to {{wholeMs}} ms.',
-    tell: keptMs,
+    caption: '{{node}} is now the Raft leader and resets every session timer to {{wholeMs}} ms.',
+    getValues: getSessionLifetimeValue,
   },
   SV3: {
     group: 'On losing Raft leadership',
     source: SERVER,
     do: 'cancel the session timers; reply NotLeader to all blocking queries',
-    say: '{{node}} is no longer the Raft leader.',
+    caption: '{{node}} is no longer the Raft leader.',
   },
   SV4: {
     ...onAny,
     if: 'this server is not the Raft leader or is not ready yet',
     do: 'reply NotLeader{leader}',
-    say: {
+    caption: {
       by: 'knows',
       true: '{{node}} is not the Raft leader, so it redirects {{from}} to {{leader}}.',
       false: '{{node}} rejects {{from}}’s request because it knows of no active Raft leader.',
     },
-    tell: ({ values }) => ({ knows: typeof values['leader'] === 'string' }),
+    getValues: ({ values }) => ({ knows: typeof values['leader'] === 'string' }),
   },
   SV5: {
     ...onAny,
     do: 'else, if the request is a write: append it to the log',
-    say: '{{node}} receives {{what}} from {{from}} and appends it to the Raft log.',
-    tell: askedFor,
+    caption: '{{node}} receives {{what}} from {{from}} and appends it to the Raft log.',
+    getValues: getRequestTypeValue,
   },
   AP1: {
     ...onApplied,
     source: SERVER,
     do: 'apply the entry to the database',
-    say: {
+    caption: {
       by: 'turn',
       stored: '{{node}} records that {{holder}} holds the lock.',
       freed: '{{node}} records that {{holder}} has released the lock.',
       lost: '{{node}} records that {{holder}}’s session has ended, which frees the lock.',
     },
-    tell: turned,
+    getValues: getLockChangeValues,
   },
   LD1: {
     group: 'On Acquire',
     source: KVS,
     if: 'now < freeAt',
     do: 'reply AcquireReply{false} without writing to the log',
-    say: '{{node}} denies {{from}} the lock because the lock-delay is still in effect.',
+    caption: '{{node}} denies {{from}} the lock because the lock-delay is still in effect.',
   },
   LD2: {
     ...onApplied,
     source: KVS,
     if: 'the lock holder’s session was invalidated',
     do: ['release the lock or delete the key', 'freeAt := now + lockDelayMs'],
-    say: 'The lock holder’s session has ended, so {{node}} starts a lock-delay of {{delayMs}} ms.',
-    tell: ({ params }) => ({ delayMs: ms(params.lockDelayUs) }),
+    caption: 'The lock holder’s session has ended, so {{node}} starts a lock-delay of {{delayMs}} ms.',
+    getValues: ({ params }) => ({ delayMs: toMs(params.lockDelayUs) }),
   },
   SE1: {
     ...onRenew,
     if: 'the session exists',
     do: 'timer := now + 2 x ttlMs',
-    say: '{{node}} renews {{from}}’s session for another {{wholeMs}} ms.',
-    tell: keptMs,
+    caption: '{{node}} renews {{from}}’s session for another {{wholeMs}} ms.',
+    getValues: getSessionLifetimeValue,
   },
   SE2: {
     ...onRenew,
     do: 'else: reply that the session does not exist',
-    say: '{{node}} cannot renew {{from}}’s session because the session has already ended.',
+    caption: '{{node}} cannot renew {{from}}’s session because the session has already ended.',
   },
   SE3: {
     ...onApplied,
@@ -136,19 +136,19 @@ const server = {
     source: TTL,
     if: 'now >= timer',
     do: 'append the session’s invalidation to the log',
-    say: 'A session has not been renewed for {{wholeMs}} ms, so {{node}} invalidates it.',
-    tell: keptMs,
+    caption: 'A session has not been renewed for {{wholeMs}} ms, so {{node}} invalidates it.',
+    getValues: getSessionLifetimeValue,
   },
   BQ1: {
     ...onQuery,
     if: 'the query is non-blocking or the key has changed since the given index',
     do: 'reply immediately',
-    say: '{{node}} replies to {{from}} with the current state of the lock.',
+    caption: '{{node}} replies to {{from}} with the current state of the lock.',
   },
   BQ2: {
     ...onQuery,
     do: 'else: block until the key changes or the wait time expires',
-    say: '{{node}} holds {{from}}’s blocking query and will reply when the lock changes.',
+    caption: '{{node}} holds {{from}}’s blocking query and will reply when the lock changes.',
   },
   BQ3: {
     ...onApplied,
@@ -161,49 +161,49 @@ const server = {
     source: QUERY,
     if: 'the query is still pending',
     do: 'reply with the unchanged key',
-    say: 'A blocking query times out, so {{node}} replies that the lock has not changed.',
+    caption: 'A blocking query times out, so {{node}} replies that the lock has not changed.',
   },
-} satisfies Rules<ServerState, ConsulParams>;
+} satisfies TypedRuleTable<ServerState, ConsulParams>;
 
 // Client rules
 
-type OnClient = Told<ClientState, ConsulParams>;
+type ClientRuleInput = RuleContext<ClientState, ConsulParams>;
 
-const store = ({ after }: OnClient): Values => ({ store: after.store });
-const ttlMs = ({ params }: OnClient): Json => ms(params.ttlUs);
+const store = ({ after }: ClientRuleInput): ConditionValues => ({ store: after.store });
+const ttlMs = ({ params }: ClientRuleInput): Json => toMs(params.ttlUs);
 
 const onRenewed = { group: 'On SessionRenewReply', source: SESSION };
 const onAcquired = { group: 'On AcquireReply', source: LOCK };
 const onRead = { group: 'On QueryReply', source: LOCK };
-const isAnswer = 'the reply matches my latest request';
+const MATCHES_LATEST_REQUEST = 'the reply matches my latest request';
 
-const client = {
+const clientRules = {
   CL1: {
     group: 'On client start',
     source: SESSION,
     do: 'send SessionCreate',
-    say: '{{node}} starts and sends SessionCreate to open a session.',
+    caption: '{{node}} starts and sends SessionCreate to open a session.',
   },
   CL2: {
     group: 'On SessionCreateReply',
     source: SESSION,
-    if: [isAnswer, 'now < tSend + ttlMs'],
+    if: [MATCHES_LATEST_REQUEST, 'now < tSend + ttlMs'],
     do: ['sessionEnd := tSend + ttlMs', 'send Acquire'],
-    say: '{{node}} now has a session and sends Acquire to request the lock.',
+    caption: '{{node}} now has a session and sends Acquire to request the lock.',
   },
   CL3: {
     group: 'Every ttlMs / 2',
     source: SESSION,
     if: 'no renewal is pending',
     do: 'send SessionRenew',
-    say: '{{node}} sends SessionRenew to keep its session alive.',
+    caption: '{{node}} sends SessionRenew to keep its session alive.',
   },
   CL4: {
     ...onRenewed,
     if: ['the reply matches my pending renewal', 'the renewal succeeded'],
     do: 'sessionEnd := tSend + ttlMs',
-    say: '{{node}}’s renewal succeeded, so its session is valid for {{ttlMs}} ms from when it sent the request.',
-    tell: (told) => ({ ttlMs: ttlMs(told) }),
+    caption: '{{node}}’s renewal succeeded, so its session is valid for {{ttlMs}} ms from when it sent the request.',
+    getValues: (input) => ({ ttlMs: ttlMs(input) }),
   },
   CL5: {
     ...onRenewed,
@@ -212,7 +212,7 @@ const client = {
       'else, if I am not the leader or “careful” is on:',
       '  discard the session and the lock; send SessionCreate',
     ],
-    say: '{{node}} learns that its session was invalidated and requests a new one.',
+    caption: '{{node}} learns that its session was invalidated and requests a new one.',
   },
   CL6: {
     group: 'Before every step',
@@ -226,90 +226,90 @@ const client = {
       'if now >= sessionEnd and (I am not the leader or “careful” is on):',
       '  discard the session and the lock; send SessionCreate',
     ],
-    say: '{{node}} has been unable to renew its session for {{ttlMs}} ms by its own clock, so it abandons the session.',
-    tell: (told) => ({ ttlMs: ttlMs(told) }),
+    caption: '{{node}} has been unable to renew its session for {{ttlMs}} ms by its own clock, so it abandons the session.',
+    getValues: (input) => ({ ttlMs: ttlMs(input) }),
   },
   CL7: {
     group: 'Before every step',
     source: 'hashicorp/consul api/session.go: RenewPeriodic, api/lock.go; issue 18271',
     do: 'else, if the session is expired or unknown: stop renewing it, but keep acting as leader',
-    say: {
+    caption: {
       by: 'why',
       over: 'After {{ttlMs}} ms without a renewal, the client library silently gives up. {{node}} keeps acting as leader.',
       unknown:
         '{{node}}’s session was invalidated, but the client library does not report this. {{node}} keeps acting as leader.',
     },
-    tell: (told) => ({ ttlMs: ttlMs(told) }),
+    getValues: (input) => ({ ttlMs: ttlMs(input) }),
   },
   CN1: {
     group: 'On request timeout',
     source: SESSION,
     do: 'resend the request to the next server',
-    say: '{{node}}’s request times out, so it retries with {{store}}.',
-    tell: store,
+    caption: '{{node}}’s request times out, so it retries with {{store}}.',
+    getValues: store,
   },
   CN2: {
     group: 'On NotLeader{leader}',
     source: SESSION,
     if: 'my server names another server as the Raft leader',
     do: 'resend the request to that server',
-    say: '{{node}} learns that {{store}} is the Raft leader and resends its request there.',
-    tell: store,
+    caption: '{{node}} learns that {{store}} is the Raft leader and resends its request there.',
+    getValues: store,
   },
   CN3: {
     group: 'On Closed',
     source: 'TCP: the operating system closes a crashed process’s connections',
     if: 'a request to that server is pending',
     do: 'resend the request to the next server',
-    say: '{{from}} has crashed, so {{node}} retries with {{store}}.',
-    tell: store,
+    caption: '{{from}} has crashed, so {{node}} retries with {{store}}.',
+    getValues: store,
   },
   LK1: {
     ...onAcquired,
-    if: [isAnswer, 'the lock was granted'],
+    if: [MATCHES_LATEST_REQUEST, 'the lock was granted'],
     do: ['become the leader with this LockIndex', 'send Query{modifyIndex}'],
-    say: '{{node}} acquires the lock and becomes the leader.',
+    caption: '{{node}} acquires the lock and becomes the leader.',
   },
   LK2: {
     ...onAcquired,
     do: 'else: send Query{0} to find the current holder',
-    say: '{{node}} is denied the lock and sends Query to find out who holds it.',
+    caption: '{{node}} is denied the lock and sends Query to find out who holds it.',
   },
   LK3: {
     ...onRead,
-    if: [isAnswer, 'my session holds the lock'],
+    if: [MATCHES_LATEST_REQUEST, 'my session holds the lock'],
     do: 'become or remain the leader; send Query{modifyIndex}',
-    say: '{{node}} confirms that its session holds the lock, so it is the leader.',
+    caption: '{{node}} confirms that its session holds the lock, so it is the leader.',
   },
   LK4: {
     ...onRead,
     if: 'another session holds the lock',
     do: 'send Query{modifyIndex}',
-    say: {
+    caption: {
       by: 'own',
       true: '{{node}} learns that its previous session still holds the lock, so it waits for that session to expire.',
       false:
         '{{node}} learns that {{holder}} holds the lock and sends a blocking query to wait for a change.',
     },
-    tell: ({ values, step }) => ({ own: values['holder'] === step.node }),
+    getValues: ({ values, step }) => ({ own: values['holder'] === step.node }),
   },
   LK5: {
     ...onRead,
     if: 'the lock is free and I was not just denied it',
     do: 'send Acquire',
-    say: '{{node}} learns that the lock is free and sends Acquire.',
+    caption: '{{node}} learns that the lock is free and sends Acquire.',
   },
   LK6: {
     ...onRead,
     if: 'I was the leader',
     do: 'step down, because my session no longer holds the lock',
-    say: '{{node}} learns that it has lost the lock and steps down.',
+    caption: '{{node}} learns that it has lost the lock and steps down.',
   },
   LK7: {
     ...onRead,
     do: 'else (I was just denied the free lock or have released it): check again after retryMs',
-    say: 'The lock is free, but {{node}} waits {{retryMs}} ms before trying again.',
-    tell: ({ params }) => ({ retryMs: ms(params.retryUs) }),
+    caption: 'The lock is free, but {{node}} waits {{retryMs}} ms before trying again.',
+    getValues: ({ params }) => ({ retryMs: toMs(params.retryUs) }),
   },
   LK8: {
     group: 'When the leader’s blocking query fails',
@@ -318,58 +318,58 @@ const client = {
       'if the server crashed or the TCP connection timed out (20 x ttlMs):',
       '  step down; send Query{0}',
     ],
-    say: {
+    caption: {
       by: 'why',
       closed:
         '{{from}} has crashed, so {{node}}’s blocking query fails. {{node}} steps down because it may have lost the lock.',
       silent:
         'The reply to {{node}}’s blocking query is {{tcpMs}} ms overdue. The TCP connection times out, and {{node}} finally steps down.',
     },
-    tell: ({ params }) => ({ tcpMs: ms(params.tcpUs) }),
+    getValues: ({ params }) => ({ tcpMs: toMs(params.tcpUs) }),
   },
   LK9: {
     group: 'When the retry timer fires',
     source: LOCK,
     do: 'send Query{0}',
-    say: '{{node}} checks again whether the lock is free.',
+    caption: '{{node}} checks again whether the lock is free.',
   },
   RL1: {
     group: 'To release the lock',
     source: LOCK,
     if: 'I hold the lock',
     do: 'step down; send Release',
-    say: '{{node}} steps down and sends Release to give up the lock.',
+    caption: '{{node}} steps down and sends Release to give up the lock.',
   },
   RL2: {
     group: 'To destroy the session',
     source: SESSION,
     if: 'I have a session',
     do: 'step down; send SessionDestroy',
-    say: '{{node}} sends SessionDestroy to end its session.',
+    caption: '{{node}} sends SessionDestroy to end its session.',
   },
   RL3: {
     group: 'On ReleaseReply',
     source: LOCK,
-    if: isAnswer,
+    if: MATCHES_LATEST_REQUEST,
     do: 'send Query{0}',
-    say: '{{node}} receives ReleaseReply, which confirms that it no longer holds the lock.',
+    caption: '{{node}} receives ReleaseReply, which confirms that it no longer holds the lock.',
   },
   RL4: {
     group: 'On SessionDestroyReply',
     source: SESSION,
-    if: isAnswer,
+    if: MATCHES_LATEST_REQUEST,
     do: 'send SessionCreate',
-    say: '{{node}} learns that its session has been destroyed and requests a new one.',
+    caption: '{{node}} learns that its session has been destroyed and requests a new one.',
   },
-} satisfies Rules<ClientState, ConsulParams>;
+} satisfies TypedRuleTable<ClientState, ConsulParams>;
 
-export const table = { ...server, ...client };
+export const consulRuleTable = { ...serverRules, ...clientRules };
 
 /**
  * Adjusts the text of rule CQ1, because Consul's Raft leader checks its quorum twice as often as
  * standard Raft.
  */
-function withLease(rule: RuleText): RuleText {
+function withLeaderLeaseText(rule: PseudocodeRule): PseudocodeRule {
   if (rule.id !== 'raft:CQ1') return rule;
   const [, ...rest] = rule.lines;
   const source = 'hashicorp/raft: LeaderLeaseTimeout';
@@ -380,5 +380,5 @@ function withLease(rule: RuleText): RuleText {
   };
 }
 
-export const rules = [...pseudocodeOf(table), ...embeddedRules().map(withLease)];
-export type ConsulRule = keyof typeof table;
+export const consulRules = [...buildPseudocode(consulRuleTable), ...getEmbeddedRules().map(withLeaderLeaseText)];
+export type ConsulRule = keyof typeof consulRuleTable;

@@ -1,5 +1,5 @@
 /** Titles and descriptions of the Consul scenarios. */
-export const presetTexts: { readonly [key: string]: string } = {
+export const scenarioTexts: { readonly [key: string]: string } = {
   'preset.typical.title': 'Leader crash',
   'preset.typical.watch':
     'Consul keeps the crashed leader’s session for twice its TTL, then frees the lock. Another candidate can acquire the lock only after the lock-delay has also passed.',

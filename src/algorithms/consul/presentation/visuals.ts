@@ -4,79 +4,79 @@
  */
 import type {
   AnyMessage,
-  Face,
-  Held,
+  Presentation,
+  BlockingLease,
   Json,
-  MessageFace,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
+  Decoration,
+  LayerState,
   WorldView,
 } from '../../../engine/protocol';
-import { embeddedFace } from '../../raft/embedded';
-import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
+import { createEmbeddedPresentation } from '../../raft/embedded';
+import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import type { RaftState } from '../../raft/protocol/types';
 import { deviations } from './deviations';
-import { RAFT, latest } from '../protocol/authority';
-import { NO_KEY } from '../protocol/database';
-import { table } from './rules';
+import { RAFT_EMBEDDING, findLatestDatabase } from '../protocol/authority';
+import { EMPTY_LOCK_KEY } from '../protocol/database';
+import { consulRuleTable } from './rules';
 import { en } from './texts';
 import type { ClientState, ConsulParams, ServerState } from '../protocol/types';
 
-const raft = embeddedFace(RAFT);
+const raft = createEmbeddedPresentation(RAFT_EMBEDDING);
 
-function look(
+function createMessageStyle(
   word: string,
   initial: string,
-  shape: MessageFace['shape'],
-  colour: MessageFace['colour'],
-): MessageFace {
-  return { word: `word.${word}`, initial, shape, colour };
+  shape: MessageStyle['shape'],
+  colour: MessageStyle['color'],
+): MessageStyle {
+  return { word: `word.${word}`, initial, shape, color: colour };
 }
 
-function carrying(face: MessageFace, value: unknown): MessageFace {
-  return { ...face, carries: typeof value === 'string' ? value : Number(value) };
+function withCarriedValue(presentation: MessageStyle, value: unknown): MessageStyle {
+  return { ...presentation, carries: typeof value === 'string' ? value : Number(value) };
 }
 
 /** Styles a reply as a rejection if its session no longer exists. */
-const unlessGone =
-  (face: MessageFace) =>
-  ({ done }: AnyMessage): MessageFace =>
-    done === true ? face : look('SessionRenewReply.gone', face.initial, 'refusal', 'no');
+const styleSessionReply =
+  (presentation: MessageStyle) =>
+  ({ done }: AnyMessage): MessageStyle =>
+    done === true ? presentation : createMessageStyle('SessionRenewReply.gone', presentation.initial, 'refusal', 'no');
 
-const messages: Face['messages'] = {
-  SessionCreate: () => look('SessionCreate', 'SC', 'request', 'ask'),
+const messages: Presentation['messages'] = {
+  SessionCreate: () => createMessageStyle('SessionCreate', 'SC', 'request', 'ask'),
   SessionCreateReply: ({ session }) =>
-    carrying(look('SessionCreateReply', 'SCR', 'grant', 'yes'), session),
-  SessionRenew: () => look('SessionRenew', 'SR', 'routine', 'quiet'),
-  SessionRenewReply: unlessGone(look('SessionRenewReply', 'SRR', 'routine', 'quiet')),
+    withCarriedValue(createMessageStyle('SessionCreateReply', 'SCR', 'grant', 'yes'), session),
+  SessionRenew: () => createMessageStyle('SessionRenew', 'SR', 'routine', 'quiet'),
+  SessionRenewReply: styleSessionReply(createMessageStyle('SessionRenewReply', 'SRR', 'routine', 'quiet')),
   SessionDestroy: ({ session }) =>
-    carrying(look('SessionDestroy', 'SD', 'announce', 'ask'), session),
-  SessionDestroyReply: unlessGone(look('SessionDestroyReply', 'SDR', 'answer', 'yes')),
-  Acquire: () => look('Acquire', 'A', 'request', 'ask'),
+    withCarriedValue(createMessageStyle('SessionDestroy', 'SD', 'announce', 'ask'), session),
+  SessionDestroyReply: styleSessionReply(createMessageStyle('SessionDestroyReply', 'SDR', 'answer', 'yes')),
+  Acquire: () => createMessageStyle('Acquire', 'A', 'request', 'ask'),
   AcquireReply: (message) =>
     message['done'] === true
-      ? carrying(look('AcquireReply.yes', 'AR', 'grant', 'yes'), message['lockIndex'])
-      : look('AcquireReply.no', 'AR', 'refusal', 'no'),
-  Release: () => look('Release', 'R', 'announce', 'ask'),
+      ? withCarriedValue(createMessageStyle('AcquireReply.yes', 'AR', 'grant', 'yes'), message['lockIndex'])
+      : createMessageStyle('AcquireReply.no', 'AR', 'refusal', 'no'),
+  Release: () => createMessageStyle('Release', 'R', 'announce', 'ask'),
   ReleaseReply: ({ done }) =>
     done === true
-      ? look('ReleaseReply', 'RR', 'answer', 'yes')
-      : look('ReleaseReply.no', 'RR', 'refusal', 'no'),
+      ? createMessageStyle('ReleaseReply', 'RR', 'answer', 'yes')
+      : createMessageStyle('ReleaseReply.no', 'RR', 'refusal', 'no'),
   Query: ({ index }) =>
     Number(index) > 0
-      ? look('Query.blocking', 'Q', 'request', 'quiet')
-      : look('Query', 'Q', 'request', 'ask'),
+      ? createMessageStyle('Query.blocking', 'Q', 'request', 'quiet')
+      : createMessageStyle('Query', 'Q', 'request', 'ask'),
   QueryReply: ({ holder }: AnyMessage) =>
     typeof holder === 'string'
-      ? carrying(look('QueryReply', 'QR', 'answer', 'quiet'), holder)
-      : look('QueryReply.free', 'QR', 'answer', 'lead'),
-  NotLeader: () => look('NotLeader', 'NL', 'refusal', 'no'),
-  Closed: () => look('Closed', 'CLD', 'refusal', 'no'),
+      ? withCarriedValue(createMessageStyle('QueryReply', 'QR', 'answer', 'quiet'), holder)
+      : createMessageStyle('QueryReply.free', 'QR', 'answer', 'lead'),
+  NotLeader: () => createMessageStyle('NotLeader', 'NL', 'refusal', 'no'),
+  Closed: () => createMessageStyle('Closed', 'CLD', 'refusal', 'no'),
   ...raft.messages,
 };
 
-const ROUTINE: readonly string[] = ['SessionRenew', 'SessionRenewReply'];
+const ROUTINE_MESSAGE_TYPES: readonly string[] = ['SessionRenew', 'SessionRenewReply'];
 
 // Decorations
 
@@ -84,14 +84,14 @@ const ROUTINE: readonly string[] = ['SessionRenew', 'SessionRenewReply'];
  * Returns when a session expires on the Raft leader's clock, or null if no running server has a
  * timer for it.
  */
-function keptBy(
+function findServerSessionExpiry(
   session: number,
   world: WorldView,
 ): { readonly untilUs: number; readonly clock: NodeId } | null {
   for (const id of world.ids) {
     const { kind, up, state } = world.node(id);
     if (kind !== 'replica' || !up) continue;
-    const found = (state as ServerState).timers.find((one) => one.session === session);
+    const found = (state as ServerState).timers.find((describeVariable) => describeVariable.session === session);
     if (found !== undefined) return { untilUs: found.endUs, clock: id };
   }
   return null;
@@ -101,12 +101,12 @@ function keptBy(
  * While there is no leader, finds what blocks the lock: a former holder's session or the
  * lock-delay.
  */
-function heldBy(world: WorldView): Held | null {
+function findLockBlocker(world: WorldView): BlockingLease | null {
   const { ttlUs, lockDelayUs } = world.params as ConsulParams;
-  const key = latest(world)?.key ?? null;
+  const key = findLatestDatabase(world)?.key ?? null;
   if (key !== null && key.holder !== null && key.session !== null) {
     const { holder: of, session } = key;
-    const until = keptBy(session, world);
+    const until = findServerSessionExpiry(session, world);
     const { up, state } = world.node(of);
     // A live client that still uses this session holds the lock and is about to learn that.
     if (until === null || (up && (state as ClientState).session === session)) return null;
@@ -124,28 +124,28 @@ function heldBy(world: WorldView): Held | null {
   return null;
 }
 
-function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getClientDecorations(s: ClientState, world: WorldView, node: NodeId): readonly Decoration[] {
   const { ttlUs } = world.params as ConsulParams;
-  const worn: Ornament[] = [];
-  if (s.store !== null) worn.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
+  const decorations: Decoration[] = [];
+  if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
   if (s.lockIndex !== null) {
-    const key = latest(world)?.key;
+    const key = findLatestDatabase(world)?.key;
     const spent = key !== undefined && key?.holder !== node;
-    worn.push({ kind: 'token', value: s.lockIndex, spent, label: 'mark.lock' });
+    decorations.push({ kind: 'token', value: s.lockIndex, spent, label: 'mark.lock' });
   }
   if (s.session !== null) {
-    worn.push({
+    decorations.push({
       kind: 'lease',
       wholeUs: 2 * ttlUs,
       holder: s.sessionEnd === null ? null : { untilUs: s.sessionEnd, clock: node },
-      service: keptBy(s.session, world),
+      service: findServerSessionExpiry(s.session, world),
       label: 'mark.session',
     });
   }
-  return worn;
+  return decorations;
 }
 
-function ofServer(s: ServerState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getServerDecorations(s: ServerState, world: WorldView, node: NodeId): readonly Decoration[] {
   const { lockDelayUs } = world.params as ConsulParams;
   const isShown = s.role === 'leader' && s.freeAt !== null;
   if (!isShown || s.freeAt === null || world.node(node).clock.localUs >= s.freeAt) {
@@ -160,54 +160,54 @@ function ofServer(s: ServerState, world: WorldView, node: NodeId): readonly Orna
 
 // Variables
 
-function one(name: string, value: Json, durable = false) {
+function describeVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
 }
 
-const ms = (us: number | null): Json => (us === null ? null : `${us / 1000} ms`);
+const formatMs = (us: number | null): Json => (us === null ? null : `${us / 1000} ms`);
 
-function clientVariables(state: PartState): ReturnType<Face['variables']> {
+function getClientVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as ClientState;
   return [
-    one('id', s.stable.id, true),
-    one('store', s.store),
-    one('session', s.session),
-    one('sessionEnd', ms(s.sessionEnd)),
-    one('held', s.lockIndex),
-    one('token', s.token),
-    one('request', s.awaited?.what ?? null),
+    describeVariable('id', s.stable.id, true),
+    describeVariable('store', s.store),
+    describeVariable('session', s.session),
+    describeVariable('sessionEnd', formatMs(s.sessionEnd)),
+    describeVariable('held', s.lockIndex),
+    describeVariable('token', s.token),
+    describeVariable('request', s.awaited?.what ?? null),
   ];
 }
 
-function serverVariables(state: PartState): ReturnType<Face['variables']> {
+function getServerVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const { database, ...s } = state as ServerState;
-  const key = database.key ?? NO_KEY;
+  const key = database.key ?? EMPTY_LOCK_KEY;
   return [
-    one('id', s.stable.id, true),
-    one('storeLeader', s.leader),
-    one('ready', s.ready),
-    one('applied', s.applied),
-    one('index', database.index),
-    one('holder', key.holder),
-    one('lockIndex', key.lockIndex),
-    one('modifyIndex', database.modifyIndex),
-    one(
+    describeVariable('id', s.stable.id, true),
+    describeVariable('storeLeader', s.leader),
+    describeVariable('ready', s.ready),
+    describeVariable('applied', s.applied),
+    describeVariable('index', database.index),
+    describeVariable('holder', key.holder),
+    describeVariable('lockIndex', key.lockIndex),
+    describeVariable('modifyIndex', database.modifyIndex),
+    describeVariable(
       'sessions',
       database.sessions.map(({ session, client }) => `${session}: ${client}`),
     ),
-    one(
+    describeVariable(
       'timers',
       s.timers.map(({ session, endUs }) => `${session}: ${endUs / 1000} ms`),
     ),
-    one('freeAt', ms(s.freeAt)),
-    one(
+    describeVariable('freeAt', formatMs(s.freeAt)),
+    describeVariable(
       'blocked',
       s.blocked.map(({ client }) => client),
     ),
   ];
 }
 
-export const face: Face = {
+export const presentation: Presentation = {
   roles: {
     outside: { glyph: 'plain', word: 'role.outside' },
     standby: { glyph: 'plain', word: 'role.standby' },
@@ -221,14 +221,14 @@ export const face: Face = {
       glyph: 'store',
       word: 'kind.replica',
       place: 'service',
-      variables: serverVariables,
+      variables: getServerVariables,
       parts: { raft: { variables: (state) => raft.variables(state as RaftState) } },
     },
     candidate: { glyph: 'client', word: 'kind.candidate', place: 'main' },
   },
   messages,
   routine: (message) =>
-    raft.routine(message) || (ROUTINE.includes(message.type) && message['done'] !== false),
+    raft.routine(message) || (ROUTINE_MESSAGE_TYPES.includes(message.type) && message['done'] !== false),
   waits: {
     ...raft.waits,
     session: { word: 'wait.session', arc: false, detection: true },
@@ -248,14 +248,14 @@ export const face: Face = {
   },
   attemptWord: 'attempt.lock',
   leadsBy: 'why.locked',
-  heldBy,
+  heldBy: findLockBlocker,
   badge: () => null,
-  sentences: { ...sentencesOf(table), ...raft.sentences },
-  variables: clientVariables,
-  ornaments: (state, world, node) =>
+  sentences: { ...buildCaptionFunctions(consulRuleTable), ...raft.sentences },
+  variables: getClientVariables,
+  decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
-      ? ofServer(state as ServerState, world, node)
-      : ofClient(state as ClientState, world, node),
+      ? getServerDecorations(state as ServerState, world, node)
+      : getClientDecorations(state as ClientState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: [
@@ -269,5 +269,5 @@ export const face: Face = {
   },
   deviations,
   layout: 'tiers',
-  texts: { en: { ...raft.texts, ...en, ...textsOf(table) } },
+  texts: { en: { ...raft.texts, ...en, ...buildCaptionTexts(consulRuleTable) } },
 };

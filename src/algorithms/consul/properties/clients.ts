@@ -4,11 +4,11 @@
  */
 import type { ConsulParams } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { breach, cell, history, remembering } from '../../../properties/history';
-import type { Assumed, Ledger, Property } from '../../../properties/types';
-import { believers, clientOf, forgotten, isBirth, nowOf, paramsOf, sends } from './view';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
+import { findSelfBelievedLeaders, getClientTransition, describeDiskLoss, isStartOrRestart, getLocalTimeUs, getConsulParams, getSentMessages } from './view';
 
-export const trustedSessions: Property = {
+export const validSessionProperty: Property = {
   id: 'K5',
   kind: 'MUST',
   claim:
@@ -17,40 +17,40 @@ export const trustedSessions: Property = {
   source: 'consul docs, sessions: the TTL is a lower bound; api/lock.go does not enforce it',
   start: () => {
     /** Send time of each request, keyed by client and request number. */
-    const sent = history<string, Micros>();
+    const sent = createRewindableMap<string, Micros>();
     /** Send time of each client's latest successful session request. */
-    const granted = history<NodeId, Micros>();
-    return remembering([sent, granted], {
+    const granted = createRewindableMap<NodeId, Micros>();
+    return createStatefulChecker([sent, granted], {
       see: (step) => {
-        const seen = clientOf(step);
-        if (seen === null) return null;
-        const { node, before, after } = seen;
-        const now = nowOf(step, node);
-        if (isBirth(step)) granted.delete(node);
+        const transition = getClientTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
+        const now = getLocalTimeUs(step, node);
+        if (isStartOrRestart(step)) granted.delete(node);
         const { event, message } = step;
         const isReply = event.kind === 'deliver' && message?.['done'] === true;
-        if (isReply && isGranted(before, message)) {
+        if (isReply && isAwaitedSessionReply(before, message)) {
           const us = sent.get(`${node} ${String(message['number'])}`);
           if (us !== undefined) granted.set(node, Math.max(us, granted.get(node) ?? us));
         }
         for (const type of ['SessionCreate', 'SessionRenew'] as const) {
-          for (const one of sends(step, type)) sent.set(`${node} ${one.message.number}`, now);
+          for (const one of getSentMessages(step, type)) sent.set(`${node} ${one.message.number}`, now);
         }
-        if (after.role !== 'leader' || !paramsOf(step).careful) return null;
+        if (after.role !== 'leader' || !getConsulParams(step).careful) return null;
         const last = granted.get(node);
         if (last === undefined)
-          return breach(step, `${node} is acting as leader without a session`, [node]);
-        if (now - last < paramsOf(step).ttlUs) return null;
+          return createViolation(step, `${node} is acting as leader without a session`, [node]);
+        if (now - last < getConsulParams(step).ttlUs) return null;
         const why = `${node} is still acting as leader ${(now - last) / 1000} ms after sending its last successful session request`;
-        return breach(step, why, [node]);
+        return createViolation(step, why, [node]);
       },
     });
   },
 };
 
 /** True if the message answers the pending SessionCreate or SessionRenew request. */
-function isGranted(
-  { awaited, renewal }: NonNullable<ReturnType<typeof clientOf>>['before'],
+function isAwaitedSessionReply(
+  { awaited, renewal }: NonNullable<ReturnType<typeof getClientTransition>>['before'],
   message: { readonly type?: unknown; readonly [field: string]: unknown },
 ): boolean {
   if (message.type === 'SessionCreateReply') return awaited?.number === message['number'];
@@ -58,33 +58,33 @@ function isGranted(
 }
 
 /** Explains why split brain is possible in this run, or returns an empty string if it is not. */
-function overlaps(ledger: Ledger, params: ConsulParams): string {
+function findSplitBrainCause(ledger: FaultStats, params: ConsulParams): string {
   if (ledger.byHand > 0) return 'messages or timers were controlled manually';
   const heldUs = (params.ttlUs * 1_000_000) / ledger.slowestPpm;
   const keptUs = (2 * params.ttlUs * 1_000_000) / ledger.fastestPpm;
   if (heldUs >= keptUs) return 'clock rates differed by a factor of two or more';
   if (heldUs + ledger.pauseUsMax >= keptUs)
     return 'a node was paused or its disk stalled for too long';
-  return forgotten(ledger) || staleServer(params, ledger) || unnoticed(params, ledger);
+  return describeDiskLoss(ledger) || findStaleServerCause(params, ledger) || findLateNotificationCause(params, ledger);
 }
 
 /**
  * Explains why a leader with `careful` off may learn too late that it lost the lock, or returns an
  * empty string.
  */
-function unnoticed({ careful, lockDelayUs, replicas }: ConsulParams, ledger: Ledger): string {
+function findLateNotificationCause({ careful, lockDelayUs, replicas }: ConsulParams, ledger: FaultStats): string {
   if (careful) return '';
   const { lost, blocked, cut, crashes, pauseUsMax, delayUsMax, writeUsMax } = ledger;
   if (lost + blocked + cut + crashes + pauseUsMax > 0) {
     return '“careful” is off, and a fault may have kept the leader from learning that it lost the lock';
   }
   // A successor needs at least the lock-delay, two messages and a write to acquire the lock.
-  const isTold = delayUsMax + (replicas > 1 ? writeUsMax : 0) < lockDelayUs;
-  return isTold ? '' : 'the lock-delay was too short for the old leader to be notified in time';
+  const isNotifiedInTime = delayUsMax + (replicas > 1 ? writeUsMax : 0) < lockDelayUs;
+  return isNotifiedInTime ? '' : 'the lock-delay was too short for the old leader to be notified in time';
 }
 
 /** Explains why a replaced Raft leader may still be serving clients, or returns an empty string. */
-function staleServer(params: ConsulParams, ledger: Ledger): string {
+function findStaleServerCause(params: ConsulParams, ledger: FaultStats): string {
   if (params.replicas === 1) return '';
   if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost';
   const isSlow = (us: Micros): boolean => us * 10 > params.electionTimeoutUsMin;
@@ -92,7 +92,7 @@ function staleServer(params: ConsulParams, ledger: Ledger): string {
   return slow ? 'messages or disk writes were too slow for the Raft election timeout' : '';
 }
 
-export const oneBeliever: Property = {
+export const singleLeaderProperty: Property = {
   id: 'K7',
   kind: 'IF',
   claim: 'At most one candidate believes it is the leader at any time.',
@@ -100,16 +100,16 @@ export const oneBeliever: Property = {
     '“careful” is on, so a leader steps down when it cannot renew its session. Clocks run at similar rates, no node pauses for long, and no server is partitioned.',
   source: 'consul docs, sessions: the TTL is a lower bound, and the server waits twice as long',
   start: (run) =>
-    remembering([], {
+    createStatefulChecker([], {
       see: (step) => {
-        const seen = clientOf(step);
-        if (seen === null || seen.after.role !== 'leader') return null;
-        const all = believers(step.world, run.candidates);
+        const transition = getClientTransition(step);
+        if (transition === null || transition.after.role !== 'leader') return null;
+        const all = findSelfBelievedLeaders(step.world, run.candidates);
         if (all.length < 2) return null;
-        return breach(step, `${all.join(' and ')} both believe they are the leader`, all);
+        return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
-      assumed: (ledger): Assumed => {
-        const why = overlaps(ledger, run.params as ConsulParams);
+      assumed: (ledger): AssumptionStatus => {
+        const why = findSplitBrainCause(ledger, run.params as ConsulParams);
         return { held: why === '', why };
       },
     }),
@@ -117,48 +117,48 @@ export const oneBeliever: Property = {
 
 // Liveness
 
-const serversOf = (world: WorldView): readonly NodeId[] =>
+const getServerIds = (world: WorldView): readonly NodeId[] =>
   world.ids.filter((id) => world.node(id).kind === 'replica');
 
-const runs = (world: WorldView, id: NodeId): boolean => world.node(id).up && !world.node(id).paused;
+const isRunning = (world: WorldView, id: NodeId): boolean => world.node(id).up && !world.node(id).paused;
 
-function bothWays(world: WorldView, a: NodeId, b: NodeId): boolean {
+function areConnected(world: WorldView, a: NodeId, b: NodeId): boolean {
   return a === b || (world.linked(a, b) && world.linked(b, a));
 }
 
 /** Explains why no leader can be expected, or returns an empty string if one can. */
-function unfit(world: WorldView): string {
-  const all = serversOf(world);
-  const live = all.filter((id) => runs(world, id));
+function findAvailabilityProblem(world: WorldView): string {
+  const all = getServerIds(world);
+  const live = all.filter((id) => isRunning(world, id));
   if (live.length * 2 <= all.length) return 'fewer than a majority of the servers are up';
-  if (!live.every((a) => live.every((b) => bothWays(world, a, b)))) {
+  if (!live.every((a) => live.every((b) => areConnected(world, a, b)))) {
     return 'some servers cannot reach each other';
   }
-  const isAble = (id: NodeId): boolean =>
-    runs(world, id) && all.every((one) => bothWays(world, id, one));
-  return world.candidates.some(isAble) ? '' : 'no running candidate can reach all of the servers';
+  const canReachAllServers = (id: NodeId): boolean =>
+    isRunning(world, id) && all.every((one) => areConnected(world, id, one));
+  return world.candidates.some(canReachAllServers) ? '' : 'no running candidate can reach all of the servers';
 }
 
 /** Describes the timing assumption that failed, or returns an empty string if all held. */
-function tooSlow(params: ConsulParams, ledger: Ledger): string {
+function findBrokenTimingAssumption(params: ConsulParams, ledger: FaultStats): string {
   const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, ttlUs, answerUs } = params;
-  const trip = 2 * (ledger.delayUsMax + ledger.writeUsMax);
-  if (trip * 5 > electionTimeoutUsMin) {
+  const roundTripUs = 2 * (ledger.delayUsMax + ledger.writeUsMax);
+  if (roundTripUs * 5 > electionTimeoutUsMin) {
     return 'messages or disk writes are too slow for the election timeout';
   }
-  if ((heartbeatUs + trip) * 12 > electionTimeoutUsMin * 10) {
+  if ((heartbeatUs + roundTripUs) * 12 > electionTimeoutUsMin * 10) {
     return 'the heartbeat interval is too long for the election timeout';
   }
-  if (params.checkQuorum && (heartbeatUs + trip) * 12 > (params.quorumUs ?? Infinity) * 10) {
+  if (params.checkQuorum && (heartbeatUs + roundTripUs) * 12 > (params.quorumUs ?? Infinity) * 10) {
     return 'the heartbeat interval is too long for the quorum check';
   }
-  if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * trip) {
+  if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * roundTripUs) {
     return 'the election timeout range is too narrow to prevent repeated split votes';
   }
-  if (3 * trip > answerUs) return 'replies take too long for the candidates’ request timeout';
+  if (3 * roundTripUs > answerUs) return 'replies take too long for the candidates’ request timeout';
   if (ttlUs / 2 + 2 * answerUs > ttlUs) return 'renewals take too long for the session TTL';
-  const isApart = ledger.fastestPpm * 10 > ledger.slowestPpm * 11;
-  return isApart ? 'clock rates differed by more than 10%' : '';
+  const hasClockDrift = ledger.fastestPpm * 10 > ledger.slowestPpm * 11;
+  return hasClockDrift ? 'clock rates differed by more than 10%' : '';
 }
 
 /** True if the step dropped a message even though its link and receiver were up. */
@@ -170,7 +170,7 @@ function losesMessage({ event, node, from, world }: Step): boolean {
 /** Election timeouts allowed for electing a Raft leader, with room for split votes. */
 const TIMEOUTS_TO_ELECT = 50;
 
-export const leaderInTime: Property = {
+export const eventualLeaderProperty: Property = {
   id: 'K6',
   kind: 'IF',
   liveness: true,
@@ -180,31 +180,31 @@ export const leaderInTime: Property = {
     'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
   source: 'consul docs: sessions, application leader election',
   start: (run) => {
-    const lost = cell<Micros>(0);
+    const lost = createRewindableValue<Micros>(0);
     const params = run.params as ConsulParams;
-    return remembering([lost], {
+    return createStatefulChecker([lost], {
       see: (step) => {
         if (losesMessage(step)) lost.now = step.event.us;
         return null;
       },
       judge: (world, ledger) => {
         const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
-        if (world.seats.length > 0 || unfit(world) !== '') return null;
+        if (world.leaderships.length > 0 || findAvailabilityProblem(world) !== '') return null;
         const { ttlUs, lockDelayUs, retryUs, electionTimeoutUsMax } = params;
         // Allow for the expiry of a failed client's session and of a session whose replies were
         // lost.
-        const handOverUs = 3 * (2 * ttlUs + lockDelayUs + retryUs);
-        if (waitedUs <= handOverUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
+        const failoverUs = 3 * (2 * ttlUs + lockDelayUs + retryUs);
+        if (waitedUs <= failoverUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
         const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
-      assumed: (ledger, world): Assumed => {
+      assumed: (ledger, world): AssumptionStatus => {
         const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
-        const hand = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
-        const why = unfit(world) || held || hand || tooSlow(params, ledger);
+        const manual = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
+        const why = findAvailabilityProblem(world) || held || manual || findBrokenTimingAssumption(params, ledger);
         return { held: why === '', why };
       },
-      remark: unfit,
+      remark: findAvailabilityProblem,
     });
   },
 };

@@ -2,19 +2,19 @@
  * Properties of Consul sessions and locks, plus the Raft properties applied to the servers. Loaded
  * by algorithm ID.
  */
-import { leaderInTime, oneBeliever, trustedSessions } from './clients';
-import { keptSessions, lockDelay, oneHistory, oneToken } from './servers';
-import { embedded, raftIn } from '../../../properties/embedded';
+import { eventualLeaderProperty, singleLeaderProperty, validSessionProperty } from './clients';
+import { noEarlySessionExpiryProperty, lockDelayProperty, consistentDatabasesProperty, increasingTokenProperty } from './servers';
+import { embedProperties, createRaftEmbedding } from '../../../properties/embedded';
 import { properties as raft } from '../../raft/properties';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
-  oneHistory,
-  keptSessions,
-  lockDelay,
-  oneToken,
-  trustedSessions,
-  leaderInTime,
-  oneBeliever,
-  ...embedded(raft, raftIn('replica')),
+  consistentDatabasesProperty,
+  noEarlySessionExpiryProperty,
+  lockDelayProperty,
+  increasingTokenProperty,
+  validSessionProperty,
+  eventualLeaderProperty,
+  singleLeaderProperty,
+  ...embedProperties(raft, createRaftEmbedding('replica')),
 ];

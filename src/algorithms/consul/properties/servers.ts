@@ -3,33 +3,33 @@
  * lock-delay (K3) and increasing fencing tokens (K4).
  */
 import type { ServerState } from '../protocol/types';
-import type { NodeId, PartState, Step, Micros } from '../../../engine/protocol';
-import { breach, history, remembering } from '../../../properties/history';
-import type { History } from '../../../properties/history';
+import type { NodeId, LayerState, Step, Micros } from '../../../engine/protocol';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { RewindableMap } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
-import { DURABLE, forgotten, isBirth, nowOf, paramsOf, sends, serverOf } from './view';
+import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, isStartOrRestart, getLocalTimeUs, getConsulParams, getSentMessages, getServerTransition } from './view';
 
-export const oneHistory: Property = {
+export const consistentDatabasesProperty: Property = {
   id: 'K1',
   kind: 'MUST',
   claim: 'Servers that have applied the same number of log entries hold the same data.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskLoss,
   source: 'consul agent/consul/fsm: one deterministic state machine',
   start: () => {
-    const databases = history<number, string>();
-    return remembering([databases], {
+    const databases = createRewindableMap<number, string>();
+    return createStatefulChecker([databases], {
       see: (step) => {
-        const seen = serverOf(step);
-        if (seen === null || seen.before.applied === seen.after.applied) return null;
-        const { applied, database } = seen.after;
+        const transition = getServerTransition(step);
+        if (transition === null || transition.before.applied === transition.after.applied) return null;
+        const { applied, database } = transition.after;
         if (applied === 0) return null;
         const text = JSON.stringify(database);
         const known = databases.get(applied);
         if (known === undefined) databases.set(applied, text);
         if (known === undefined || known === text) return null;
-        const why = `${seen.node}’s database after ${applied} entries differs from the one previously seen at that point`;
-        return breach(step, why, [seen.node]);
+        const why = `${transition.node}’s database after ${applied} entries differs from the one previously seen at that point`;
+        return createViolation(step, why, [transition.node]);
       },
     });
   },
@@ -39,13 +39,13 @@ export const oneHistory: Property = {
  * Tracks when a server made the decision that a step shows, on its local clock. Effects that waited
  * for a disk write, even one held manually, were decided before that write.
  */
-function decisions(): {
-  readonly began: History<NodeId, Micros>;
+function createDecisionTimeTracker(): {
+  readonly began: RewindableMap<NodeId, Micros>;
   readonly decidedAt: (step: Step, node: NodeId) => Micros;
 } {
-  const began = history<NodeId, Micros>();
+  const began = createRewindableMap<NodeId, Micros>();
   const decidedAt = (step: Step, node: NodeId): Micros => {
-    const now = nowOf(step, node);
+    const now = getLocalTimeUs(step, node);
     if (step.event.kind === 'written') return began.get(node) ?? now;
     if (step.effects.some((effect) => effect.do === 'persist')) began.set(node, now);
     return now;
@@ -53,10 +53,10 @@ function decisions(): {
   return { began, decidedAt };
 }
 
-const timerOf = ({ timers }: ServerState, session: number) =>
+const findSessionTimer = ({ timers }: ServerState, session: number) =>
   timers.find((one) => one.session === session);
 
-export const keptSessions: Property = {
+export const noEarlySessionExpiryProperty: Property = {
   id: 'K2',
   kind: 'MUST',
   claim: 'A session never expires before twice its TTL has elapsed on the server’s clock.',
@@ -64,32 +64,32 @@ export const keptSessions: Property = {
   source: 'consul agent/consul/session_ttl.go: the timer is twice the TTL',
   start: () => {
     /** When each session's timer was last reset, keyed by server and session. */
-    const since = history<string, Micros>();
-    const { began, decidedAt } = decisions();
-    return remembering([since, began], {
+    const since = createRewindableMap<string, Micros>();
+    const { began, decidedAt } = createDecisionTimeTracker();
+    return createStatefulChecker([since, began], {
       see: (step) => {
-        const seen = serverOf(step);
-        if (seen === null) return null;
-        const { node, before, after } = seen;
+        const transition = getServerTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
         const now = decidedAt(step, node);
-        const promise = (session: number): void => since.set(`${node} ${session}`, now);
+        const recordRenewal = (session: number): void => since.set(`${node} ${session}`, now);
         if (!before.ready && after.ready) {
-          for (const { session } of after.timers) promise(session);
+          for (const { session } of after.timers) recordRenewal(session);
         }
-        for (const { message } of sends(step, 'SessionCreateReply')) promise(message.session);
-        for (const { message } of sends(step, 'SessionRenewReply')) {
-          if (message.done) promise(message.session);
+        for (const { message } of getSentMessages(step, 'SessionCreateReply')) recordRenewal(message.session);
+        for (const { message } of getSentMessages(step, 'SessionRenewReply')) {
+          if (message.done) recordRenewal(message.session);
         }
         const { timer } = step.event;
-        const rung = timer?.name === 'session' ? timer.key : null;
+        const firedKey = timer?.name === 'session' ? timer.key : null;
         for (const { session } of before.timers.filter(({ ending }) => !ending)) {
           // Check only a session that this timer expired: its invalidation is in the log or already
           // applied.
-          if (rung !== String(session) || timerOf(after, session)?.ending === false) continue;
+          if (firedKey !== String(session) || findSessionTimer(after, session)?.ending === false) continue;
           const waitedUs = now - (since.get(`${node} ${session}`) ?? now);
-          if (waitedUs >= 2 * paramsOf(step).ttlUs) continue;
+          if (waitedUs >= 2 * getConsulParams(step).ttlUs) continue;
           const why = `${node} invalidated session ${session} after only ${waitedUs / 1000} ms`;
-          return breach(step, why, [node]);
+          return createViolation(step, why, [node]);
         }
         return null;
       },
@@ -97,7 +97,7 @@ export const keptSessions: Property = {
   },
 };
 
-function logOf(states: readonly PartState[] | null | undefined): number {
+function getRaftLogLength(states: readonly LayerState[] | null | undefined): number {
   const stable = states?.[1]?.stable as { readonly log: { readonly length: number } } | undefined;
   return stable?.log.length ?? 0;
 }
@@ -109,7 +109,7 @@ function losesLock({ before, after }: { before: ServerState; after: ServerState 
   return !after.database.sessions.some(({ session }) => session === held);
 }
 
-export const lockDelay: Property = {
+export const lockDelayProperty: Property = {
   id: 'K3',
   kind: 'MUST',
   claim:
@@ -119,60 +119,60 @@ export const lockDelay: Property = {
     'consul agent/consul/kvs_endpoint.go: the lock-delay is checked before the request is logged',
   start: () => {
     /** When each server learned that the lock holder's session had ended. */
-    const lostAt = history<NodeId, Micros>();
-    const { began, decidedAt } = decisions();
-    return remembering([lostAt, began], {
+    const lostAt = createRewindableMap<NodeId, Micros>();
+    const { began, decidedAt } = createDecisionTimeTracker();
+    return createStatefulChecker([lostAt, began], {
       see: (step: Step) => {
-        const seen = serverOf(step);
-        if (seen === null) return null;
-        const { node, after } = seen;
+        const transition = getServerTransition(step);
+        if (transition === null) return null;
+        const { node, after } = transition;
         const now = decidedAt(step, node);
-        if (isBirth(step)) lostAt.delete(node);
+        if (isStartOrRestart(step)) lostAt.delete(node);
         const since = lostAt.get(node);
-        if (losesLock(seen)) lostAt.set(node, now);
+        if (losesLock(transition)) lostAt.set(node, now);
         else if ((after.database.key?.session ?? null) !== null) lostAt.delete(node);
         if (step.event.kind !== 'deliver' || step.message?.type !== 'Acquire') return null;
-        if (logOf(step.within?.after) <= logOf(step.within?.before)) return null;
-        const { lockDelayUs } = paramsOf(step);
+        if (getRaftLogLength(step.within?.after) <= getRaftLogLength(step.within?.before)) return null;
+        const { lockDelayUs } = getConsulParams(step);
         if (since === undefined || now - since >= lockDelayUs) return null;
         const why = `${node} accepted an Acquire from ${step.from ?? ''} only ${(now - since) / 1000} ms into the lock-delay`;
-        return breach(step, why, [node]);
+        return createViolation(step, why, [node]);
       },
     });
   },
 };
 
-export const oneToken: Property = {
+export const increasingTokenProperty: Property = {
   id: 'K4',
   kind: 'MUST',
   claim: 'Each new lock holder gets a higher fencing token than the previous holder.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskLoss,
   source: 'consul agent/consul/state/kvs.go: kvsLockTxn',
   start: () => {
-    const sessionOf = history<number, number>();
+    const sessionOf = createRewindableMap<number, number>();
     /** The newest token (`newest`) and the index at which its lock was acquired (`at`). */
-    const tokens = history<string, number>();
-    return remembering([sessionOf, tokens], {
+    const tokens = createRewindableMap<string, number>();
+    return createStatefulChecker([sessionOf, tokens], {
       see: (step) => {
-        const seen = serverOf(step);
-        if (seen === null) return null;
-        const isDelete = paramsOf(step).behavior === 'delete';
-        for (const { to, message } of sends(step, 'AcquireReply')) {
+        const transition = getServerTransition(step);
+        if (transition === null) return null;
+        const isDelete = getConsulParams(step).behavior === 'delete';
+        for (const { to, message } of getSentMessages(step, 'AcquireReply')) {
           if (!message.done) continue;
           const { session, lockIndex, lockedAt } = message;
           const token = isDelete ? lockedAt : lockIndex;
           const first = sessionOf.get(token);
           if (first === undefined) sessionOf.set(token, session);
-          const nodes = [seen.node, to];
+          const nodes = [transition.node, to];
           if (first !== undefined && first !== session) {
             const why = `token ${token} was issued to both session ${first} and session ${session}`;
-            return breach(step, why, nodes);
+            return createViolation(step, why, nodes);
           }
           const newest = tokens.get('newest') ?? 0;
           const newestAt = tokens.get('at') ?? 0;
           if (lockedAt > newestAt && token <= newest) {
-            return breach(step, `token ${token} was issued after token ${newest}`, nodes);
+            return createViolation(step, `token ${token} was issued after token ${newest}`, nodes);
           }
           if (lockedAt <= newestAt) continue;
           tokens.set('newest', token);

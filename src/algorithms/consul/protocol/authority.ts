@@ -3,18 +3,18 @@
  * database. There is none if all servers are down.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { embeddingIn, leaderAmong } from '../../raft/embedded';
-import { tokenOf } from './client';
+import { createRaftEmbedding, findEmbeddedLeader } from '../../raft/embedded';
+import { getFencingToken } from './client';
 import type { ConsulParams, Database, ServerState } from './types';
 
 /** Locates the Raft layer within the server nodes. */
-export const RAFT = embeddingIn('replica');
+export const RAFT_EMBEDDING = createRaftEmbedding('replica');
 
 /**
  * Returns the database of the live server that has applied the most entries, or null if all are
  * down.
  */
-export function latest(world: WorldView): Database | null {
+export function findLatestDatabase(world: WorldView): Database | null {
   let best: ServerState | null = null;
   for (const id of world.ids) {
     const { kind, up, state } = world.node(id);
@@ -25,14 +25,14 @@ export function latest(world: WorldView): Database | null {
   return best?.database ?? null;
 }
 
-export function authority(
+export function findLockHolder(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
-  const key = latest(world)?.key ?? null;
+  const key = findLatestDatabase(world)?.key ?? null;
   if (key === null || key.holder === null) return null;
-  return { leader: key.holder, token: tokenOf(key, world.params as ConsulParams) };
+  return { leader: key.holder, token: getFencingToken(key, world.params as ConsulParams) };
 }
 
-export function storeLeader(world: WorldView): NodeId | null {
-  return leaderAmong(world, RAFT);
+export function findRaftLeader(world: WorldView): NodeId | null {
+  return findEmbeddedLeader(world, RAFT_EMBEDDING);
 }

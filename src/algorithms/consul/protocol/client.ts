@@ -7,7 +7,7 @@
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type {
   AcquireReply,
-  Awaited,
+  PendingRequest,
   ClientContext,
   ClientMessageContext,
   ClientState,
@@ -23,13 +23,13 @@ export function onClientStart(s: ClientState, ctx: ClientContext): void {
   s.number = ctx.random.between(0, 999) * 1000;
   s.store = ctx.of('replica')[0] ?? null;
   ctx.becomes('outside', 'started');
-  ask(s, 'create', 0, ctx);
+  sendRequest(s, 'create', 0, ctx);
 }
 
 // Requests
 
 /** Sends a request. If it times out, it is resent to the next server. */
-function ask(s: ClientState, what: Awaited['what'], index: number, ctx: ClientContext): void {
+function sendRequest(s: ClientState, what: PendingRequest['what'], index: number, ctx: ClientContext): void {
   const { store, session } = s;
   s.number += 1;
   const { number } = s;
@@ -55,67 +55,67 @@ function isAwaited({ awaited }: ClientState, number: number): boolean {
   return awaited !== null && awaited.number === number;
 }
 
-function answered(s: ClientState, ctx: ClientContext): void {
+function clearPendingRequest(s: ClientState, ctx: ClientContext): void {
   s.awaited = null;
   ctx.cancelTimer('answer');
 }
 
 /** The server did not reply in time. It may be down, partitioned or unable to commit. */
-export function onAnswer(s: ClientState, ctx: ClientContext): void {
-  if (s.awaited !== null) askNext(s, ctx);
+export function onRequestTimeout(s: ClientState, ctx: ClientContext): void {
+  if (s.awaited !== null) retryOnNextServer(s, ctx);
 }
 
 /** A blocking query may have missed a change, so it is resent as a non-blocking query. */
-function askNext(s: ClientState, ctx: ClientContext): void {
+function retryOnNextServer(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CN1');
   if (s.awaited !== null) s.awaited = { ...s.awaited, index: 0 };
-  connect(s, nextOf(s, ctx), ctx);
+  connect(s, getNextServer(s, ctx), ctx);
   // A leader's query stays open in the real client, and TCP retransmits it with backoff, so retry
   // less often.
   const { answerUs, retryUs } = ctx.params;
   if (s.lockIndex !== null) ctx.setTimer('answer', Math.max(answerUs, retryUs));
 }
 
-function nextOf(s: ClientState, ctx: ClientContext): NodeId | null {
+function getNextServer(s: ClientState, ctx: ClientContext): NodeId | null {
   const servers = ctx.of('replica');
   return servers[(servers.indexOf(s.store ?? '') + 1) % servers.length] ?? null;
 }
 
 /** True if a request or renewal sent to this server is still unanswered. */
-export function waitsFor({ store, awaited, renewal }: ClientState, server: NodeId): boolean {
+export function hasPendingRequestTo({ store, awaited, renewal }: ClientState, server: NodeId): boolean {
   return store === server && (awaited !== null || renewal !== null);
 }
 
 /** The server process crashed and its connection closed, so pending requests to it have failed. */
 export function onClosed(s: ClientState, _m: object, ctx: ClientMessageContext): void {
-  if (!ctx.when('CN3', waitsFor(s, ctx.from))) return;
-  const next = nextOf(s, ctx);
+  if (!ctx.when('CN3', hasPendingRequestTo(s, ctx.from))) return;
+  const next = getNextServer(s, ctx);
   if (s.lockIndex === null) {
     connect(s, next, ctx);
     return;
   }
   s.store = next;
   ctx.rule('LK8', { why: 'closed' });
-  queryFailed(s, ctx);
-  if (s.renewal !== null) renew(s, ctx);
+  handleQueryFailure(s, ctx);
+  if (s.renewal !== null) sendRenewal(s, ctx);
 }
 
 /** Switches to another server and resends the pending request and renewal. */
 function connect(s: ClientState, to: NodeId | null, ctx: ClientContext): void {
   s.store = to;
-  if (s.awaited !== null) ask(s, s.awaited.what, s.awaited.index, ctx);
-  if (s.renewal !== null) renew(s, ctx);
+  if (s.awaited !== null) sendRequest(s, s.awaited.what, s.awaited.index, ctx);
+  if (s.renewal !== null) sendRenewal(s, ctx);
 }
 
 /** True if the NotLeader reply answers a pending request and names a different server. */
-function isSentOn(s: ClientState, m: NotLeader, from: NodeId): boolean {
+function shouldFollowRedirect(s: ClientState, m: NotLeader, from: NodeId): boolean {
   const isMine = isAwaited(s, m.number) || s.renewal?.number === m.number;
   return isMine && from === s.store && m.leader !== null && m.leader !== from;
 }
 
 export function onNotLeader(s: ClientState, m: NotLeader, ctx: ClientMessageContext): void {
   const { leader } = m;
-  if (ctx.when('CN2', isSentOn(s, m, ctx.from), { leader })) {
+  if (ctx.when('CN2', shouldFollowRedirect(s, m, ctx.from), { leader })) {
     connect(s, leader, ctx);
     return;
   }
@@ -126,7 +126,7 @@ export function onNotLeader(s: ClientState, m: NotLeader, ctx: ClientMessageCont
 // Session
 
 /** The TTL counts from when the request was sent, not from when the reply arrived. */
-function trustedUntil(sentUs: Micros, { ttlUs }: ConsulParams): Micros {
+function getSessionDeadline(sentUs: Micros, { ttlUs }: ConsulParams): Micros {
   return sentUs + ttlUs;
 }
 
@@ -139,33 +139,33 @@ export function onSessionCreateReply(
   const { number } = m;
   if (!ctx.given('CL2', isAwaited(s, number), { number }) || awaited === null) return;
   const { now } = ctx;
-  const end = trustedUntil(awaited.sentUs, ctx.params);
+  const end = getSessionDeadline(awaited.sentUs, ctx.params);
   if (!ctx.when('CL2', now < end, { now, end })) return;
-  answered(s, ctx);
+  clearPendingRequest(s, ctx);
   s.session = m.session;
   s.role = 'standby';
   ctx.becomes('standby', 'session');
-  extend(s, end, ctx);
-  ctx.setTimer('renew', half(ctx.params));
-  ask(s, 'acquire', 0, ctx);
+  extendSession(s, end, ctx);
+  ctx.setTimer('renew', getRenewIntervalUs(ctx.params));
+  sendRequest(s, 'acquire', 0, ctx);
 }
 
-function half({ ttlUs }: ConsulParams): Micros {
+function getRenewIntervalUs({ ttlUs }: ConsulParams): Micros {
   return Math.max(1, Math.floor(ttlUs / 2));
 }
 
-function extend(s: ClientState, end: Micros, ctx: ClientContext): void {
+function extendSession(s: ClientState, end: Micros, ctx: ClientContext): void {
   s.sessionEnd = end;
   ctx.setTimer('sessionEnd', end - ctx.now);
 }
 
-export function onRenew(s: ClientState, ctx: ClientContext): void {
+export function onRenewTimer(s: ClientState, ctx: ClientContext): void {
   if (s.session === null) return;
-  if (ctx.when('CL3', s.renewal === null)) renew(s, ctx);
-  else askNext(s, ctx);
+  if (ctx.when('CL3', s.renewal === null)) sendRenewal(s, ctx);
+  else retryOnNextServer(s, ctx);
 }
 
-function renew(s: ClientState, ctx: ClientContext): void {
+function sendRenewal(s: ClientState, ctx: ClientContext): void {
   if (s.session === null || s.store === null) return;
   s.number += 1;
   s.renewal = { number: s.number, sentUs: ctx.now };
@@ -182,21 +182,21 @@ export function onSessionRenewReply(
   const { number } = m;
   if (!ctx.given('CL4', renewal?.number === number, { number }) || renewal === null) return;
   if (!ctx.when('CL4', m.done)) {
-    if (ctx.when('CL5', mindsSession(s, ctx))) endSession(s, 'invalidated', ctx);
+    if (ctx.when('CL5', reactsToSessionLoss(s, ctx))) endSession(s, 'invalidated', ctx);
     else abandonSession(s, 'unknown', ctx);
     return;
   }
   s.renewal = null;
-  ctx.setTimer('renew', half(ctx.params));
-  const end = trustedUntil(renewal.sentUs, ctx.params);
-  if (ctx.now < end) extend(s, end, ctx);
+  ctx.setTimer('renew', getRenewIntervalUs(ctx.params));
+  const end = getSessionDeadline(renewal.sentUs, ctx.params);
+  if (ctx.now < end) extendSession(s, end, ctx);
 }
 
 /**
  * True if the client acts on a possibly expired session. A leader without `careful` does not,
  * because the library renews in the background and nothing checks the result.
  */
-function mindsSession({ lockIndex }: ClientState, ctx: ClientContext): boolean {
+function reactsToSessionLoss({ lockIndex }: ClientState, ctx: ClientContext): boolean {
   return lockIndex === null || ctx.params.careful;
 }
 
@@ -204,12 +204,12 @@ function mindsSession({ lockIndex }: ClientState, ctx: ClientContext): boolean {
  * Runs before every client step. Returns true if it ended an expired session, in which case the
  * step's handler is skipped.
  */
-export function stopIfOver(s: ClientState, ctx: ClientContext): boolean {
+export function endSessionIfExpired(s: ClientState, ctx: ClientContext): boolean {
   const { sessionEnd } = s;
   if (!ctx.given('CL6', sessionEnd !== null, { sessionEnd }) || sessionEnd === null) return false;
   const { now } = ctx;
   if (!ctx.given('CL6', now >= sessionEnd, { now, sessionEnd })) return false;
-  if (ctx.when('CL6', mindsSession(s, ctx))) {
+  if (ctx.when('CL6', reactsToSessionLoss(s, ctx))) {
     endSession(s, 'sessionOver', ctx);
     return true;
   }
@@ -233,13 +233,13 @@ function abandonSession(s: ClientState, why: 'over' | 'unknown', ctx: ClientCont
  * Expiry itself is handled by `endSessionIfExpired`. If the timer was fired early, this sets it
  * again.
  */
-export function onSessionEnd(s: ClientState, ctx: ClientContext): void {
+export function onSessionEndTimer(s: ClientState, ctx: ClientContext): void {
   if (s.sessionEnd !== null) ctx.setTimer('sessionEnd', s.sessionEnd - ctx.now);
 }
 
 /** Discards the session and the lock, and immediately requests a new session. */
 function endSession(s: ClientState, why: string, ctx: ClientContext): void {
-  lose(s, ctx);
+  clearLock(s, ctx);
   s.session = null;
   s.sessionEnd = null;
   s.renewal = null;
@@ -248,7 +248,7 @@ function endSession(s: ClientState, why: string, ctx: ClientContext): void {
   ctx.cancelTimer('sessionEnd');
   s.role = 'outside';
   ctx.becomes('outside', why);
-  ask(s, 'create', 0, ctx);
+  sendRequest(s, 'create', 0, ctx);
 }
 
 // Lock
@@ -257,7 +257,7 @@ function endSession(s: ClientState, why: string, ctx: ClientContext): void {
  * Deleting the key resets the LockIndex, so the `delete` behavior uses the acquisition index as the
  * token instead.
  */
-export function tokenOf(
+export function getFencingToken(
   m: { readonly lockIndex: number; readonly lockedAt: number },
   { behavior }: ConsulParams,
 ): number {
@@ -267,24 +267,24 @@ export function tokenOf(
 export function onAcquireReply(s: ClientState, m: AcquireReply, ctx: ClientMessageContext): void {
   const { number, lockIndex } = m;
   if (!ctx.given('LK1', isAwaited(s, number), { number })) return;
-  answered(s, ctx);
+  clearPendingRequest(s, ctx);
   if (!ctx.when('LK1', m.done, { lockIndex })) {
     ctx.rule('LK2');
-    ask(s, 'why', 0, ctx);
+    sendRequest(s, 'why', 0, ctx);
     return;
   }
-  lead(s, m, ctx);
+  becomeLeader(s, m, ctx);
 }
 
 /**
  * Takes leadership and sends a blocking query on the lock. If the query gets no reply within its
  * wait time, the connection is dead, and TCP times it out later.
  */
-function lead(s: ClientState, m: AcquireReply | QueryReply, ctx: ClientContext): void {
+function becomeLeader(s: ClientState, m: AcquireReply | QueryReply, ctx: ClientContext): void {
   const { waitUs, tcpUs } = ctx.params;
   ctx.setTimer('connection', waitUs + tcpUs);
-  ask(s, 'query', m.modifyIndex, ctx);
-  const token = tokenOf(m, ctx.params);
+  sendRequest(s, 'query', m.modifyIndex, ctx);
+  const token = getFencingToken(m, ctx.params);
   if (s.lockIndex !== null && s.token === token) return;
   s.lockIndex = m.lockIndex;
   s.token = token;
@@ -295,7 +295,7 @@ function lead(s: ClientState, m: AcquireReply | QueryReply, ctx: ClientContext):
 }
 
 /** Called when the client has lost the lock or cannot be sure that it holds it. */
-function lose(s: ClientState, ctx: ClientContext): void {
+function clearLock(s: ClientState, ctx: ClientContext): void {
   s.lockIndex = null;
   s.token = null;
   ctx.cancelTimer('connection');
@@ -310,45 +310,45 @@ function stepDown(s: ClientState, why: string, ctx: ClientContext): boolean {
     endSession(s, why, ctx);
     return false;
   }
-  lose(s, ctx);
+  clearLock(s, ctx);
   s.role = 'standby';
   ctx.becomes('standby', why);
   return true;
 }
 
 /** The blocking query's connection has been silent for so long that TCP gives up. */
-export function onConnection(s: ClientState, ctx: ClientContext): void {
+export function onConnectionTimeout(s: ClientState, ctx: ClientContext): void {
   if (s.lockIndex === null) return; // The early return above covers a timer fired manually on a client that is not the leader.
   ctx.rule('LK8', { why: 'silent' });
-  queryFailed(s, ctx);
+  handleQueryFailure(s, ctx);
 }
 
 /** The lock may be lost, so the leader steps down and reads the key again. */
-function queryFailed(s: ClientState, ctx: ClientContext): void {
-  if (stepDown(s, 'queryFailed', ctx)) ask(s, 'query', 0, ctx);
+function handleQueryFailure(s: ClientState, ctx: ClientContext): void {
+  if (stepDown(s, 'queryFailed', ctx)) sendRequest(s, 'query', 0, ctx);
 }
 
 export function onQueryReply(s: ClientState, m: QueryReply, ctx: ClientMessageContext): void {
   const { awaited } = s;
   const { number, session, holder, lockIndex } = m;
   if (!ctx.given('LK3', isAwaited(s, number), { number }) || awaited === null) return;
-  answered(s, ctx);
+  clearPendingRequest(s, ctx);
   const isMine = session !== null && session === s.session;
   if (ctx.when('LK3', isMine, { session, lockIndex })) {
-    lead(s, m, ctx);
+    becomeLeader(s, m, ctx);
     return;
   }
   if (ctx.when('LK6', s.lockIndex !== null) && !stepDown(s, 'lockLost', ctx)) return;
   if (ctx.when('LK4', session !== null, { holder })) {
     // If this node's previous session still holds the lock, there is no leader.
-    const isGone = holder === ctx.self;
-    ctx.believes(isGone ? null : holder, isGone ? null : tokenOf(m, ctx.params));
-    ask(s, 'query', m.modifyIndex, ctx);
+    const isOwnOldSession = holder === ctx.self;
+    ctx.believes(isOwnOldSession ? null : holder, isOwnOldSession ? null : getFencingToken(m, ctx.params));
+    sendRequest(s, 'query', m.modifyIndex, ctx);
     return;
   }
   ctx.believes(null, null);
   if (ctx.when('LK5', awaited.what === 'query')) {
-    ask(s, 'acquire', 0, ctx);
+    sendRequest(s, 'acquire', 0, ctx);
     return;
   }
   // The lock is free but may be in a lock-delay. The server does not announce the end of that, so
@@ -357,43 +357,43 @@ export function onQueryReply(s: ClientState, m: QueryReply, ctx: ClientMessageCo
   ctx.setTimer('retry', ctx.params.retryUs);
 }
 
-export function onRetry(s: ClientState, ctx: ClientContext): void {
+export function onRetryTimer(s: ClientState, ctx: ClientContext): void {
   if (s.session === null || s.awaited !== null) return;
   ctx.rule('LK9');
-  ask(s, 'query', 0, ctx);
+  sendRequest(s, 'query', 0, ctx);
 }
 
 // User actions
 
 /** Handles the release action. The client steps down before it sends Release. */
-export function release(s: ClientState, _args: unknown, ctx: ClientContext): void {
+export function releaseLock(s: ClientState, _args: unknown, ctx: ClientContext): void {
   if (!ctx.when('RL1', s.session !== null && s.lockIndex !== null))
     return ctx.refuse('nothingHeld');
-  lose(s, ctx);
+  clearLock(s, ctx);
   s.role = 'standby';
   ctx.becomes('standby', 'released');
-  ask(s, 'release', 0, ctx);
+  sendRequest(s, 'release', 0, ctx);
 }
 
 /**
  * Handles the destroy action. Destroying the holder's session frees the lock and starts the
  * lock-delay.
  */
-export function destroy(s: ClientState, _args: unknown, ctx: ClientContext): void {
+export function destroySession(s: ClientState, _args: unknown, ctx: ClientContext): void {
   if (!ctx.when('RL2', s.session !== null)) return ctx.refuse('noSession');
-  lose(s, ctx);
+  clearLock(s, ctx);
   s.role = 'standby';
   ctx.becomes('standby', 'released');
   ctx.cancelTimer('retry');
-  ask(s, 'destroy', 0, ctx);
+  sendRequest(s, 'destroy', 0, ctx);
 }
 
 export function onReleaseReply(s: ClientState, m: SessionReply, ctx: ClientMessageContext): void {
   if (!ctx.when('RL3', isAwaited(s, m.number))) return;
-  answered(s, ctx);
+  clearPendingRequest(s, ctx);
   // A session that is no longer being renewed cannot be used to acquire the lock again.
   if (s.sessionEnd === null) endSession(s, 'released', ctx);
-  else ask(s, 'why', 0, ctx);
+  else sendRequest(s, 'why', 0, ctx);
 }
 
 export function onSessionDestroyReply(

@@ -2,10 +2,10 @@
  * The Consul protocol layers, which map each message and timer to its server or client handler.
  * Start reading here.
  */
-import type { Json, Part } from '../../../engine/protocol';
+import type { Json, ProtocolLayer } from '../../../engine/protocol';
 import * as client from './client';
-import { EMPTY } from './database';
-import { TO_CLIENTS, TO_SERVERS } from './messages';
+import { EMPTY_DATABASE } from './database';
+import { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
 import * as server from './server';
 import type {
   ClientContext,
@@ -20,9 +20,9 @@ import type {
 } from './types';
 
 /** The server's store layer, which runs on top of the Raft layer. */
-export const serverPart: Part<ServerState, ServerMessages, ServerTimer, ConsulParams> = {
-  messages: TO_SERVERS,
-  sends: TO_CLIENTS,
+export const consulServerLayer: ProtocolLayer<ServerState, ServerMessages, ServerTimer, ConsulParams> = {
+  messages: SERVER_MESSAGE_SCHEMAS,
+  sends: CLIENT_MESSAGE_SCHEMAS,
   timers: ['session', 'block'],
   suspect: '',
   init: (env) => ({
@@ -33,56 +33,56 @@ export const serverPart: Part<ServerState, ServerMessages, ServerTimer, ConsulPa
     applied: 0,
     appliedTerm: 0,
     ready: false,
-    database: EMPTY,
+    database: EMPTY_DATABASE,
     waiting: [],
     timers: [],
     blocked: [],
     freeAt: null,
   }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: server.onServerStart('start'),
-  onRestart: server.onServerStart('restart'),
+  onStart: server.createServerStartHandler('start'),
+  onRestart: server.createServerStartHandler('restart'),
   on: {
     SessionCreate: server.onSessionCreate,
     SessionRenew: server.onSessionRenew,
-    SessionDestroy: server.logged('destroy'),
+    SessionDestroy: server.createLoggedRequestHandler('destroy'),
     Acquire: server.onAcquire,
-    Release: server.logged('release'),
+    Release: server.createLoggedRequestHandler('release'),
     Query: server.onQuery,
   },
-  timeouts: { session: server.onSession, block: server.onBlock },
-  ups: { role: server.onRole, apply: server.onApply },
+  timeouts: { session: server.onSessionTimer, block: server.onQueryTimeout },
+  ups: { role: server.onRaftRoleChange, apply: server.onApply },
 };
 
-type OnMessage<M> = (s: ClientState, message: M, ctx: ClientMessageContext) => void;
+type MessageHandler<M> = (s: ClientState, message: M, ctx: ClientMessageContext) => void;
 
 /** Wraps a handler so that the client first checks whether its session has expired. */
-function on<M>(handle: OnMessage<M>): OnMessage<M> {
+function guardMessageHandler<M>(handle: MessageHandler<M>): MessageHandler<M> {
   return (s, message, ctx) => {
-    if (!client.stopIfOver(s, ctx)) handle(s, message, ctx);
+    if (!client.endSessionIfExpired(s, ctx)) handle(s, message, ctx);
   };
 }
 
-type OnTimer = (s: ClientState, ctx: ClientContext) => void;
+type TimerHandler = (s: ClientState, ctx: ClientContext) => void;
 
-function ring(handle: OnTimer): OnTimer {
+function guardTimerHandler(handle: TimerHandler): TimerHandler {
   return (s, ctx) => {
-    if (!client.stopIfOver(s, ctx)) handle(s, ctx);
+    if (!client.endSessionIfExpired(s, ctx)) handle(s, ctx);
   };
 }
 
-type Act = (s: ClientState, args: Json, ctx: ClientContext) => void;
+type ActionHandler = (s: ClientState, args: Json, ctx: ClientContext) => void;
 
-function act(handle: Act): Act {
+function guardActionHandler(handle: ActionHandler): ActionHandler {
   return (s, args, ctx) => {
-    if (client.stopIfOver(s, ctx)) ctx.refuse('noSession');
+    if (client.endSessionIfExpired(s, ctx)) ctx.refuse('noSession');
     else handle(s, args, ctx);
   };
 }
 
-export const clientPart: Part<ClientState, ClientMessages, ClientTimer, ConsulParams> = {
-  messages: TO_CLIENTS,
-  sends: TO_SERVERS,
+export const consulClientLayer: ProtocolLayer<ClientState, ClientMessages, ClientTimer, ConsulParams> = {
+  messages: CLIENT_MESSAGE_SCHEMAS,
+  sends: SERVER_MESSAGE_SCHEMAS,
   timers: ['answer', 'renew', 'sessionEnd', 'retry', 'connection'],
   suspect: 'retry',
   init: (env) => ({
@@ -101,22 +101,22 @@ export const clientPart: Part<ClientState, ClientMessages, ClientTimer, ConsulPa
   onStart: client.onClientStart,
   onRestart: client.onClientStart,
   on: {
-    SessionCreateReply: on(client.onSessionCreateReply),
-    SessionRenewReply: on(client.onSessionRenewReply),
-    SessionDestroyReply: on(client.onSessionDestroyReply),
-    AcquireReply: on(client.onAcquireReply),
-    ReleaseReply: on(client.onReleaseReply),
-    QueryReply: on(client.onQueryReply),
-    NotLeader: on(client.onNotLeader),
-    Closed: on(client.onClosed),
+    SessionCreateReply: guardMessageHandler(client.onSessionCreateReply),
+    SessionRenewReply: guardMessageHandler(client.onSessionRenewReply),
+    SessionDestroyReply: guardMessageHandler(client.onSessionDestroyReply),
+    AcquireReply: guardMessageHandler(client.onAcquireReply),
+    ReleaseReply: guardMessageHandler(client.onReleaseReply),
+    QueryReply: guardMessageHandler(client.onQueryReply),
+    NotLeader: guardMessageHandler(client.onNotLeader),
+    Closed: guardMessageHandler(client.onClosed),
   },
   timeouts: {
-    answer: ring(client.onAnswer),
-    renew: ring(client.onRenew),
-    sessionEnd: ring(client.onSessionEnd),
-    retry: ring(client.onRetry),
-    connection: ring(client.onConnection),
+    answer: guardTimerHandler(client.onRequestTimeout),
+    renew: guardTimerHandler(client.onRenewTimer),
+    sessionEnd: guardTimerHandler(client.onSessionEndTimer),
+    retry: guardTimerHandler(client.onRetryTimer),
+    connection: guardTimerHandler(client.onConnectionTimeout),
   },
-  connection: { closed: 'Closed', isOpen: client.waitsFor },
-  actions: { release: act(client.release), destroy: act(client.destroy) },
+  connection: { closed: 'Closed', isOpen: client.hasPendingRequestTo },
+  actions: { release: guardActionHandler(client.releaseLock), destroy: guardActionHandler(client.destroySession) },
 };

@@ -3,15 +3,15 @@ import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/orNull';
 
 /** Shared by the requests that renew or destroy a session and that acquire or release the lock. */
-const OF_SESSION = { number: 'int', session: 'int' } as const;
+const SESSION_REQUEST_FIELDS = { number: 'int', session: 'int' } as const;
 
 /** Messages that servers receive. */
-export const TO_SERVERS = {
+export const SERVER_MESSAGE_SCHEMAS = {
   SessionCreate: { number: 'int', ttl: 'int', behavior: 'text' },
-  SessionRenew: OF_SESSION,
-  SessionDestroy: OF_SESSION,
-  Acquire: OF_SESSION,
-  Release: OF_SESSION,
+  SessionRenew: SESSION_REQUEST_FIELDS,
+  SessionDestroy: SESSION_REQUEST_FIELDS,
+  Acquire: SESSION_REQUEST_FIELDS,
+  Release: SESSION_REQUEST_FIELDS,
   /**
    * Answered when the key changes after `index`, or when `wait` elapses. Index 0 is answered
    * immediately.
@@ -20,22 +20,22 @@ export const TO_SERVERS = {
 } as const;
 
 /** `done` is false if the request failed, for example because the session no longer exists. */
-const DONE = { ...OF_SESSION, done: 'bool' } as const;
+const SESSION_REPLY_FIELDS = { ...SESSION_REQUEST_FIELDS, done: 'bool' } as const;
 /**
  * `lockedAt` is the index at which the lock was acquired, and `modifyIndex` is the index of the
  * key's last change.
  */
-const KEY = { lockIndex: 'int', lockedAt: 'int', modifyIndex: 'int' } as const;
+const LOCK_KEY_FIELDS = { lockIndex: 'int', lockedAt: 'int', modifyIndex: 'int' } as const;
 
 /** Messages that clients receive. */
-export const TO_CLIENTS = {
-  SessionCreateReply: DONE,
-  SessionRenewReply: DONE,
-  SessionDestroyReply: DONE,
-  AcquireReply: { ...DONE, ...KEY },
-  ReleaseReply: DONE,
+export const CLIENT_MESSAGE_SCHEMAS = {
+  SessionCreateReply: SESSION_REPLY_FIELDS,
+  SessionRenewReply: SESSION_REPLY_FIELDS,
+  SessionDestroyReply: SESSION_REPLY_FIELDS,
+  AcquireReply: { ...SESSION_REPLY_FIELDS, ...LOCK_KEY_FIELDS },
+  ReleaseReply: SESSION_REPLY_FIELDS,
   /** The current state of the key. `session` is null if the lock is free. */
-  QueryReply: { number: 'int', session: intOrNull, holder: idOrNull, ...KEY },
+  QueryReply: { number: 'int', session: intOrNull, holder: idOrNull, ...LOCK_KEY_FIELDS },
   NotLeader: { number: 'int', leader: idOrNull },
   /** The server process has crashed, and its operating system closes the connection. */
   Closed: {},
@@ -46,7 +46,7 @@ export const TO_CLIENTS = {
  * poll or a query timeout.
  */
 export const ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof TO_SERVERS | keyof typeof TO_CLIENTS
+  keyof typeof SERVER_MESSAGE_SCHEMAS | keyof typeof CLIENT_MESSAGE_SCHEMAS
 > = {
   Acquire: 'always',
   AcquireReply: 'always',

@@ -1,20 +1,20 @@
 /** Consul parameter definitions and their conversion to the values that handlers read. */
-import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
-import { resolveRaft } from '../../raft/embedded';
+import type { NonCandidateNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
+import { resolveRaftParams } from '../../raft/embedded';
 import type { ConsulParams } from './types';
 
 /** Four hours, the longest duration a scenario may specify. */
-const LONGEST_MS = 14_400_000;
-const REPLICAS_MAX = 5;
+const MAX_DURATION_MS = 14_400_000;
+const MAX_REPLICAS = 5;
 
-export const params: readonly ParamSpec[] = [
+export const consulParamSpecs: readonly ParamSpec[] = [
   {
     name: 'ttlMs',
     unit: 'ms',
     shape: 'number',
     default: 15_000,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     trial: 4000,
     source: 'consul api/lock.go: 15 s by default; Consul allows 10 s to 24 h',
     help: 'param.ttlMs',
@@ -44,7 +44,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'number',
     default: 5000,
     min: 1,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     trial: 1300,
     source: 'consul api/lock.go: DefaultLockRetryTime is fixed at 5 s',
     help: 'param.retryMs',
@@ -64,7 +64,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'number',
     default: 1,
     min: 1,
-    max: REPLICAS_MAX,
+    max: MAX_REPLICAS,
     typical: 3,
     source: 'chosen for simplicity; production clusters have 3 or 5 servers',
     help: 'param.replicas',
@@ -75,7 +75,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'range',
     default: [5000, 10_000],
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     trial: [1000, 2000],
     source:
       'hashicorp/raft: randomized between 1 s and 2 s; Consul multiplies this by 5 (raft_multiplier)',
@@ -87,7 +87,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'number',
     default: 500,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     trial: 100,
     source: 'hashicorp/raft: at least one tenth of the heartbeat timeout, which is 5 s in Consul',
     help: 'param.heartbeatMs',
@@ -112,9 +112,9 @@ export const params: readonly ParamSpec[] = [
 ];
 
 /** Lists the servers s1, s2 and so on. The parameters may not have been validated yet. */
-export function otherNodes(given: { readonly [name: string]: Json }): readonly OtherNode[] {
-  const count = Number(given['replicas']);
-  const isKnown = Number.isSafeInteger(count) && count >= 1 && count <= REPLICAS_MAX;
+export function createServerNodes(rawParams: { readonly [name: string]: Json }): readonly NonCandidateNode[] {
+  const count = Number(rawParams['replicas']);
+  const isKnown = Number.isSafeInteger(count) && count >= 1 && count <= MAX_REPLICAS;
   return Array.from({ length: isKnown ? count : 1 }, (_, index) => ({
     id: `s${index + 1}`,
     kind: 'replica',
@@ -125,17 +125,17 @@ export function otherNodes(given: { readonly [name: string]: Json }): readonly O
  * Warns if the Raft leader checks its quorum at least as often as it sends heartbeats, which makes
  * every leader step down.
  */
-export function doubts(params: object): readonly string[] {
-  const { checkQuorum, replicas, heartbeatUs, quorumUs } = params as ConsulParams;
+export function getParamWarnings(consulParamSpecs: object): readonly string[] {
+  const { checkQuorum, replicas, heartbeatUs, quorumUs } = consulParamSpecs as ConsulParams;
   return checkQuorum && replicas > 1 && heartbeatUs >= (quorumUs ?? Infinity)
     ? ['doubt.noLeader']
     : [];
 }
 
 /** Converts the scenario's parameters from milliseconds to microseconds at the start of a run. */
-export function resolveParams(given: { readonly [name: string]: Json }): ConsulParams {
-  const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
-  const raft = resolveRaft({ ...given, noop: true, preVoteReading: 'etcd', reads: 'log' });
+export function resolveParams(rawParams: { readonly [name: string]: Json }): ConsulParams {
+  const us = (name: string): Micros => Math.round(Number(rawParams[name]) * 1000);
+  const raft = resolveRaftParams({ ...rawParams, noop: true, preVoteReading: 'etcd', reads: 'log' });
   const ttlUs = us('ttlMs');
   const lockDelayUs = us('lockDelayMs');
   return {
@@ -144,9 +144,9 @@ export function resolveParams(given: { readonly [name: string]: Json }): ConsulP
     quorumUs: Math.max(1, Math.floor(raft.electionTimeoutUsMin / 2)),
     ttlUs,
     lockDelayUs,
-    replicas: Number(given['replicas']),
-    behavior: given['behavior'] === 'delete' ? 'delete' : 'release',
-    careful: given['careful'] === true,
+    replicas: Number(rawParams['replicas']),
+    behavior: rawParams['behavior'] === 'delete' ? 'delete' : 'release',
+    careful: rawParams['careful'] === true,
     retryUs: us('retryMs'),
     // The query wait time and the TTL both default to 15 s in api/lock.go.
     waitUs: Math.max(1000, ttlUs),

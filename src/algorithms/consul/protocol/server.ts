@@ -3,27 +3,27 @@
  * session timers and blocking queries. Based on hashicorp/consul agent/consul/session_ttl.go,
  * kvs_endpoint.go and rpc.go.
  */
-import { ROLE_NAMES, isAsked, propose, takeRole } from '../../shared/replicatedStore';
-import { NO_KEY, applied } from './database';
-import type { Outcome } from './database';
+import { STORE_ROLE_NAMES, takePendingRequest, proposeCommand as propose, applyRaftRoleChange } from '../../shared/replicatedStore';
+import { EMPTY_LOCK_KEY, applyCommand } from './database';
+import type { CommandOutcome } from './database';
 import type {
-  Blocked,
+  BlockingQuery,
   Command,
-  Numbered,
-  OfSession,
+  NumberedRequest,
+  SessionRequest,
   Query,
   ServerContext,
   ServerMessageContext,
   ServerState,
   SessionCreate,
-  Waiting,
+  UncommittedRequest,
 } from './types';
 
 /** Only the Raft log survives a crash. All other state is rebuilt from it. */
-export function onServerStart(call: 'start' | 'restart') {
+export function createServerStartHandler(call: 'start' | 'restart') {
   return (_s: ServerState, ctx: ServerContext): void => {
     ctx.rule('SV1', { call });
-    ctx.becomes(ROLE_NAMES.follower, call);
+    ctx.becomes(STORE_ROLE_NAMES.follower, call);
     ctx.down({ call });
   };
 }
@@ -31,23 +31,23 @@ export function onServerStart(call: 'start' | 'restart') {
 // Raft leadership
 
 /** Session timers run only on the Raft leader, so they start and stop with its leadership. */
-export function onRole(s: ServerState, news: object, ctx: ServerContext): void {
-  const turn = takeRole(s, news, ctx);
-  if (turn === 'won') establish(s, ctx);
-  if (turn === 'lost') stepDown(s, ctx);
+export function onRaftRoleChange(s: ServerState, update: object, ctx: ServerContext): void {
+  const change = applyRaftRoleChange(s, update, ctx);
+  if (change === 'won') establishLeadership(s, ctx);
+  if (change === 'lost') stepDown(s, ctx);
 }
 
 /**
  * Starts serving once an entry of the current term is applied, which proves that the database is up
  * to date.
  */
-function establish(s: ServerState, ctx: ServerContext): void {
+function establishLeadership(s: ServerState, ctx: ServerContext): void {
   const { appliedTerm, term } = s;
   if (!ctx.when('SV2', appliedTerm === term, { appliedTerm, term })) return;
   s.ready = true;
   // Only the previous Raft leader knew the last renewal times, so every session timer starts over.
   s.timers = [];
-  for (const { session } of s.database.sessions) watchOver(s, session, ctx);
+  for (const { session } of s.database.sessions) resetSessionTimer(s, session, ctx);
 }
 
 /** Cancels the session timers and rejects pending blocking queries. */
@@ -57,14 +57,14 @@ function stepDown(s: ServerState, ctx: ServerContext): void {
   for (const { session } of s.timers) ctx.cancelTimer('session', String(session));
   s.timers = [];
   for (const one of s.blocked) {
-    ctx.cancelTimer('block', keyOf(one));
+    ctx.cancelTimer('block', getQueryTimerKey(one));
     ctx.send(one.client, { type: 'NotLeader', number: one.number, leader: s.leader });
   }
   s.blocked = [];
 }
 
 /** The server keeps a session for twice its TTL, because the TTL is only a lower bound. */
-function watchOver(s: ServerState, session: number, ctx: ServerContext): void {
+function resetSessionTimer(s: ServerState, session: number, ctx: ServerContext): void {
   const wholeUs = 2 * ctx.params.ttlUs;
   const others = s.timers.filter((one) => one.session !== session);
   const timer = { session, fromUs: ctx.now, endUs: ctx.now + wholeUs, ending: false };
@@ -80,7 +80,7 @@ export function isServing({ role, ready }: ServerState): boolean {
 /**
  * Returns true if this server can serve the request. Otherwise replies NotLeader and returns false.
  */
-function leads(s: ServerState, { number }: Numbered, ctx: ServerMessageContext): boolean {
+function ensureServing(s: ServerState, { number }: NumberedRequest, ctx: ServerMessageContext): boolean {
   const { role } = s;
   const leader = role === 'leader' ? null : s.leader;
   if (!ctx.when('SV4', !isServing(s), { role, leader })) return true;
@@ -90,55 +90,55 @@ function leads(s: ServerState, { number }: Numbered, ctx: ServerMessageContext):
 
 // Writes
 
-function log(s: ServerState, command: Command, ctx: ServerContext): void {
-  propose(s, command as Partial<Waiting>, ctx);
+function proposeCommand(s: ServerState, command: Command, ctx: ServerContext): void {
+  propose(s, command as Partial<UncommittedRequest>, ctx);
 }
 
 export function onSessionCreate(s: ServerState, m: SessionCreate, ctx: ServerMessageContext): void {
-  if (!leads(s, m, ctx)) return;
+  if (!ensureServing(s, m, ctx)) return;
   ctx.rule('SV5');
   const behavior = m.behavior === 'delete' ? 'delete' : 'release';
   const fields = { from: ctx.from, number: m.number, ttlUs: m.ttl, behavior } as const;
-  log(s, { op: 'create', ...fields }, ctx);
+  proposeCommand(s, { op: 'create', ...fields }, ctx);
 }
 
 /** Creates a handler that appends a session's request to the log and replies once it is applied. */
-export function logged(op: 'release' | 'destroy') {
-  return (s: ServerState, m: OfSession, ctx: ServerMessageContext): void => {
-    if (!leads(s, m, ctx)) return;
+export function createLoggedRequestHandler(op: 'release' | 'destroy') {
+  return (s: ServerState, m: SessionRequest, ctx: ServerMessageContext): void => {
+    if (!ensureServing(s, m, ctx)) return;
     ctx.rule('SV5');
-    ask(s, op, m, ctx);
+    proposeSessionCommand(s, op, m, ctx);
   };
 }
 
-function ask(
+function proposeSessionCommand(
   s: ServerState,
   op: 'acquire' | 'release' | 'destroy',
-  { number, session }: OfSession,
+  { number, session }: SessionRequest,
   ctx: ServerMessageContext,
 ): void {
-  log(s, { op, from: ctx.from, number, session }, ctx);
+  proposeCommand(s, { op, from: ctx.from, number, session }, ctx);
 }
 
 /**
  * The lock-delay is checked before the request is logged, so that applying the log never depends on
  * a clock.
  */
-export function onAcquire(s: ServerState, m: OfSession, ctx: ServerMessageContext): void {
-  if (!leads(s, m, ctx)) return;
+export function onAcquire(s: ServerState, m: SessionRequest, ctx: ServerMessageContext): void {
+  if (!ensureServing(s, m, ctx)) return;
   const { now } = ctx;
   const { freeAt } = s;
   if (ctx.when('LD1', freeAt !== null && now < freeAt, { now, freeAt })) {
     const { number, session } = m;
-    ctx.reply({ type: 'AcquireReply', number, session, done: false, ...keyFields(s) });
+    ctx.reply({ type: 'AcquireReply', number, session, done: false, ...getKeyFields(s) });
     return;
   }
   ctx.rule('SV5');
-  ask(s, 'acquire', m, ctx);
+  proposeSessionCommand(s, 'acquire', m, ctx);
 }
 
-function keyFields({ database }: ServerState) {
-  const { lockIndex, lockedAt } = database.key ?? NO_KEY;
+function getKeyFields({ database }: ServerState) {
+  const { lockIndex, lockedAt } = database.key ?? EMPTY_LOCK_KEY;
   return { lockIndex, lockedAt, modifyIndex: database.modifyIndex };
 }
 
@@ -154,31 +154,31 @@ export function onApply(s: ServerState, entry: object, ctx: ServerContext): void
   s.appliedTerm = term;
   if (text === null) ctx.rule('AP1');
   else execute(s, text, ctx);
-  if (s.role === 'leader' && !s.ready) establish(s, ctx);
+  if (s.role === 'leader' && !s.ready) establishLeadership(s, ctx);
 }
 
 /** Every server applies the command. Only the serving Raft leader replies. */
 function execute(s: ServerState, text: string, ctx: ServerContext): void {
   const command = JSON.parse(text) as Command;
-  const was = s.database;
-  const came = applied(was, command);
-  s.database = came.database;
-  const { holder, lockIndex } = came.database.key ?? NO_KEY;
-  ctx.rule('AP1', { held: was.key?.holder ?? null, holder, lockIndex, lost: came.lost });
-  if (ctx.when('LD2', came.lost)) {
+  const previous = s.database;
+  const outcome = applyCommand(previous, command);
+  s.database = outcome.database;
+  const { holder, lockIndex } = outcome.database.key ?? EMPTY_LOCK_KEY;
+  ctx.rule('AP1', { held: previous.key?.holder ?? null, holder, lockIndex, lost: outcome.lost });
+  if (ctx.when('LD2', outcome.lost)) {
     s.freeAt = ctx.now + ctx.params.lockDelayUs;
-  } else if (command.op === 'acquire' && came.done) {
+  } else if (command.op === 'acquire' && outcome.done) {
     s.freeAt = null;
   }
   if (!isServing(s)) return;
-  keepTimers(s, ctx);
-  if (command.op === 'create') watchOver(s, came.session, ctx);
-  if (isAsked(s, command)) answer(s, command, came, ctx);
-  if (ctx.given('BQ3', s.database.modifyIndex !== was.modifyIndex)) wake(s, ctx);
+  pruneSessionTimers(s, ctx);
+  if (command.op === 'create') resetSessionTimer(s, outcome.session, ctx);
+  if (takePendingRequest(s, command)) replyToCommand(s, command, outcome, ctx);
+  if (ctx.given('BQ3', s.database.modifyIndex !== previous.modifyIndex)) notifyBlockedQueries(s, ctx);
 }
 
 /** Cancels the timers of sessions that no longer exist. */
-function keepTimers(s: ServerState, ctx: ServerContext): void {
+function pruneSessionTimers(s: ServerState, ctx: ServerContext): void {
   const gone = s.timers.filter(
     ({ session }) => !s.database.sessions.some((one) => one.session === session),
   );
@@ -187,10 +187,10 @@ function keepTimers(s: ServerState, ctx: ServerContext): void {
   s.timers = s.timers.filter((one) => !gone.includes(one));
 }
 
-function answer(s: ServerState, command: Command, came: Outcome, ctx: ServerContext): void {
+function replyToCommand(s: ServerState, command: Command, outcome: CommandOutcome, ctx: ServerContext): void {
   if (command.op === 'expire') return;
   const { from: to, number } = command;
-  const { session, done } = came;
+  const { session, done } = outcome;
   switch (command.op) {
     case 'create':
       ctx.send(to, { type: 'SessionCreateReply', number, session, done });
@@ -202,7 +202,7 @@ function answer(s: ServerState, command: Command, came: Outcome, ctx: ServerCont
       ctx.send(to, { type: 'ReleaseReply', number, session, done });
       return;
     case 'acquire':
-      ctx.send(to, { type: 'AcquireReply', number, session, done, ...keyFields(s) });
+      ctx.send(to, { type: 'AcquireReply', number, session, done, ...getKeyFields(s) });
       return;
   }
 }
@@ -210,18 +210,18 @@ function answer(s: ServerState, command: Command, came: Outcome, ctx: ServerCont
 // Sessions
 
 /** A renewal changes only the Raft leader's memory and is not logged. */
-export function onSessionRenew(s: ServerState, m: OfSession, ctx: ServerMessageContext): void {
-  if (!leads(s, m, ctx)) return;
+export function onSessionRenew(s: ServerState, m: SessionRequest, ctx: ServerMessageContext): void {
+  if (!ensureServing(s, m, ctx)) return;
   const { number, session } = m;
   // The renewal succeeds if the session exists and has not expired.
   const done = s.timers.some((one) => one.session === session && !one.ending);
-  if (ctx.when('SE1', done, { session })) watchOver(s, session, ctx);
+  if (ctx.when('SE1', done, { session })) resetSessionTimer(s, session, ctx);
   else ctx.rule('SE2', { session });
   ctx.reply({ type: 'SessionRenewReply', number, session, done });
 }
 
 /** Proposes invalidating a session that has not been renewed for twice its TTL. */
-export function onSession(s: ServerState, ctx: ServerContext, key: string): void {
+export function onSessionTimer(s: ServerState, ctx: ServerContext, key: string): void {
   if (!isServing(s)) return;
   const timer = s.timers.find((one) => String(one.session) === key && !one.ending);
   if (timer === undefined) return;
@@ -232,56 +232,56 @@ export function onSession(s: ServerState, ctx: ServerContext, key: string): void
     return;
   }
   s.timers = s.timers.map((one) => (one === timer ? { ...one, ending: true } : one));
-  log(s, { op: 'expire', sessions: [timer.session] }, ctx);
+  proposeCommand(s, { op: 'expire', sessions: [timer.session] }, ctx);
 }
 
 // Blocking queries
 
-function keyOf({ client, number }: Pick<Blocked, 'client' | 'number'>): string {
+function getQueryTimerKey({ client, number }: Pick<BlockingQuery, 'client' | 'number'>): string {
   return `${client}.${number}`;
 }
 
 export function onQuery(s: ServerState, m: Query, ctx: ServerMessageContext): void {
-  if (!leads(s, m, ctx)) return;
+  if (!ensureServing(s, m, ctx)) return;
   const { number, index, wait } = m;
   const { modifyIndex } = s.database;
   if (ctx.when('BQ1', index === 0 || modifyIndex !== index, { index, modifyIndex })) {
-    tell(s, { client: ctx.from, number }, ctx);
+    sendQueryReply(s, { client: ctx.from, number }, ctx);
     return;
   }
   ctx.rule('BQ2');
   // A client has one query at a time, so this one replaces any earlier query.
   for (const one of s.blocked) {
-    if (one.client === ctx.from) ctx.cancelTimer('block', keyOf(one));
+    if (one.client === ctx.from) ctx.cancelTimer('block', getQueryTimerKey(one));
   }
   const blocked = { client: ctx.from, number, index, untilUs: ctx.now + wait };
   s.blocked = [...s.blocked.filter(({ client }) => client !== ctx.from), blocked];
-  ctx.setTimer('block', wait, keyOf(blocked));
+  ctx.setTimer('block', wait, getQueryTimerKey(blocked));
 }
 
-function tell(
+function sendQueryReply(
   s: ServerState,
   { client, number }: { readonly client: string; readonly number: number },
   ctx: ServerContext,
 ): void {
-  const { session, holder } = s.database.key ?? NO_KEY;
-  ctx.send(client, { type: 'QueryReply', number, session, holder, ...keyFields(s) });
+  const { session, holder } = s.database.key ?? EMPTY_LOCK_KEY;
+  ctx.send(client, { type: 'QueryReply', number, session, holder, ...getKeyFields(s) });
 }
 
 /** Answers all blocking queries after the key has changed. */
-function wake(s: ServerState, ctx: ServerContext): void {
+function notifyBlockedQueries(s: ServerState, ctx: ServerContext): void {
   if (!ctx.when('BQ3', s.blocked.length > 0)) return;
   for (const one of s.blocked) {
-    ctx.cancelTimer('block', keyOf(one));
-    tell(s, one, ctx);
+    ctx.cancelTimer('block', getQueryTimerKey(one));
+    sendQueryReply(s, one, ctx);
   }
   s.blocked = [];
 }
 
 /** Answers a timed-out blocking query with the unchanged key. */
-export function onBlock(s: ServerState, ctx: ServerContext, key: string): void {
-  const one = s.blocked.find((query) => keyOf(query) === key);
+export function onQueryTimeout(s: ServerState, ctx: ServerContext, key: string): void {
+  const one = s.blocked.find((query) => getQueryTimerKey(query) === key);
   if (!ctx.when('BQ4', one !== undefined) || one === undefined) return;
   s.blocked = s.blocked.filter((query) => query !== one);
-  tell(s, one, ctx);
+  sendQueryReply(s, one, ctx);
 }

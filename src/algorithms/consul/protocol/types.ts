@@ -8,23 +8,23 @@ import type {
   MessagesOf,
   Micros,
   NodeId,
-  PartState,
+  LayerState,
 } from '../../../engine/protocol';
-import type { TO_CLIENTS, TO_SERVERS } from './messages';
+import type { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
 import type { RaftParams } from '../../raft/protocol/types';
 import type { ConsulRule } from '../presentation/rules';
 
 // Database
 
 /** Whether the lock is released or its key is deleted when the holder's session ends. */
-export type Behavior = 'release' | 'delete';
+export type SessionBehavior = 'release' | 'delete';
 
 /** The replicated part of a session. Only the Raft leader knows its expiry time. */
 export interface Session {
   readonly session: number;
   readonly client: NodeId;
   readonly ttlUs: Micros;
-  readonly behavior: Behavior;
+  readonly behavior: SessionBehavior;
 }
 
 /** The key-value entry that serves as the lock. */
@@ -63,7 +63,7 @@ export type Command =
       readonly from: NodeId;
       readonly number: number;
       readonly ttlUs: Micros;
-      readonly behavior: Behavior;
+      readonly behavior: SessionBehavior;
     }
   | {
       readonly op: 'acquire' | 'release' | 'destroy';
@@ -77,7 +77,7 @@ export type Command =
 // Servers
 
 /** A client request whose command has not been applied yet. */
-export interface Waiting {
+export interface UncommittedRequest {
   readonly from: NodeId;
   readonly number: number;
 }
@@ -92,7 +92,7 @@ export interface SessionTimer {
 }
 
 /** A query that is answered when the key changes or its wait time elapses. */
-export interface Blocked {
+export interface BlockingQuery {
   readonly client: NodeId;
   readonly number: number;
   readonly index: number;
@@ -102,7 +102,7 @@ export interface Blocked {
 export type ServerRole = 'follower' | 'candidate' | 'leader';
 
 /** The server's state outside Raft. It is rebuilt from the log after a crash. */
-export interface ServerState extends PartState {
+export interface ServerState extends LayerState {
   stable: { readonly id: NodeId };
   role: ServerRole;
   leader: NodeId | null;
@@ -116,10 +116,10 @@ export interface ServerState extends PartState {
   ready: boolean;
   database: Database;
   /** Raft leader: requests whose commands are waiting to be committed. */
-  waiting: readonly Waiting[];
+  waiting: readonly UncommittedRequest[];
   /** Raft leader: when each session expires unless it is renewed. Empty on other servers. */
   timers: readonly SessionTimer[];
-  blocked: readonly Blocked[];
+  blocked: readonly BlockingQuery[];
   /** The end of the lock-delay on the local clock, or null if there is none. */
   freeAt: Micros | null;
 }
@@ -134,7 +134,7 @@ export type ClientRole = 'outside' | 'standby' | 'leader';
  * does not lead to an immediate Acquire. `index` is the index a query blocks on, or 0 for a
  * non-blocking query.
  */
-export interface Awaited {
+export interface PendingRequest {
   readonly number: number;
   readonly sentUs: Micros;
   readonly what: 'create' | 'acquire' | 'query' | 'why' | 'release' | 'destroy';
@@ -142,13 +142,13 @@ export interface Awaited {
 }
 
 /** The state of a client application and its lock library. It is lost in a crash. */
-export interface ClientState extends PartState {
+export interface ClientState extends LayerState {
   stable: { readonly id: NodeId };
   role: ClientRole;
   /** The server that the client is connected to. */
   store: NodeId | null;
   number: number;
-  awaited: Awaited | null;
+  awaited: PendingRequest | null;
   session: number | null;
   /**
    * Local time until which the session can be trusted, counted from when the request was sent. Null
@@ -164,14 +164,14 @@ export interface ClientState extends PartState {
 
 // Messages
 
-export type ServerMessages = MessagesOf<typeof TO_SERVERS>;
+export type ServerMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
 export type SessionCreate = ServerMessages['SessionCreate'];
-export type OfSession = ServerMessages['Acquire'];
+export type SessionRequest = ServerMessages['Acquire'];
 export type Query = ServerMessages['Query'];
 /** Any request, identified by the number that its reply repeats. */
-export type Numbered = Pick<Query, 'number'>;
+export type NumberedRequest = Pick<Query, 'number'>;
 
-export type ClientMessages = MessagesOf<typeof TO_CLIENTS>;
+export type ClientMessages = MessagesOf<typeof CLIENT_MESSAGE_SCHEMAS>;
 export type SessionReply = ClientMessages['SessionRenewReply'];
 export type AcquireReply = ClientMessages['AcquireReply'];
 export type QueryReply = ClientMessages['QueryReply'];
@@ -196,7 +196,7 @@ export type ClientTimer = 'answer' | 'renew' | 'sessionEnd' | 'retry' | 'connect
 export interface ConsulParams extends RaftParams {
   readonly ttlUs: Micros;
   readonly lockDelayUs: Micros;
-  readonly behavior: Behavior;
+  readonly behavior: SessionBehavior;
   readonly replicas: number;
   /**
    * If true, a leader steps down when its session may have expired. Otherwise it relies on its

@@ -2,9 +2,9 @@
  * Golden scenarios for Consul, covering sessions, the lock, and crashes of both the elected leader
  * and the Raft leader.
  */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-const QUICK = {
+const SHORT_TIMEOUTS = {
   ttlMs: 1000,
   lockDelayMs: 600,
   retryMs: 200,
@@ -12,7 +12,7 @@ const QUICK = {
   heartbeatMs: 50,
 } as const;
 
-export const golden: readonly Trouble[] = [
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'the usual times, one server, a leader lost and one that lets go',
     nodes: 3,
@@ -31,7 +31,7 @@ export const golden: readonly Trouble[] = [
     seed: '132',
     disk: { writeMs: [1, 6] },
     network: { delayMs: [2, 20], loss: 0.05, duplicate: 0.1 },
-    params: { ...QUICK, replicas: 3, preVote: true },
+    params: { ...SHORT_TIMEOUTS, replicas: 3, preVote: true },
     commands: [
       { atMs: 2000, do: 'crash', node: 'store-leader' },
       { atMs: 3000, do: 'crash', node: 'leader' },
@@ -46,7 +46,7 @@ export const golden: readonly Trouble[] = [
     nodes: 3,
     seed: '133',
     clocks: { n1: { ppm: 20_000 }, n2: { ppm: -300_000 }, s1: { ppm: 150_000, offsetMs: -500 } },
-    params: { ...QUICK, behavior: 'delete', careful: true },
+    params: { ...SHORT_TIMEOUTS, behavior: 'delete', careful: true },
     commands: [
       { atMs: 2000, do: 'act', node: 'leader', action: 'destroy' },
       { atMs: 5000, do: 'pause', node: 'leader', forMs: 3500 },

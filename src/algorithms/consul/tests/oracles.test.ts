@@ -3,45 +3,45 @@
  * its oracle ID.
  */
 import { describe, expect, it } from 'vitest';
-import { EMPTY, applied } from '../protocol/database';
-import { params, resolveParams } from '../protocol/params';
-import { playDocument } from './runs';
-import type { Played } from './runs';
+import { EMPTY_DATABASE, applyCommand } from '../protocol/database';
+import { consulParamSpecs, resolveParams } from '../protocol/params';
+import { runScenarioDocument } from './runs';
+import type { ConsulTestRun } from './runs';
 import type { Command, Database } from '../protocol/types';
 
-const usual = Object.fromEntries(params.map((spec) => [spec.name, spec.default]));
+const defaults = Object.fromEntries(consulParamSpecs.map((spec) => [spec.name, spec.default]));
 
-function play(more: object): Played {
-  return playDocument({
+function createRun(overrides: object): ConsulTestRun {
+  return runScenarioDocument({
     v: 2,
     algorithm: 'consul',
     nodes: 2,
     seed: '7',
     network: { delayMs: 1 },
-    ...more,
+    ...overrides,
   });
 }
 
 /** Applies the commands in order and returns the database and whether each succeeded. */
-function through(commands: readonly object[]): { database: Database; done: readonly boolean[] } {
-  let database = EMPTY;
+function applyCommands(commands: readonly object[]): { database: Database; done: readonly boolean[] } {
+  let database = EMPTY_DATABASE;
   const done: boolean[] = [];
   for (const [number, command] of commands.entries()) {
-    const came = applied(database, { from: 'n1', number, ...command } as Command);
-    database = came.database;
-    done.push(came.done);
+    const outcome = applyCommand(database, { from: 'n1', number, ...command } as Command);
+    database = outcome.database;
+    done.push(outcome.done);
   }
   return { database, done };
 }
 
-const OPEN = { op: 'create', ttlUs: 1, behavior: 'release' };
+const CREATE_SESSION = { op: 'create', ttlUs: 1, behavior: 'release' };
 const acquire = (session: number): object => ({ op: 'acquire', session });
 const release = (session: number): object => ({ op: 'release', session });
 
 describe('O-L21', () => {
   it('O-L21: a server keeps a session for exactly twice its TTL after the last renewal', () => {
-    expect(usual).toMatchObject({ ttlMs: 15_000, lockDelayMs: 15_000 });
-    const run = play({ commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }] }).to(80_000);
+    expect(defaults).toMatchObject({ ttlMs: 15_000, lockDelayMs: 15_000 });
+    const run = createRun({ commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }] }).to(80_000);
     const [ended = 0] = run.applied('SE4');
     const client = run.led()[0]?.[0];
     const renewals = run.steps.filter(
@@ -53,17 +53,17 @@ describe('O-L21', () => {
   });
 
   it("O-L21: another client acquires the lock on its first retry after the 15 s lock-delay", () => {
-    const run = play({ commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }] }).to(80_000);
+    const run = createRun({ commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }] }).to(80_000);
     const [lost = 0] = run.applied('LD2');
     const next = run.led()[1]?.[1] ?? 0;
     expect(next - lost).toBeGreaterThan(15_000);
-    expect(next - lost).toBeLessThan(15_000 + resolveParams(usual).retryUs / 1000 + 20);
+    expect(next - lost).toBeLessThan(15_000 + resolveParams(defaults).retryUs / 1000 + 20);
   });
 });
 
 describe('O-L23', () => {
   it("O-L23: the next acquire succeeds immediately after a voluntary release", () => {
-    const run = play({
+    const run = createRun({
       commands: [{ atMs: 20_000, do: 'act', node: 'leader', action: 'release' }],
     }).to(25_000);
     expect(run.led()).toHaveLength(2);
@@ -76,8 +76,8 @@ describe('O-L23', () => {
 describe('O-L24', () => {
   it("O-L24: the LockIndex increments when a free lock is acquired, but not on re-acquire or release", () => {
     const steps = [
-      OPEN,
-      OPEN,
+      CREATE_SESSION,
+      CREATE_SESSION,
       acquire(1),
       acquire(1),
       release(1),
@@ -86,7 +86,7 @@ describe('O-L24', () => {
       acquire(1),
     ];
     const indexes = steps.map((_, count) => {
-      const { key } = through(steps.slice(0, count + 1)).database;
+      const { key } = applyCommands(steps.slice(0, count + 1)).database;
       return key?.lockIndex ?? 0;
     });
     expect(indexes).toEqual([0, 0, 1, 1, 1, 2, 2, 3]);
@@ -96,10 +96,10 @@ describe('O-L24', () => {
 describe('C-K7', () => {
   it("C-K7: locks and unlocks a key like KVSLock and KVSUnlock", () => {
     // Acquiring with an unknown session fails.
-    expect(through([acquire(7)]).done).toEqual([false]);
+    expect(applyCommands([acquire(7)]).done).toEqual([false]);
     const steps = [
-      OPEN,
-      OPEN,
+      CREATE_SESSION,
+      CREATE_SESSION,
       acquire(1),
       acquire(1),
       acquire(2),
@@ -107,7 +107,7 @@ describe('C-K7', () => {
       release(1),
       acquire(2),
     ];
-    const { done, database } = through(steps);
+    const { done, database } = applyCommands(steps);
     expect(done).toEqual([true, true, true, true, false, false, true, true]);
     expect(database.key).toMatchObject({ session: 2, lockIndex: 2 });
   });
@@ -115,8 +115,8 @@ describe('C-K7', () => {
 
 describe('C-K8', () => {
   it.each(['release', 'delete'])("C-K8: destroying a session with behavior %s frees the lock", (behavior) => {
-    const before = through([{ ...OPEN, behavior }, OPEN, acquire(1)]).database;
-    const { database, lost } = applied(before, { ...at(9), op: 'destroy', session: 1 });
+    const before = applyCommands([{ ...CREATE_SESSION, behavior }, CREATE_SESSION, acquire(1)]).database;
+    const { database, lost } = applyCommand(before, { ...createRequestFields(9), op: 'destroy', session: 1 });
     expect(lost).toBe(true);
     expect(database.modifyIndex).toBeGreaterThan(before.modifyIndex);
     if (behavior === 'delete') expect(database.key).toBeNull();
@@ -124,7 +124,7 @@ describe('C-K8', () => {
   });
 
   it("C-K8: denies the lock during the lock-delay and grants it afterward", () => {
-    const run = play({
+    const run = createRun({
       params: { lockDelayMs: 6000 },
       commands: [{ atMs: 20_000, do: 'act', node: 'leader', action: 'destroy' }],
     }).to(40_000);
@@ -136,12 +136,12 @@ describe('C-K8', () => {
   });
 });
 
-const at = (number: number): { from: string; number: number } => ({ from: 'n1', number });
+const createRequestFields = (number: number): { from: string; number: number } => ({ from: 'n1', number });
 
 describe('C-K9', () => {
   it("C-K9: keeps only the three renewed sessions out of five", () => {
     // n4 and n5 crash after about one TTL. The servers keep their sessions for twice the TTL.
-    const run = play({
+    const run = createRun({
       nodes: 5,
       commands: [{ atMs: 15_500, do: 'crash', node: ['n4', 'n5'] }],
     });

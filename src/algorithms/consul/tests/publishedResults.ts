@@ -1,7 +1,7 @@
 /** Published results and test cases for Consul that the tests reproduce. */
 import type { Oracle } from '../../../tests/published-results/list';
 
-export const oracles: readonly Oracle[] = [
+export const publishedResults: readonly Oracle[] = [
   {
     id: 'O-L21',
     what: 'Consul: a session lasts for twice its TTL and is followed by the lock-delay',

@@ -1,11 +1,11 @@
 /** Test helpers that run a Consul scenario and expose its server and client states. */
 import type { Algorithm, NodeId } from '../../../engine/protocol';
-import { Playing, scenarioOf } from '../../shared/testing/playing';
+import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/playing';
 import { algorithm as consul } from '../index';
-import { latest } from '../protocol/authority';
+import { findLatestDatabase } from '../protocol/authority';
 import type { ClientState, Database, ServerState } from '../protocol/types';
 
-export class Played extends Playing {
+export class ConsulTestRun extends ServiceTestRun {
   server(node: NodeId): ServerState {
     return this.view.node(node).state as ServerState;
   }
@@ -16,13 +16,13 @@ export class Played extends Playing {
 
   /** Returns the most up-to-date database among the live servers. */
   database(): Database {
-    const found = latest(this.view);
+    const found = findLatestDatabase(this.view);
     if (found === null) throw new Error('no server is up');
     return found;
   }
 }
 
 /** Validates a scenario document as strictly as a share link and creates a run from it. */
-export function playDocument(document: unknown, algorithm: Algorithm = consul): Played {
-  return new Played(scenarioOf(document, algorithm), algorithm);
+export function runScenarioDocument(document: unknown, algorithm: Algorithm = consul): ConsulTestRun {
+  return new ConsulTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }

@@ -1,24 +1,24 @@
 /** Checks that each Consul preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { leadersAtOnce } from '../../shared/testing/playing';
+import { countMaxConcurrentLeaders } from '../../shared/testing/playing';
 import { algorithm } from '../index';
-import { playDocument } from './runs';
-import type { Played } from './runs';
-import { examplesOf } from '../../../scenario/examples';
+import { runScenarioDocument } from './runs';
+import type { ConsulTestRun } from './runs';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
 /** Runs a preset with optional parameter overrides. */
-function play(id: string, flipped: object = {}): Played {
-  const found = examplesOf(algorithm).find((one) => one.id === id)?.scenario;
+function runPreset(id: string, overrides: object = {}): ConsulTestRun {
+  const found = getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario;
   const { params, ...rest } = found as { readonly params: object };
-  return playDocument({ ...rest, params: { ...params, ...flipped } });
+  return runScenarioDocument({ ...rest, params: { ...params, ...overrides } });
 }
 
 /** Returns the start of the second leadership period, in milliseconds. */
-const handOver = (run: Played): number => run.led()[1]?.[1] ?? 0;
+const getFailoverMs = (run: ConsulTestRun): number => run.led()[1]?.[1] ?? 0;
 
 describe('presets of Consul', () => {
   it("typical: fails over after twice the TTL plus the lock-delay", () => {
-    const run = play('typical').to(9000);
+    const run = runPreset('typical').to(9000);
     const [lost = 0] = run.applied('LD2');
     const renewed =
       run
@@ -26,62 +26,62 @@ describe('presets of Consul', () => {
         .filter((ms) => ms < 3020)
         .at(-1) ?? 0;
     expect(lost - renewed).toBeGreaterThan(1900);
-    expect(handOver(run)).toBeGreaterThan(lost + 1000);
-    expect(handOver(run)).toBeLessThan(lost + 1000 + 400);
+    expect(getFailoverMs(run)).toBeGreaterThan(lost + 1000);
+    expect(getFailoverMs(run)).toBeLessThan(lost + 1000 + 400);
     expect(run.database().key?.lockIndex).toBe(2);
   });
 
   it("best: hands over a released lock within a few messages, without a lock-delay", () => {
-    const run = play('best').to(6000);
-    expect(handOver(run)).toBeGreaterThan(3000);
-    expect(handOver(run)).toBeLessThan(3080);
+    const run = runPreset('best').to(6000);
+    expect(getFailoverMs(run)).toBeGreaterThan(3000);
+    expect(getFailoverMs(run)).toBeLessThan(3080);
     expect(run.applied('LD1')).toEqual([]);
     expect(run.led()[1]?.[0]).not.toBe(run.led()[0]?.[0]);
   });
 
   it("worst: restarts the session timer on the new Raft leader", () => {
-    const run = play('worst').to(12_000);
+    const run = runPreset('worst').to(12_000);
     const [, again = 0] = run.applied('SV2');
     const [lost = 0] = run.applied('LD2');
     expect(again).toBeGreaterThan(4500);
     expect(lost).toBeGreaterThan(again + 2000);
-    expect(handOver(run)).toBeGreaterThan(lost + 1000);
+    expect(getFailoverMs(run)).toBeGreaterThan(lost + 1000);
   });
 
   it("lock-delay: frees the lock immediately but denies it until the delay has passed", () => {
-    const run = play('lock-delay').to(7000);
+    const run = runPreset('lock-delay').to(7000);
     const [lost = 0] = run.applied('LD2');
     expect(lost).toBeLessThan(3020);
     expect(run.applied('LD1')[0]).toBeLessThan(3060);
-    expect(handOver(run)).toBeGreaterThan(lost + 1000);
-    expect(handOver(run)).toBeLessThan(lost + 1400);
+    expect(getFailoverMs(run)).toBeGreaterThan(lost + 1000);
+    expect(getFailoverMs(run)).toBeLessThan(lost + 1400);
   });
 
   it("shows split brain only in cut-off, pause and drift", () => {
-    for (const { id } of examplesOf(algorithm)) {
-      const most = leadersAtOnce(play(id).to(10_000));
+    for (const { id } of getAlgorithmPresets(algorithm)) {
+      const most = countMaxConcurrentLeaders(runPreset(id).to(10_000));
       expect(most, id).toBe(['cut-off', 'pause', 'drift'].includes(id) ? 2 : 1);
     }
   });
 
   it("cut-off: has two leaders until the TCP timeout, unless “careful” stops the old one after a TTL", () => {
-    const run = play('cut-off').to(30_000);
+    const run = runPreset('cut-off').to(30_000);
     const [old, next] = run.led();
-    const stopped = (of: Played): number =>
+    const getStepDownMs = (of: ConsulTestRun): number =>
       of.roles(old?.[0] ?? '').find(([ms, role]) => ms > 3000 && role !== 'leader')?.[0] ??
       Infinity;
     expect(next?.[1]).toBeLessThan(7000);
-    expect(stopped(run)).toBeGreaterThan(20_000);
-    expect(run.applied('LK8', old?.[0])).toEqual([stopped(run)]);
+    expect(getStepDownMs(run)).toBeGreaterThan(20_000);
+    expect(run.applied('LK8', old?.[0])).toEqual([getStepDownMs(run)]);
 
-    const careful = play('cut-off', { careful: true }).to(30_000);
+    const careful = runPreset('cut-off', { careful: true }).to(30_000);
     expect(careful.led()).toEqual(run.led());
-    expect(stopped(careful)).toBeLessThan(4000);
-    expect(leadersAtOnce(careful)).toBe(1);
+    expect(getStepDownMs(careful)).toBeLessThan(4000);
+    expect(countMaxConcurrentLeaders(careful)).toBe(1);
   });
 
   it("store-leader: restores the same client as leader after a Raft failover", () => {
-    const run = play('store-leader').to(9000);
+    const run = runPreset('store-leader').to(9000);
     expect(run.applied('SV2')).toHaveLength(2);
     const [first, again] = run.led();
     expect(again?.[0]).toBe(first?.[0]);
@@ -91,14 +91,14 @@ describe('presets of Consul', () => {
   });
 
   it("stale-store: never commits the release sent to the partitioned server", () => {
-    const run = play('stale-store').to(9000);
+    const run = runPreset('stale-store').to(9000);
     expect(run.applied('raft:AE5').length).toBeGreaterThan(0);
     expect(run.applied('RL3')).toEqual([]);
     expect(run.applied('SV3')[0]).toBeLessThan(3700);
   });
 
   it("all-restart: restores the sessions and the lock from the log", () => {
-    const run = play('all-restart').to(4500);
+    const run = runPreset('all-restart').to(4500);
     const restarts = run.steps.filter(({ event }) => event.kind === 'restart');
     expect(restarts).toHaveLength(3);
     expect(run.database().sessions.length).toBeGreaterThanOrEqual(3);
@@ -108,13 +108,13 @@ describe('presets of Consul', () => {
   });
 
   it("pre-vote: rejects the server that missed the release, without starting a new term", () => {
-    const run = play('pre-vote').to(9000);
+    const run = runPreset('pre-vote').to(9000);
     expect(run.applied('raft:PV3').length).toBeGreaterThan(0);
     expect(run.applied('SV2')).toHaveLength(1);
   });
 
   it("delete: resets the LockIndex while the fencing token keeps increasing", () => {
-    const run = play('delete').to(9000);
+    const run = runPreset('delete').to(9000);
     expect(run.led()).toHaveLength(3);
     expect(run.database().key?.lockIndex).toBe(1);
     const tokens = run.facts.flatMap((fact) => (fact.fact === 'attempt' ? [fact.key] : []));

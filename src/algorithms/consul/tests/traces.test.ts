@@ -3,9 +3,9 @@
  * behavior change appears as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { goldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/golden';
 import type { Command } from '../../../scenario/types';
-import { playDocument } from './runs';
+import { runScenarioDocument } from './runs';
 
 const TRACES: readonly (readonly [string, readonly Command[], number, number])[] = [
   ['first-lock', [], 700, 1],
@@ -15,7 +15,7 @@ const TRACES: readonly (readonly [string, readonly Command[], number, number])[]
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, commands, untilMs, replicas) => {
-    const { steps, facts } = playDocument({
+    const { steps, facts } = runScenarioDocument({
       v: 2,
       algorithm: 'consul',
       nodes: 2,
@@ -30,6 +30,6 @@ describe('golden traces', () => {
         replicas,
       },
     }).to(untilMs);
-    await expect(goldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
+    await expect(formatGoldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -1,18 +1,18 @@
 /**
  * Coverage goals for etcd that random trials rarely reach, each with a scenario that reaches it.
  */
-import { refusedByAll, termsBehind, writtenBefore } from '../../../fuzz/coverage/raftInside';
-import type { Sights } from '../../../fuzz/coverage/types';
-import { crashesStanding, proclaimsTooLate } from './faultExperiments';
+import { createRejectedPreVoteScenario, createStalePreVoteScenario, createInheritedEntryScenario } from '../../../fuzz/coverage/raftInside';
+import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import { createCrashDuringElectionScenario, createLateProclaimScenario } from './faultExperiments';
 
-export const sights: Sights = {
+export const coverageGoals: AlgorithmCoverage = {
   elsewhere: {
-    'rule:PR3': proclaimsTooLate,
-    'restart:outside': crashesStanding,
-    'restart:campaigning': crashesStanding,
-    'restart:storeCandidate': crashesStanding,
-    'rule:raft:PV2': termsBehind('etcd'),
-    'rule:raft:PVR4': refusedByAll('etcd'),
-    'rule:raft:C2': writtenBefore('etcd'),
+    'rule:PR3': createLateProclaimScenario,
+    'restart:outside': createCrashDuringElectionScenario,
+    'restart:campaigning': createCrashDuringElectionScenario,
+    'restart:storeCandidate': createCrashDuringElectionScenario,
+    'rule:raft:PV2': createStalePreVoteScenario('etcd'),
+    'rule:raft:PVR4': createRejectedPreVoteScenario('etcd'),
+    'rule:raft:C2': createInheritedEntryScenario('etcd'),
   },
 };

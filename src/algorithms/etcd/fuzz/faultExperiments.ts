@@ -6,13 +6,13 @@
 import type { Command, Scenario } from '../../../scenario/types';
 import type { Micros } from '../../../engine/protocol';
 import type { ObservedRun } from '../../../fuzz/observed';
-import { SelfBelievers, breaks, isLeaderless, leadersNow } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
+import { SelfBeliefTracker, violatesProperty, isLeaderless, getSelfDeclaredLeaders } from '../../../fuzz/coverage/facts';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold in every etcd fault experiment. */
-const SAFE = ['K1', 'K2', 'K3', 'K4', 'K9'];
+const SAFETY_PROPERTIES = ['K1', 'K2', 'K3', 'K4', 'K9'];
 
-function store(
+function createScenario(
   seed: string,
   untilMs: number,
   commands: readonly Command[],
@@ -29,16 +29,16 @@ function store(
   };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'etcd', properties: SAFE, unbroken: SAFE, ...rest };
+function defineExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'etcd', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
 /**
  * A client notices lease expiry up to a second late, so only a split brain clearly longer than that
  * counts.
  */
-function ledLongTogether({ facts, kernel }: ObservedRun): boolean {
-  const believers = new SelfBelievers();
+function hasProlongedSplitBrain({ facts, kernel }: ObservedRun): boolean {
+  const believers = new SelfBeliefTracker();
   let sinceUs: Micros | null = null;
   const isLong = (us: Micros): boolean => sinceUs !== null && us - sinceUs > 1_500_000;
   for (const fact of facts) {
@@ -49,48 +49,48 @@ function ledLongTogether({ facts, kernel }: ObservedRun): boolean {
   return isLong(kernel.us);
 }
 
-const pause = cell({
+const pause = defineExperiment({
   id: 'etcd/pause',
   what: 'Split brain occurs because the old leader’s lease expires while it is paused.',
   fault: 'the leader pauses for longer than its lease TTL (control: for less than the TTL)',
   scenario: (seed, isFaulty) =>
-    store(seed, 11_000, [
+    createScenario(seed, 11_000, [
       { atMs: [4000, 5000], do: 'pause', node: 'leader', forMs: isFaulty ? 6000 : 1000 },
     ]),
-  isSeen: ledLongTogether,
+  isSeen: hasProlongedSplitBrain,
 });
 
-const drift = cell({
+const drift = defineExperiment({
   id: 'etcd/drift',
   what: 'Split brain lasts a long time because the old leader’s slow clock shows that its lease is still valid.',
   fault: 'the partitioned leader’s clock runs at half speed (control: at normal speed)',
   scenario: (seed, isFaulty) =>
-    store(seed, 11_000, [
+    createScenario(seed, 11_000, [
       { atMs: 4000, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : 0 },
       { atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] },
     ]),
-  isSeen: ledLongTogether,
+  isSeen: hasProlongedSplitBrain,
 });
 
-const heedless = cell({
+const ignoresSessionEnd = defineExperiment({
   id: 'etcd/heedless',
   what: 'Split brain lasts indefinitely because the application never notices that its session has ended.',
   fault: 'the leader is partitioned and does not watch session.Done() (control: with “careful” on)',
   scenario: (seed, isFaulty) =>
-    store(seed, 12_000, [{ atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] }], {
+    createScenario(seed, 12_000, [{ atMs: [4500, 5000], do: 'partition', groups: [['leader'], ['rest']] }], {
       careful: !isFaulty,
     }),
-  isSeen: (run) => leadersNow(run).length > 1,
+  isSeen: (run) => getSelfDeclaredLeaders(run).length > 1,
 });
 
-const unchecked = cell({
+const skipsKeyCheck = defineExperiment({
   id: 'etcd/unchecked',
   what: 'A candidate becomes the leader although its key has been deleted.',
   fault:
     'a candidate’s session expires during a pause, and then the leader crashes (control: with “checkKey” on)',
-  properties: [...SAFE, 'K5'],
+  properties: [...SAFETY_PROPERTIES, 'K5'],
   scenario: (seed, isFaulty) => ({
-    ...store(
+    ...createScenario(
       seed,
       14_000,
       [
@@ -102,15 +102,15 @@ const unchecked = cell({
     // A constant delay puts n1 first in the queue and n2 second.
     network: { delayMs: 10 },
   }),
-  isSeen: (run) => breaks(run, 'K5'),
+  isSeen: (run) => violatesProperty(run, 'K5'),
 });
 
-const majority = cell({
+const noMajority = defineExperiment({
   id: 'etcd/no-majority',
   what: 'There is no leader, because etcd cannot renew leases or delete keys without a majority of its servers.',
   fault: 'two of three servers are down (control: one)',
   scenario: (seed, isFaulty) =>
-    store(
+    createScenario(
       seed,
       14_000,
       [{ atMs: [4000, 4500], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
@@ -119,12 +119,12 @@ const majority = cell({
   isSeen: (run) => isLeaderless(run),
 });
 
-const renewed = cell({
+const leasesResetOnFailover = defineExperiment({
   id: 'etcd/leases-anew',
   what: 'A crashed leader’s lease lasts longer because a new Raft leader resets it to its full TTL.',
   fault: 'the Raft leader crashes two seconds after the leader (control: the Raft leader stays up)',
   scenario: (seed, isFaulty) =>
-    store(
+    createScenario(
       seed,
       9000,
       [
@@ -140,9 +140,9 @@ const renewed = cell({
  * A server crashes during a Raft election, and candidates crash as they join the queue. All of them
  * restart.
  */
-export function crashesStanding(seed: string): Scenario {
+export function createCrashDuringElectionScenario(seed: string): Scenario {
   return {
-    ...store(
+    ...createScenario(
       seed,
       6000,
       [
@@ -161,12 +161,12 @@ export function crashesStanding(seed: string): Scenario {
 }
 
 /** A leader with a slow clock is paused until its lease expires, then sends Proclaim. */
-export function proclaimsTooLate(seed: string): Scenario {
-  return store(seed, 11_000, [
+export function createLateProclaimScenario(seed: string): Scenario {
+  return createScenario(seed, 11_000, [
     { atMs: 3000, do: 'clock', node: ['n1', 'n2', 'n3'], ppm: -500_000 },
     { atMs: 5000, do: 'pause', node: ['n1', 'n2', 'n3'], forMs: 3000, resumeFirst: 'messages' },
     { atMs: 7000, do: 'act', node: ['n1', 'n2', 'n3'], action: 'campaign', args: 'still me' },
   ]);
 }
 
-export const cells: readonly Cell[] = [pause, drift, heedless, unchecked, majority, renewed];
+export const faultExperiments: readonly FaultExperiment[] = [pause, drift, ignoresSessionEnd, skipsKeyCheck, noMajority, leasesResetOnFailover];

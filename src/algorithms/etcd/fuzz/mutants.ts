@@ -2,24 +2,24 @@
  * Mutants of etcd. Each injects one bug in the lessor, the election queue, guarded writes or
  * sessions.
  */
-import type { Algorithm, Part } from '../../../engine/protocol';
-import type { clientOf, paramsOf, storeOf } from '../properties/view';
+import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
+import type { getClientTransition, getEtcdParams, getServerTransition } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { as, disguised, onMessage, onTimer, withPart } from '../../../fuzz/mutation/wrap';
-import type { Change } from '../../../fuzz/mutation/wrap';
+import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler, withMutatedLayer } from '../../../fuzz/mutation/wrap';
+import type { LayerMutation } from '../../../fuzz/mutation/wrap';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
+type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
 >['after'];
-type StoreState = After<typeof storeOf>;
-type ClientState = After<typeof clientOf>;
-type EtcdParams = ReturnType<typeof paramsOf>;
+type StoreState = StateAfterStep<typeof getServerTransition>;
+type ClientState = StateAfterStep<typeof getClientTransition>;
+type EtcdParams = ReturnType<typeof getEtcdParams>;
 
-const clientMutant = createMutantFactory('etcd');
+const defineClientMutant = createMutantFactory('etcd');
 
 /** Returns the algorithm with the servers' store layer changed. */
-function withStore(algorithm: Algorithm, change: Change): Algorithm {
+function withStore(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const { kinds } = algorithm;
   const kind = kinds['replica'];
   const part = kind?.parts['store'];
@@ -28,11 +28,11 @@ function withStore(algorithm: Algorithm, change: Change): Algorithm {
   return { ...algorithm, kinds: { ...kinds, replica } };
 }
 
-function storeMutant(
+function defineServerMutant(
   id: string,
   breaks: string,
   noticedBy: readonly string[],
-  change: Change,
+  change: LayerMutation,
 ): Mutant {
   return {
     ...{ id, of: 'etcd', breaks, noticedBy },
@@ -42,8 +42,8 @@ function storeMutant(
 
 /** Wraps the handler that applies each log entry on a server. */
 function onApply(
-  change: (handle: NonNullable<Part['ups']>[string]) => NonNullable<Part['ups']>[string],
-): Change {
+  change: (handle: NonNullable<ProtocolLayer['ups']>[string]) => NonNullable<ProtocolLayer['ups']>[string],
+): LayerMutation {
   return (part) => {
     const handle = part.ups?.['apply'];
     if (handle === undefined) throw new Error('There is nothing to apply');
@@ -55,49 +55,49 @@ function onApply(
  * Expires leases only a third of the TTL early. If no leader could ever be elected, runs would
  * merely stall and take long.
  */
-const hasty = onTimer('expiry', (handle) => (state, ctx, key) => {
+const expiresLeasesEarly = wrapTimerHandler('expiry', (handle) => (state, ctx, key) => {
   const { ttlUs } = ctx.params as EtcdParams;
-  handle(state, disguised(ctx, { now: ctx.now + Math.floor(ttlUs / 3) }), key);
+  handle(state, overrideContext(ctx, { now: ctx.now + Math.floor(ttlUs / 3) }), key);
 });
 
 const keepsKeys = onApply((handle) => (state, entry, ctx) => {
-  const s = as<StoreState>(state);
-  const was = s.database.keys;
+  const s = castState<StoreState>(state);
+  const previousKeys = s.database.keys;
   handle(state, entry, ctx);
-  const { database } = as<StoreState>(state);
-  if (database.leases.length > 0 && database.keys.length < was.length) {
-    as<StoreState>(state).database = { ...database, keys: was };
+  const { database } = castState<StoreState>(state);
+  if (database.leases.length > 0 && database.keys.length < previousKeys.length) {
+    castState<StoreState>(state).database = { ...database, keys: previousKeys };
   }
 });
 
 /** Server s2 numbers revisions differently, so the same log yields different databases. */
-const ownRevisions = onApply((handle) => (state, entry, ctx) => {
+const divergesRevisions = onApply((handle) => (state, entry, ctx) => {
   handle(state, entry, ctx);
-  const s = as<StoreState>(state);
+  const s = castState<StoreState>(state);
   if (ctx.self === 's2') s.database = { ...s.database, revision: s.database.revision + 1 };
 });
 
-const reversed = onApply((handle) => (state, entry, ctx) => {
+const reversesKeyOrder = onApply((handle) => (state, entry, ctx) => {
   handle(state, entry, ctx);
-  const s = as<StoreState>(state);
+  const s = castState<StoreState>(state);
   s.database = { ...s.database, keys: s.database.keys.slice().reverse() };
 });
 
-const unguarded = onApply((handle) => (state, entry, ctx) => {
+const acceptsAllGuardedWrites = onApply((handle) => (state, entry, ctx) => {
   handle(
     state,
     entry,
-    disguised(ctx, {
+    overrideContext(ctx, {
       send: (to, message) => {
-        const said = message as { readonly type: string; readonly done?: boolean };
-        ctx.send(to, (said.done === false ? { ...said, done: true } : message) as typeof message);
+        const reply = message as { readonly type: string; readonly done?: boolean };
+        ctx.send(to, (reply.done === false ? { ...reply, done: true } : message) as typeof message);
       },
     }),
   );
 });
 
-const notLooking = onMessage('Deleted', (handle) => (state, m, ctx) => {
-  const s = as<ClientState>(state);
+const leadsWithoutRange = wrapMessageHandler('Deleted', (handle) => (state, m, ctx) => {
+  const s = castState<ClientState>(state);
   if (s.before === null || s.awaited !== null) return handle(state, m, ctx);
   s.role = 'leader';
   ctx.becomes('leader', 'first');
@@ -108,23 +108,23 @@ const notLooking = onMessage('Deleted', (handle) => (state, m, ctx) => {
  * Makes clients write on every Leader message, because guarded writes are otherwise rarely
  * exercised.
  */
-const writing: Change = (part) =>
-  onMessage('Leader', (handle) => (state, m, ctx) => {
+const proclaimsOnEveryNotification: LayerMutation = (part) =>
+  wrapMessageHandler('Leader', (handle) => (state, m, ctx) => {
     handle(state, m, ctx);
     part.actions?.['campaign']?.(state, 'news', ctx);
   })(part);
 
 /** The client treats its own key as present, regardless of the RangeReply. */
-const blind = onMessage(
+const ignoresMissingKey = wrapMessageHandler(
   'RangeReply',
   (handle) => (state, m, ctx) => handle(state, { ...m, mine: true }, ctx),
 );
 
 /** The leader resigns on every keep-alive reply but keeps leading until the server answers. */
-const clinging: Change = (part) =>
-  onMessage('LeaseKeepAliveReply', (handle) => (state, m, ctx) => {
+const leadsWhileResigning: LayerMutation = (part) =>
+  wrapMessageHandler('LeaseKeepAliveReply', (handle) => (state, m, ctx) => {
     handle(state, m, ctx);
-    const s = as<ClientState>(state);
+    const s = castState<ClientState>(state);
     if (s.role !== 'leader' || s.awaited !== null) return;
     part.actions?.['resign']?.(state, null, ctx);
     s.role = 'leader';
@@ -132,43 +132,43 @@ const clinging: Change = (part) =>
     ctx.believes(ctx.self, s.rev);
   })(part);
 
-const neverEnds = onTimer('leaseEnd', () => () => undefined);
+const ignoresLeaseExpiry = wrapTimerHandler('leaseEnd', () => () => undefined);
 
 /** Fewer seeds than usual, because trials with a Raft cluster and its clients are slow. */
 export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [
-  storeMutant('etcd-hasty', 'Leases expire after two thirds of their TTL', ['K2'], hasty),
-  storeMutant('etcd-keeps-keys', 'A revoked lease leaves its keys behind', ['K1'], keepsKeys),
-  storeMutant(
+  defineServerMutant('etcd-hasty', 'Leases expire after two thirds of their TTL', ['K2'], expiresLeasesEarly),
+  defineServerMutant('etcd-keeps-keys', 'A revoked lease leaves its keys behind', ['K1'], keepsKeys),
+  defineServerMutant(
     'etcd-own-revisions',
     'One server numbers revisions differently from the others',
     ['K1'],
-    ownRevisions,
+    divergesRevisions,
   ),
-  storeMutant('etcd-reversed', 'The newest key comes first', ['K1', 'K3'], reversed),
+  defineServerMutant('etcd-reversed', 'The newest key comes first', ['K1', 'K3'], reversesKeyOrder),
   {
     ...{ id: 'etcd-unguarded', of: 'etcd', breaks: 'Guarded writes are always accepted' },
     noticedBy: ['K4'],
-    exhibit: (algorithm, play) => play(withPart(withStore(algorithm, unguarded), writing)),
+    exhibit: (algorithm, play) => play(withMutatedLayer(withStore(algorithm, acceptsAllGuardedWrites), proclaimsOnEveryNotification)),
   },
-  clientMutant(
+  defineClientMutant(
     'etcd-not-looking',
     'A candidate assumes leadership as soon as its watch fires',
     ['K9'],
-    notLooking,
+    leadsWithoutRange,
   ),
-  clientMutant(
+  defineClientMutant(
     'etcd-blind',
     'A candidate becomes the leader even after finding that its key is gone',
     ['K5'],
-    blind,
+    ignoresMissingKey,
   ),
-  clientMutant(
+  defineClientMutant(
     'etcd-clinging',
     'A resigning leader keeps acting as leader until the reply arrives',
     ['K7'],
-    clinging,
+    leadsWhileResigning,
   ),
-  clientMutant('etcd-never-ends', 'A leader ignores the expiry of its lease', ['K8'], neverEnds),
+  defineClientMutant('etcd-never-ends', 'A leader ignores the expiry of its lease', ['K8'], ignoresLeaseExpiry),
 ];

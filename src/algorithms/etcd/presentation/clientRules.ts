@@ -2,14 +2,14 @@
  * The etcd client rules by ID, with pseudocode, conditions and captions that use the Go library's
  * names. The handlers decide which rule applies.
  */
-import type { Rules } from '../../../sdk/ruleTable';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
 import type { ClientState, EtcdParams } from '../protocol/types';
 
 const ELECTION = 'client/v3/concurrency/election.go';
 const SESSION = 'client/v3/concurrency/session.go';
 const LEASE = 'client/v3/lease.go';
 
-const ms = (us: number): number => Math.round(us) / 1000;
+const toMs = (us: number): number => Math.round(us) / 1000;
 
 const onProclaimed = { group: 'On ProclaimReply', source: ELECTION };
 const onRenewed = { group: 'On LeaseKeepAliveReply', source: LEASE };
@@ -20,27 +20,27 @@ export const clientRules = {
     group: 'To start a session',
     source: SESSION,
     do: 'send LeaseGrant{ttl} to a server',
-    say: {
+    caption: {
       by: 'event',
       restart: '{{node}} restarts without a session and sends LeaseGrant to request a lease.',
       other: '{{node}} starts and sends LeaseGrant to request a lease.',
     },
-    tell: ({ step }) => ({ event: step.event.kind }),
+    getValues: ({ step }) => ({ event: step.event.kind }),
   },
   SE2: {
     group: 'On LeaseGrantReply',
     source: LEASE,
     do: ['lease := the granted ID; leaseEnd := now + 5 s', 'send LeaseKeepAlive{lease}; campaign'],
-    say: '{{node}} is granted a lease with a TTL of {{ttlMs}} ms and sends Campaign to join the queue.',
-    tell: ({ message }) => ({ ttlMs: ms(Number(message['ttl'])) }),
+    caption: '{{node}} is granted a lease with a TTL of {{ttlMs}} ms and sends Campaign to join the queue.',
+    getValues: ({ message }) => ({ ttlMs: toMs(Number(message['ttl'])) }),
   },
   SE3: {
     group: 'When the keep-alive timer fires',
     source: LEASE,
     if: 'the previous keep-alive was answered',
     do: 'send LeaseKeepAlive{lease}',
-    say: '{{node}} sends LeaseKeepAlive to {{store}} to renew its lease.',
-    tell: ({ after }) => ({ store: after.store }),
+    caption: '{{node}} sends LeaseKeepAlive to {{store}} to renew its lease.',
+    getValues: ({ after }) => ({ store: after.store }),
   },
   SE4: {
     ...onRenewed,
@@ -50,7 +50,7 @@ export const clientRules = {
   SE5: {
     ...onRenewed,
     do: 'else: leaseEnd := now + ttl',
-    say: '{{node}} receives confirmation that its lease was renewed.',
+    caption: '{{node}} receives confirmation that its lease was renewed.',
   },
   SE6: {
     group: 'Every second',
@@ -63,42 +63,42 @@ export const clientRules = {
     source: SESSION,
     if: 'the application watches session.Done()',
     do: 'step down; leave the queue; start a new session',
-    say: {
+    caption: {
       by: 'role',
       leader:
         '{{node}} notices that its session has ended. It steps down and requests a new lease.',
       other: '{{node}} notices that its session has ended and requests a new lease.',
     },
-    tell: ({ before }) => ({ role: before.role }),
+    getValues: ({ before }) => ({ role: before.role }),
   },
   DO2: {
     group: 'When the session is done',
     source: SESSION,
     do: 'else: stop sending keep-alives, but keep the current role',
-    say: {
+    caption: {
       by: 'role',
       leader:
         '{{node}}’s session has ended, but the application does not check. It still believes it is the leader.',
       other: '{{node}}’s session has ended, but the application does not check and keeps running.',
     },
-    tell: ({ before }) => ({ role: before.role }),
+    getValues: ({ before }) => ({ role: before.role }),
   },
   DO3: {
     group: 'When a reply shows that the session has ended',
     source: SESSION,
     do: 'if Campaign found no lease or the session was closed: start a new session',
-    say: '{{node}} no longer has a session, so it requests a new lease.',
+    caption: '{{node}} no longer has a session, so it requests a new lease.',
   },
   CN1: {
     group: 'On request timeout',
     source: 'client/v3',
     do: 'connect to the next server; resend the request',
-    say: {
+    caption: {
       by: 'moved',
       true: '{{node}} gets no reply from {{old}}, so it switches to {{store}}.',
       false: '{{node}} gets no reply from {{store}}, so it retries.',
     },
-    tell: ({ before, after }) => ({
+    getValues: ({ before, after }) => ({
       moved: before.store !== after.store,
       old: before.store,
       store: after.store,
@@ -109,8 +109,8 @@ export const clientRules = {
     source: 'client/v3',
     if: 'my server names another server as the Raft leader',
     do: 'connect to that server; resend the request',
-    say: '{{from}} is not the Raft leader, so {{node}} switches to {{store}}.',
-    tell: ({ after }) => ({ store: after.store }),
+    caption: '{{from}} is not the Raft leader, so {{node}} switches to {{store}}.',
+    getValues: ({ after }) => ({ store: after.store }),
   },
   CN3: {
     group: 'On Closed',
@@ -120,12 +120,12 @@ export const clientRules = {
       'connect to the next server; resend the request and the watch',
       'resend any unanswered keep-alive after 500 ms',
     ],
-    say: {
+    caption: {
       by: 'moved',
       true: '{{node}} loses its connection to {{from}} and switches to {{store}}.',
       false: '{{node}} loses its connection to {{from}} and has no other server to try.',
     },
-    tell: ({ before, after }) => ({ moved: before.store !== after.store, store: after.store }),
+    getValues: ({ before, after }) => ({ moved: before.store !== after.store, store: after.store }),
   },
   EL1: {
     group: 'To campaign',
@@ -137,7 +137,7 @@ export const clientRules = {
     source: ELECTION,
     if: 'my lease still exists',
     do: 'myRev := rev',
-    say: '{{node}} now has a key in the queue.',
+    caption: '{{node}} now has a key in the queue.',
   },
   EL3: {
     group: 'To campaign',
@@ -148,55 +148,55 @@ export const clientRules = {
     ...onRanged,
     if: 'another key precedes mine',
     do: 'watch that key; when it is deleted, send Range again',
-    say: '{{node}} is behind {{owner}} in the queue, so it watches {{owner}}’s key.',
-    tell: ({ message }) => ({ owner: String(message['owner']) }),
+    caption: '{{node}} is behind {{owner}} in the queue, so it watches {{owner}}’s key.',
+    getValues: ({ message }) => ({ owner: String(message['owner']) }),
   },
   EL5: {
     ...onRanged,
     source: 'client/v3/concurrency/mutex.go',
     if: ['checkKey is on', 'my key has been deleted'],
     do: 'start a new session',
-    say: '{{node}} finds that its own key was deleted, so it requests a new lease instead of becoming the leader.',
+    caption: '{{node}} finds that its own key was deleted, so it requests a new lease instead of becoming the leader.',
   },
   EL6: {
     ...onRanged,
     do: 'else: become the leader',
-    say: {
+    caption: {
       by: 'mine',
       true: '{{node}}’s key has the lowest create revision, so {{node}} becomes the leader.',
       false:
         '{{node}} finds no older key and believes it is the leader. It has not noticed that its own key was deleted.',
     },
-    tell: ({ message }) => ({ mine: message['mine'] === true }),
+    getValues: ({ message }) => ({ mine: message['mine'] === true }),
   },
   PR1: {
     group: 'To proclaim a value v',
     source: ELECTION,
     do: 'if createRev(my key) = myRev: write v to my key',
-    say: '{{node}} sends Proclaim to set the value of its key to "{{value}}".',
+    caption: '{{node}} sends Proclaim to set the value of its key to "{{value}}".',
   },
   PR2: {
     ...onProclaimed,
     if: 'the write succeeded',
     do: 'value := v',
-    say: '{{node}}’s key now has the value "{{value}}".',
-    tell: ({ after }) => ({ value: after.value }),
+    caption: '{{node}}’s key now has the value "{{value}}".',
+    getValues: ({ after }) => ({ value: after.value }),
   },
   PR3: {
     ...onProclaimed,
     do: 'else: step down; start a new session',
-    say: '{{node}}’s Proclaim is rejected because its key no longer exists.',
+    caption: '{{node}}’s Proclaim is rejected because its key no longer exists.',
   },
   RE1: {
     group: 'To resign or close the session',
     source: ELECTION,
     do: 'step down; then send Resign or LeaseRevoke',
-    say: {
+    caption: {
       by: 'was',
       leader: '{{node}} steps down as leader and asks etcd to remove it from the queue.',
       queued: '{{node}} stops waiting and asks etcd to remove it from the queue.',
     },
-    tell: ({ before: { role, rev } }) => ({
+    getValues: ({ before: { role, rev } }) => ({
       was: rev === null ? 'outside' : role === 'leader' ? 'leader' : 'queued',
     }),
   },
@@ -209,10 +209,10 @@ export const clientRules = {
     group: 'On Leader{rev}',
     source: ELECTION,
     do: 'follow the owner of the key with the lowest createRev',
-    say: { by: 'told', true: '{{node}} learns that {{owner}} is first in the queue.' },
-    tell: ({ before, after: { observed } }) => ({
+    caption: { by: 'told', true: '{{node}} learns that {{owner}} is first in the queue.' },
+    getValues: ({ before, after: { observed } }) => ({
       told: observed !== null && before.role !== 'leader',
       owner: observed?.owner ?? null,
     }),
   },
-} satisfies Rules<ClientState, EtcdParams>;
+} satisfies TypedRuleTable<ClientState, EtcdParams>;

@@ -1,9 +1,9 @@
 /** Combines the client, server and embedded Raft rules into etcd's numbered pseudocode. */
-import { embeddedRules } from '../../raft/embedded';
-import { pseudocodeOf } from '../../../sdk/ruleTable';
+import { getEmbeddedRules } from '../../raft/embedded';
+import { buildPseudocode } from '../../../sdk/ruleTable';
 import { clientRules } from './clientRules';
 import { storeRules } from './storeRules';
 
-export const table = { ...clientRules, ...storeRules };
-export const rules = [...pseudocodeOf(table), ...embeddedRules()];
-export type EtcdRule = keyof typeof table;
+export const etcdRuleTable = { ...clientRules, ...storeRules };
+export const etcdRules = [...buildPseudocode(etcdRuleTable), ...getEmbeddedRules()];
+export type EtcdRule = keyof typeof etcdRuleTable;

@@ -1,5 +1,5 @@
 /** Titles and descriptions of the etcd scenarios. */
-export const presetTexts: { readonly [key: string]: string } = {
+export const scenarioTexts: { readonly [key: string]: string } = {
   'preset.typical.title': 'Leader crash',
   'preset.typical.watch':
     'etcd waits for the crashed leader’s lease to expire, then deletes its key. Only the next candidate in the queue is watching that key, and it becomes the leader.',

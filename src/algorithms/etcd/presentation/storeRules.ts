@@ -2,8 +2,8 @@
  * The etcd server rules by ID, with pseudocode, conditions and captions that use the names of
  * etcd's lessor and server. The handlers decide which rule applies.
  */
-import type { Rules } from '../../../sdk/ruleTable';
-import { head } from '../protocol/database';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
+import { getQueueHead } from '../protocol/database';
 import type { EtcdParams, StoreState } from '../protocol/types';
 
 const ELECTION = 'client/v3/concurrency/election.go';
@@ -23,29 +23,29 @@ export const storeRules = {
     group: 'On becoming the Raft leader',
     source: LESSOR,
     do: 'become the primary lessor; reset every lease to its full TTL',
-    say: '{{node}} is now the Raft leader and resets every lease to its full TTL.',
+    caption: '{{node}} is now the Raft leader and resets every lease to its full TTL.',
   },
   SV3: {
     group: 'On losing Raft leadership',
     source: LESSOR,
     do: 'stop tracking lease expiry',
-    say: '{{node}} is no longer the Raft leader.',
+    caption: '{{node}} is no longer the Raft leader.',
   },
   SV4: {
     ...onRequest,
     if: 'this server is not the Raft leader',
     do: 'reply NotLeader{leader}',
-    say: {
+    caption: {
       by: 'leader',
       null: '{{node}} is not the Raft leader and does not know which server is.',
       other: '{{node}} is not the Raft leader, so it redirects {{from}} to {{leader}}.',
     },
-    tell: ({ before }) => ({ leader: before.leader }),
+    getValues: ({ before }) => ({ leader: before.leader }),
   },
   SV5: {
     ...onRequest,
     do: 'else: propose the request to Raft; reply once it is applied',
-    say: '{{node}} appends {{from}}’s request to its Raft log.',
+    caption: '{{node}} appends {{from}}’s request to its Raft log.',
   },
   AP1: {
     group: 'When a log entry is committed',
@@ -56,30 +56,30 @@ export const storeRules = {
     ...onKeepAlive,
     if: 'the lease does not exist',
     do: 'reply with ttl = 0',
-    say: '{{node}} cannot renew {{from}}’s lease because the lease no longer exists.',
+    caption: '{{node}} cannot renew {{from}}’s lease because the lease no longer exists.',
   },
   LK2: {
     ...onKeepAlive,
     if: 'the lease has expired',
     do: 'reply once it has been revoked',
-    say: '{{from}}’s lease has already expired, so {{node}} will not reply until the lease is revoked.',
+    caption: '{{from}}’s lease has already expired, so {{node}} will not reply until the lease is revoked.',
   },
   LK3: {
     ...onKeepAlive,
     do: 'else: leaseEnd := now + ttl',
-    say: '{{node}} renews {{from}}’s lease.',
+    caption: '{{node}} renews {{from}}’s lease.',
   },
   LE1: {
     group: 'Every 500 ms',
     source: LESSOR,
     if: 'any leases have expired',
     do: 'propose revoking them',
-    say: {
+    caption: {
       by: 'what',
       leases_one: '{{node}} finds an expired lease and starts revoking it.',
       leases_other: '{{node}} finds {{count}} expired leases and starts revoking them.',
     },
-    tell: () => ({ what: 'leases' }),
+    getValues: () => ({ what: 'leases' }),
   },
   LE2: {
     group: 'When a lease is revoked',
@@ -92,16 +92,16 @@ export const storeRules = {
     source: ELECTION,
     if: 'no key has this createRev',
     do: 'reply Deleted immediately',
-    say: 'The key that {{from}} wants to watch has already been deleted.',
+    caption: 'The key that {{from}} wants to watch has already been deleted.',
   },
   WA2: {
     group: 'When a key is deleted',
     source: ELECTION,
     if: 'any client is watching the key',
     do: 'send Deleted to each watcher',
-    say: 'A watched key has been deleted, so {{node}} notifies {{woken}}.',
+    caption: 'A watched key has been deleted, so {{node}} notifies {{woken}}.',
     // One step can apply several entries, and each can notify a watcher.
-    tell: ({ step }) => {
+    getValues: ({ step }) => {
       const woken = step.effects.flatMap((effect) =>
         effect.do === 'send' && effect.message.type === 'Deleted' ? [effect.to] : [],
       );
@@ -113,14 +113,14 @@ export const storeRules = {
     source: ELECTION,
     if: 'any client is observing the election',
     do: 'send Leader{rev} to each observer',
-    say: {
+    caption: {
       by: 'rev',
       null: 'The queue is empty, so {{node}} notifies its clients that there is no leader.',
       other: '{{node}} notifies its clients that {{owner}} is first in the queue.',
     },
-    tell: ({ after }) => {
-      const first = head(after.database);
+    getValues: ({ after }) => {
+      const first = getQueueHead(after.database);
       return { owner: first?.owner ?? null, rev: first?.rev ?? null };
     },
   },
-} satisfies Rules<StoreState, EtcdParams>;
+} satisfies TypedRuleTable<StoreState, EtcdParams>;

@@ -5,94 +5,94 @@
  */
 import type {
   AnyMessage,
-  Awaited,
-  Face,
-  Held,
+  LeaderlessExplanation,
+  Presentation,
+  BlockingLease,
   Json,
-  MessageFace,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
+  Decoration,
+  LayerState,
   Phrase,
   WorldView,
 } from '../../../engine/protocol';
-import { embeddedFace } from '../../raft/embedded';
+import { createEmbeddedPresentation } from '../../raft/embedded';
 import type { RaftState } from '../../raft/protocol/types';
 import { deviations } from './deviations';
-import { RAFT, latest } from '../protocol/authority';
-import { queue } from '../protocol/database';
-import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
-import { table } from './rules';
+import { RAFT_EMBEDDING, findLatestDatabase } from '../protocol/authority';
+import { getElectionQueue } from '../protocol/database';
+import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
+import { etcdRuleTable } from './rules';
 import { en } from './texts';
 import type { ClientState, EtcdParams, StoreState } from '../protocol/types';
 
-const raft = embeddedFace(RAFT);
+const raft = createEmbeddedPresentation(RAFT_EMBEDDING);
 
-type Look = Pick<MessageFace, 'shape' | 'colour'>;
+type ShapeAndColor = Pick<MessageStyle, 'shape' | 'color'>;
 
-const ASK: Look = { shape: 'request', colour: 'ask' };
-const TELL: Look = { shape: 'answer', colour: 'yes' };
-const QUIET: Look = { shape: 'routine', colour: 'quiet' };
-const NO: Look = { shape: 'refusal', colour: 'no' };
+const REQUEST_STYLE: ShapeAndColor = { shape: 'request', color: 'ask' };
+const REPLY_STYLE: ShapeAndColor = { shape: 'answer', color: 'yes' };
+const ROUTINE_STYLE: ShapeAndColor = { shape: 'routine', color: 'quiet' };
+const REJECTION_STYLE: ShapeAndColor = { shape: 'refusal', color: 'no' };
 
-function looks(word: string, initial: string, look: Look): () => MessageFace {
-  return () => ({ word: `word.${word}`, initial, ...look });
+function createFixedStyle(word: string, initial: string, style: ShapeAndColor): () => MessageStyle {
+  return () => ({ word: `word.${word}`, initial, ...style });
 }
 
 /** Styles a reply as a success or a rejection, depending on its `done` field. */
-function answers(word: string, initial: string): (message: AnyMessage) => MessageFace {
+function createOutcomeStyle(word: string, initial: string): (message: AnyMessage) => MessageStyle {
   return ({ done }) =>
     done === true
-      ? { word: `word.${word}.yes`, initial, ...TELL }
-      : { word: `word.${word}.no`, initial, ...NO };
+      ? { word: `word.${word}.yes`, initial, ...REPLY_STYLE }
+      : { word: `word.${word}.no`, initial, ...REJECTION_STYLE };
 }
 
-const gone = (word: string, initial: string): MessageFace => ({
+const createNotFoundStyle = (word: string, initial: string): MessageStyle => ({
   word: `word.${word}.gone`,
   initial,
-  ...NO,
+  ...REJECTION_STYLE,
 });
 
-const messages: Face['messages'] = {
-  LeaseGrant: looks('LeaseGrant', 'LG', ASK),
-  LeaseGrantReply: looks('LeaseGrantReply', 'LGR', TELL),
-  LeaseKeepAlive: looks('LeaseKeepAlive', 'KA', QUIET),
+const messages: Presentation['messages'] = {
+  LeaseGrant: createFixedStyle('LeaseGrant', 'LG', REQUEST_STYLE),
+  LeaseGrantReply: createFixedStyle('LeaseGrantReply', 'LGR', REPLY_STYLE),
+  LeaseKeepAlive: createFixedStyle('LeaseKeepAlive', 'KA', ROUTINE_STYLE),
   LeaseKeepAliveReply: ({ ttl }) =>
     ttl === 0
-      ? gone('LeaseKeepAliveReply', 'KAR')
-      : { word: 'word.LeaseKeepAliveReply', initial: 'KAR', ...QUIET },
-  LeaseRevoke: looks('LeaseRevoke', 'LR', ASK),
-  LeaseRevokeReply: looks('LeaseRevokeReply', 'LRR', TELL),
-  Campaign: looks('Campaign', 'C', ASK),
+      ? createNotFoundStyle('LeaseKeepAliveReply', 'KAR')
+      : { word: 'word.LeaseKeepAliveReply', initial: 'KAR', ...ROUTINE_STYLE },
+  LeaseRevoke: createFixedStyle('LeaseRevoke', 'LR', REQUEST_STYLE),
+  LeaseRevokeReply: createFixedStyle('LeaseRevokeReply', 'LRR', REPLY_STYLE),
+  Campaign: createFixedStyle('Campaign', 'C', REQUEST_STYLE),
   CampaignReply: ({ rev }) =>
     rev === 0
-      ? gone('CampaignReply', 'CR')
-      : { word: 'word.CampaignReply', initial: 'CR', ...TELL },
-  Range: looks('Range', 'RG', ASK),
+      ? createNotFoundStyle('CampaignReply', 'CR')
+      : { word: 'word.CampaignReply', initial: 'CR', ...REPLY_STYLE },
+  Range: createFixedStyle('Range', 'RG', REQUEST_STYLE),
   RangeReply: ({ before, mine, owner }) => {
-    if (mine !== true) return gone('RangeReply', 'RGR');
+    if (mine !== true) return createNotFoundStyle('RangeReply', 'RGR');
     return before === 0
-      ? { word: 'word.RangeReply.first', initial: 'RGR', shape: 'grant', colour: 'lead' }
-      : { word: 'word.RangeReply', initial: 'RGR', ...TELL, carries: String(owner) };
+      ? { word: 'word.RangeReply.first', initial: 'RGR', shape: 'grant', color: 'lead' }
+      : { word: 'word.RangeReply', initial: 'RGR', ...REPLY_STYLE, carries: String(owner) };
   },
-  Proclaim: looks('Proclaim', 'P', ASK),
-  ProclaimReply: answers('ProclaimReply', 'PR'),
-  Resign: looks('Resign', 'RS', ASK),
-  ResignReply: answers('ResignReply', 'RSR'),
-  Watch: looks('Watch', 'W', ASK),
-  Deleted: looks('Deleted', 'D', { shape: 'announce', colour: 'lead' }),
+  Proclaim: createFixedStyle('Proclaim', 'P', REQUEST_STYLE),
+  ProclaimReply: createOutcomeStyle('ProclaimReply', 'PR'),
+  Resign: createFixedStyle('Resign', 'RS', REQUEST_STYLE),
+  ResignReply: createOutcomeStyle('ResignReply', 'RSR'),
+  Watch: createFixedStyle('Watch', 'W', REQUEST_STYLE),
+  Deleted: createFixedStyle('Deleted', 'D', { shape: 'announce', color: 'lead' }),
   Leader: ({ owner }) =>
     owner === null
-      ? { word: 'word.Leader.none', initial: 'L', shape: 'announce', colour: 'quiet' }
+      ? { word: 'word.Leader.none', initial: 'L', shape: 'announce', color: 'quiet' }
       : {
           word: 'word.Leader',
           initial: 'L',
           shape: 'announce',
-          colour: 'quiet',
+          color: 'quiet',
           carries: String(owner),
         },
-  NotLeader: looks('NotLeader', 'NL', NO),
-  Closed: looks('Closed', 'CLD', NO),
+  NotLeader: createFixedStyle('NotLeader', 'NL', REJECTION_STYLE),
+  Closed: createFixedStyle('Closed', 'CLD', REJECTION_STYLE),
   ...raft.messages,
 };
 
@@ -101,7 +101,7 @@ const messages: Face['messages'] = {
 /**
  * Returns when a lease expires on the Raft leader's clock, or null if no running server tracks it.
  */
-function keptBy(
+function findServerLeaseExpiry(
   lease: number | null,
   world: WorldView,
 ): { readonly untilUs: number; readonly clock: NodeId } | null {
@@ -109,7 +109,7 @@ function keptBy(
   for (const id of world.ids) {
     const { kind, up, state, clock } = world.node(id);
     if (kind !== 'replica' || !up) continue;
-    const found = (state as StoreState).expiries.find((one) => one.lease === lease);
+    const found = (state as StoreState).expiries.find((describeVariable) => describeVariable.lease === lease);
     const aheadUs = wallClock ? clock.wallUs - clock.localUs : 0;
     if (found !== undefined) return { untilUs: found.endUs - aheadUs, clock: id };
   }
@@ -120,25 +120,25 @@ function keptBy(
  * While there is no leader, finds a former leader's lease that keeps its key at the front of the
  * queue.
  */
-function heldBy(world: WorldView): Held | null {
-  const database = latest(world);
-  const first = database === null ? undefined : queue(database)[0];
-  const until = first === undefined ? null : keptBy(first.lease, world);
+function findLingeringLease(world: WorldView): BlockingLease | null {
+  const database = findLatestDatabase(world);
+  const first = database === null ? undefined : getElectionQueue(database)[0];
+  const until = first === undefined ? null : findServerLeaseExpiry(first.lease, world);
   if (first === undefined || until === null) return null;
   const { owner: of, lease } = first;
   const { up, state } = world.node(of);
-  const isIt = up && (state as ClientState).lease === lease;
+  const ownerUsesLease = up && (state as ClientState).lease === lease;
   // The owner is first in the queue and is about to learn that.
-  if (isIt) return null;
-  const { ttlUs: wholeUs } = database?.leases.find((one) => one.lease === lease) ?? { ttlUs: 0 };
+  if (ownerUsesLease) return null;
+  const { ttlUs: wholeUs } = database?.leases.find((describeVariable) => describeVariable.lease === lease) ?? { ttlUs: 0 };
   return { what: 'held.lease', of, isOld: up, until, wholeUs, label: 'mark.held' };
 }
 
 /** Explains a missing leader when the candidate that is or will be first in the queue is paused. */
-function awaits(world: WorldView): Awaited | null {
-  const database = latest(world);
-  const held = heldBy(world);
-  const next = (database === null ? [] : queue(database))[held === null ? 0 : 1]?.owner;
+function describePausedSuccessor(world: WorldView): LeaderlessExplanation | null {
+  const database = findLatestDatabase(world);
+  const held = findLingeringLease(world);
+  const next = (database === null ? [] : getElectionQueue(database))[held === null ? 0 : 1]?.owner;
   if (next === undefined || !world.node(next).paused) return null;
   if (held?.of === next) return null;
   if (held === null) return { key: 'awaits.first', values: { next } };
@@ -146,107 +146,107 @@ function awaits(world: WorldView): Awaited | null {
 }
 
 /** Reports a candidate that is still waiting although its key was deleted with its lease. */
-function underLeader(world: WorldView, leader: NodeId): Phrase | null {
-  const database = latest(world);
+function describeDroppedCandidate(world: WorldView, leader: NodeId): Phrase | null {
+  const database = findLatestDatabase(world);
   if (database === null) return null;
   const node = world.candidates.find((id) => {
     const { up, role, state } = world.node(id);
     const { rev } = state as ClientState;
-    return up && role === 'waiting' && !queue(database).some(({ createRev }) => createRev === rev);
+    return up && role === 'waiting' && !getElectionQueue(database).some(({ createRev }) => createRev === rev);
   });
   return node === undefined ? null : { key: 'under.dropped', values: { leader, node } };
 }
 
-function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Ornament[] {
-  const worn: Ornament[] = [];
-  if (s.store !== null) worn.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
-  const database = latest(world);
-  const keys = database === null ? [] : queue(database);
+function getClientDecorations(s: ClientState, world: WorldView, node: NodeId): readonly Decoration[] {
+  const decorations: Decoration[] = [];
+  if (s.store !== null) decorations.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
+  const database = findLatestDatabase(world);
+  const keys = database === null ? [] : getElectionQueue(database);
   const place = keys.findIndex(({ createRev }) => createRev === s.rev);
   if (s.rev !== null && place > 0) {
-    worn.push({ kind: 'queue', place: place + 1, label: 'mark.queue' });
+    decorations.push({ kind: 'queue', place: place + 1, label: 'mark.queue' });
   } else if (s.rev !== null) {
     const spent = database !== null && place < 0;
-    worn.push({ kind: 'token', value: s.rev, spent, label: 'mark.key' });
+    decorations.push({ kind: 'token', value: s.rev, spent, label: 'mark.key' });
   }
   if (s.before !== null && s.before.owner !== node && world.ids.includes(s.before.owner)) {
-    worn.push({ kind: 'sight', to: s.before.owner, label: 'mark.sight' });
+    decorations.push({ kind: 'sight', to: s.before.owner, label: 'mark.sight' });
   }
   if (s.lease !== null && s.leaseEnd !== null) {
-    worn.push({
+    decorations.push({
       kind: 'lease',
       wholeUs: s.leaseLengthUs,
       holder: { untilUs: s.leaseEnd, clock: node },
-      service: keptBy(s.lease, world),
+      service: findServerLeaseExpiry(s.lease, world),
       label: 'mark.lease',
     });
   }
-  return worn;
+  return decorations;
 }
 
 // Variables
 
-function one(name: string, value: Json, durable = false) {
+function describeVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
 }
 
-const ms = (us: number | null): Json => (us === null ? null : `${us / 1000} ms`);
+const formatMs = (us: number | null): Json => (us === null ? null : `${us / 1000} ms`);
 
-function sessionOf({ lease, isDone }: ClientState): Json {
+function describeSession({ lease, isDone }: ClientState): Json {
   if (lease === null) return null;
   return isDone ? 'ended (not noticed)' : 'active';
 }
 
-function clientVariables(state: PartState): ReturnType<Face['variables']> {
+function getClientVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as ClientState;
   return [
-    one('id', s.stable.id, true),
-    one('store', s.store),
-    one('lease', s.lease),
-    one('session', sessionOf(s)),
-    one('leaseEnd', ms(s.leaseEnd)),
-    one('rev', s.rev),
-    one('value', s.value),
-    one('wanted', s.wanted),
-    one('before', s.before === null ? null : `${s.before.rev}: ${s.before.owner}`),
-    one('observed', s.observed === null ? null : `${s.observed.rev}: ${s.observed.owner}`),
-    one('awaited', s.awaited?.what ?? null),
+    describeVariable('id', s.stable.id, true),
+    describeVariable('store', s.store),
+    describeVariable('lease', s.lease),
+    describeVariable('session', describeSession(s)),
+    describeVariable('leaseEnd', formatMs(s.leaseEnd)),
+    describeVariable('rev', s.rev),
+    describeVariable('value', s.value),
+    describeVariable('wanted', s.wanted),
+    describeVariable('before', s.before === null ? null : `${s.before.rev}: ${s.before.owner}`),
+    describeVariable('observed', s.observed === null ? null : `${s.observed.rev}: ${s.observed.owner}`),
+    describeVariable('awaited', s.awaited?.what ?? null),
   ];
 }
 
-function storeVariables(state: PartState): ReturnType<Face['variables']> {
+function getServerVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const { database, ...s } = state as StoreState;
   return [
-    one('id', s.stable.id, true),
-    one('storeLeader', s.leader),
-    one('applied', s.applied),
-    one('revision', database.revision),
-    one(
+    describeVariable('id', s.stable.id, true),
+    describeVariable('storeLeader', s.leader),
+    describeVariable('applied', s.applied),
+    describeVariable('revision', database.revision),
+    describeVariable(
       'keys',
-      queue(database).map(({ createRev, owner, value }) => `${createRev}: ${owner} "${value}"`),
+      getElectionQueue(database).map(({ createRev, owner, value }) => `${createRev}: ${owner} "${value}"`),
     ),
-    one(
+    describeVariable(
       'leases',
       database.leases.map(({ lease, owner }) => `${lease}: ${owner}`),
     ),
-    one(
+    describeVariable(
       'expiries',
       s.expiries.map(({ lease, endUs }) => `${lease}: ${endUs / 1000} ms`),
     ),
-    one(
+    describeVariable(
       'waiting',
       s.waiting.map(({ from }) => from),
     ),
-    one(
+    describeVariable(
       'watchers',
       s.watchers.map(({ client, rev }) => `${client}: ${rev}`),
     ),
   ];
 }
 
-const ROUTINE: readonly string[] = ['LeaseKeepAlive', 'LeaseKeepAliveReply'];
+const ROUTINE_MESSAGE_TYPES: readonly string[] = ['LeaseKeepAlive', 'LeaseKeepAliveReply'];
 
-export const face: Face = {
+export const presentation: Presentation = {
   roles: {
     outside: { glyph: 'plain', word: 'role.outside' },
     campaigning: { glyph: 'hand', word: 'role.campaigning' },
@@ -261,14 +261,14 @@ export const face: Face = {
       glyph: 'store',
       word: 'kind.replica',
       place: 'service',
-      variables: storeVariables,
+      variables: getServerVariables,
       parts: { raft: { variables: (state) => raft.variables(state as RaftState) } },
     },
     candidate: { glyph: 'client', word: 'kind.candidate', place: 'main' },
   },
   messages,
   routine: (message) =>
-    raft.routine(message) || (ROUTINE.includes(message.type) && message['ttl'] !== 0),
+    raft.routine(message) || (ROUTINE_MESSAGE_TYPES.includes(message.type) && message['ttl'] !== 0),
   waits: {
     ...raft.waits,
     leaseEnd: { word: 'wait.leaseEnd', arc: false, detection: true },
@@ -285,16 +285,16 @@ export const face: Face = {
   },
   attemptWord: 'badge.revision',
   leadsBy: 'why.first',
-  heldBy,
-  awaits,
-  underLeader,
+  heldBy: findLingeringLease,
+  awaits: describePausedSuccessor,
+  underLeader: describeDroppedCandidate,
   badge: () => null,
-  sentences: { ...sentencesOf(table), ...raft.sentences },
-  variables: clientVariables,
-  ornaments: (state, world, node) =>
+  sentences: { ...buildCaptionFunctions(etcdRuleTable), ...raft.sentences },
+  variables: getClientVariables,
+  decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
       ? raft.ornaments(world, node)
-      : ofClient(state as ClientState, world, node),
+      : getClientDecorations(state as ClientState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: [
@@ -308,5 +308,5 @@ export const face: Face = {
   },
   deviations,
   layout: 'tiers',
-  texts: { en: { ...en, ...textsOf(table), ...raft.texts } },
+  texts: { en: { ...en, ...buildCaptionTexts(etcdRuleTable), ...raft.texts } },
 };

@@ -4,47 +4,47 @@
  */
 import type { ClientState, EtcdParams, LeaseKeepAliveReply, RangeReply } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { breach, cell, remembering, stateless } from '../../../properties/history';
-import type { Cell } from '../../../properties/history';
-import type { Assumed, Ledger, Property } from '../../../properties/types';
+import { createViolation, createRewindableValue, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
+import type { RewindableValue } from '../../../properties/history';
+import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import {
-  believers,
-  clientOf,
-  forgotten,
-  lateNews,
-  nowOf,
-  paramsOf,
-  replicasOf,
-  stateOf,
+  findSelfBelievedLeaders,
+  getClientTransition,
+  describeDiskLoss,
+  findLateNotificationCause,
+  getLocalTimeUs,
+  getEtcdParams,
+  getReplicaIds,
+  getClientState,
 } from './view';
-import type { Stepped } from '../../../properties/steps';
+import type { NodeTransition } from '../../../properties/steps';
 
 /**
  * Returns the client that becomes the leader in this step and the RangeReply that caused it, or
  * null.
  */
-function crowned(step: Step): { readonly node: NodeId; readonly reply: RangeReply | null } | null {
-  const seen = clientOf(step);
-  if (seen === null || seen.after.role !== 'leader' || seen.before.role === 'leader') return null;
-  const told = step.message?.type === 'RangeReply' ? step.message : null;
-  return { node: seen.node, reply: told as unknown as RangeReply | null };
+function findNewLeader(step: Step): { readonly node: NodeId; readonly reply: RangeReply | null } | null {
+  const transition = getClientTransition(step);
+  if (transition === null || transition.after.role !== 'leader' || transition.before.role === 'leader') return null;
+  const rangeReply = step.message?.type === 'RangeReply' ? step.message : null;
+  return { node: transition.node, reply: rangeReply as unknown as RangeReply | null };
 }
 
-export const firstInLine: Property = {
+export const firstInQueueProperty: Property = {
   id: 'K9',
   kind: 'MUST',
   claim: 'A candidate becomes the leader only after etcd reports that no key precedes its own.',
   assumes: '',
   source: 'etcd: client/v3/concurrency/election.go and key.go, waitDeletes',
   start: () =>
-    stateless((step) => {
-      const found = crowned(step);
+    createStatelessChecker((step) => {
+      const found = findNewLeader(step);
       if (found === null) return null;
       const { node, reply } = found;
       if (reply === null)
-        return breach(step, `${node} became the leader without checking the queue`, [node]);
+        return createViolation(step, `${node} became the leader without checking the queue`, [node]);
       if (reply.before === 0) return null;
-      return breach(
+      return createViolation(
         step,
         `${node} became the leader although key ${reply.before} precedes its own`,
         [node],
@@ -52,22 +52,22 @@ export const firstInLine: Property = {
     }),
 };
 
-export const checkedLeaders: Property = {
+export const leaderKeyExistsProperty: Property = {
   id: 'K5',
   kind: 'IF',
   claim: 'A candidate becomes the leader only after etcd confirms that its key still exists.',
   assumes: 'Each candidate checks its own key before becoming the leader (`checkKey`).',
   source: 'etcd: client/v3/concurrency/mutex.go; etcd-io/etcd#11007, #19597',
   start: () => {
-    const unchecked = cell<NodeId | null>(null);
-    return remembering([unchecked], {
+    const unchecked = createRewindableValue<NodeId | null>(null);
+    return createStatefulChecker([unchecked], {
       see: (step) => {
-        const found = crowned(step);
+        const found = findNewLeader(step);
         if (found === null) return null;
         const { node, reply } = found;
-        if (!paramsOf(step).checkKey) unchecked.now ??= node;
+        if (!getEtcdParams(step).checkKey) unchecked.now ??= node;
         if (reply?.mine === true) return null;
-        return breach(step, `${node} became the leader although its key had been deleted`, [node]);
+        return createViolation(step, `${node} became the leader although its key had been deleted`, [node]);
       },
       assumed: () => ({
         held: unchecked.now === null,
@@ -78,52 +78,52 @@ export const checkedLeaders: Property = {
 };
 
 /** Returns the client that learns in this step that its session has ended, or null. */
-function bereft(step: Step): Stepped<ClientState> | null {
-  const seen = clientOf(step);
-  if (seen === null || seen.before.lease === null || seen.before.isDone) return null;
-  const { lease, leaseEnd } = seen.before;
+function findClientLosingSession(step: Step): NodeTransition<ClientState> | null {
+  const transition = getClientTransition(step);
+  if (transition === null || transition.before.lease === null || transition.before.isDone) return null;
+  const { lease, leaseEnd } = transition.before;
   const reply = step.message as unknown as LeaseKeepAliveReply | null;
-  const isTold =
+  const isNotified =
     step.message?.type === 'LeaseKeepAliveReply' && reply?.ttl === 0 && reply.lease === lease;
   const isLate =
-    step.event.timer?.name === 'leaseEnd' && nowOf(step, seen.node) > (leaseEnd ?? Infinity);
-  return isTold || isLate ? seen : null;
+    step.event.timer?.name === 'leaseEnd' && getLocalTimeUs(step, transition.node) > (leaseEnd ?? Infinity);
+  return isNotified || isLate ? transition : null;
 }
 
 /**
  * Records the first client that keeps running after its session ends because it does not watch
  * `session.Done()`.
  */
-function heedless(): { readonly who: Cell<NodeId | null>; see(step: Step): void; why(): string } {
-  const who = cell<NodeId | null>(null);
+function trackIgnoredSessionEnd(): { readonly who: RewindableValue<NodeId | null>; see(step: Step): void; why(): string } {
+  const who = createRewindableValue<NodeId | null>(null);
   return {
     who,
     see: (step) => {
-      const seen = clientOf(step);
-      if (seen?.after.isDone === true) who.now ??= seen.node;
+      const transition = getClientTransition(step);
+      if (transition?.after.isDone === true) who.now ??= transition.node;
     },
     why: () =>
       who.now === null ? '' : `the application on ${who.now} did not watch session.Done()`,
   };
 }
 
-export const stopsInTime: Property = {
+export const stepsDownOnSessionEndProperty: Property = {
   id: 'K8',
   kind: 'IF',
   claim: 'A leader steps down when its client library detects that the session has ended.',
   assumes: 'Applications watch `session.Done()` (`careful`).',
   source: 'etcd: client/v3/lease.go; client/v3/concurrency/session.go, Done',
   start: () => {
-    const lost = heedless();
-    return remembering([lost.who], {
+    const lost = trackIgnoredSessionEnd();
+    return createStatefulChecker([lost.who], {
       see: (step) => {
         lost.see(step);
-        const seen = bereft(step);
-        if (seen === null || seen.after.role !== 'leader') return null;
-        return breach(
+        const transition = findClientLosingSession(step);
+        if (transition === null || transition.after.role !== 'leader') return null;
+        return createViolation(
           step,
-          `${seen.node} is still acting as leader although its session has ended`,
-          [seen.node],
+          `${transition.node} is still acting as leader although its session has ended`,
+          [transition.node],
         );
       },
       assumed: () => ({ held: lost.why() === '', why: lost.why() }),
@@ -135,7 +135,7 @@ export const stopsInTime: Property = {
  * Describes the clock or pause assumption of leases that failed, or returns an empty string if all
  * held.
  */
-function clocksFail(ledger: Ledger): string {
+function findBrokenClockAssumption(ledger: FaultStats): string {
   if (ledger.jumpUsMax > 0) return 'a clock jumped';
   if (ledger.fastestPpm > ledger.slowestPpm) return 'clocks ran at different rates';
   if (ledger.pauseUsMax > 0) return 'a node was paused or its disk stalled';
@@ -144,7 +144,7 @@ function clocksFail(ledger: Ledger): string {
     : '';
 }
 
-export const oneBeliever: Property = {
+export const singleLeaderProperty: Property = {
   id: 'K7',
   kind: 'IF',
   claim: 'At most one candidate believes it is the leader at any time.',
@@ -152,28 +152,28 @@ export const oneBeliever: Property = {
     'No node pauses, clocks run at the same rate, no messages are lost or delayed, and applications step down when their session ends.',
   source: 'etcd: client/v3/lease.go; Jepsen on etcd 3.4',
   start: (run) => {
-    const lost = heedless();
-    return remembering([lost.who], {
+    const lost = trackIgnoredSessionEnd();
+    return createStatefulChecker([lost.who], {
       see: (step) => {
         lost.see(step);
-        const seen = clientOf(step);
-        if (seen === null || seen.after.role !== 'leader') return null;
-        const all = believers(step.world);
+        const transition = getClientTransition(step);
+        if (transition === null || transition.after.role !== 'leader') return null;
+        const all = findSelfBelievedLeaders(step.world);
         if (all.length < 2) return null;
         // A client's session may have ended before this checker started.
-        lost.who.now ??= all.find((id) => stateOf(step.world, id).isDone) ?? null;
-        return breach(step, `${all.join(' and ')} both believe they are the leader`, all);
+        lost.who.now ??= all.find((id) => getClientState(step.world, id).isDone) ?? null;
+        return createViolation(step, `${all.join(' and ')} both believe they are the leader`, all);
       },
-      assumed: (ledger, world): Assumed => {
+      assumed: (ledger, world): AssumptionStatus => {
         const params = run.params as EtcdParams;
         // A pause that began before this checker started is missing from the fault statistics.
-        const sleeps = world.ids.some((id) => world.node(id).paused) ? 'a node is paused' : '';
+        const pausedReason = world.ids.some((id) => world.node(id).paused) ? 'a node is paused' : '';
         const why =
           lost.why() ||
-          clocksFail(ledger) ||
-          sleeps ||
-          forgotten(ledger) ||
-          lateNews(params, ledger);
+          findBrokenClockAssumption(ledger) ||
+          pausedReason ||
+          describeDiskLoss(ledger) ||
+          findLateNotificationCause(params, ledger);
         return { held: why === '', why };
       },
     });
@@ -183,8 +183,8 @@ export const oneBeliever: Property = {
 // Liveness
 
 /** Returns the largest connected group of servers that are up and not paused. */
-function core(world: WorldView): readonly NodeId[] {
-  const live = replicasOf(world).filter((id) => world.node(id).up && !world.node(id).paused);
+function findLargestServerGroup(world: WorldView): readonly NodeId[] {
+  const live = getReplicaIds(world).filter((id) => world.node(id).up && !world.node(id).paused);
   let largest: readonly NodeId[] = [];
   for (const group of world.groups) {
     const found = live.filter((id) => group.includes(id));
@@ -193,49 +193,49 @@ function core(world: WorldView): readonly NodeId[] {
   return largest;
 }
 
-function bothWays(world: WorldView, a: NodeId, b: NodeId): boolean {
+function areConnected(world: WorldView, a: NodeId, b: NodeId): boolean {
   return a === b || (world.linked(a, b) && world.linked(b, a));
 }
 
 /** Explains why no leader can be expected, or returns an empty string if one can. */
-function unfit(world: WorldView): string {
-  const all = replicasOf(world);
-  const live = core(world);
+function findAvailabilityProblem(world: WorldView): string {
+  const all = getReplicaIds(world);
+  const live = findLargestServerGroup(world);
   if (live.length * 2 <= all.length) return 'no majority of the servers is up and connected';
   const others = all.filter((id) => world.node(id).up && !world.node(id).paused);
-  if (!others.every((a) => others.every((b) => bothWays(world, a, b)))) {
+  if (!others.every((a) => others.every((b) => areConnected(world, a, b)))) {
     return 'some servers cannot reach each other';
   }
-  const isAble = (id: NodeId): boolean =>
-    world.node(id).up && !world.node(id).paused && all.every((one) => bothWays(world, id, one));
-  const able = world.candidates.filter(isAble);
-  if (able.length === 0) return 'no running candidate can reach all of the servers';
-  const isLost = able.every((id) => stateOf(world, id).isDone);
+  const canReachAllServers = (id: NodeId): boolean =>
+    world.node(id).up && !world.node(id).paused && all.every((one) => areConnected(world, id, one));
+  const reachable = world.candidates.filter(canReachAllServers);
+  if (reachable.length === 0) return 'no running candidate can reach all of the servers';
+  const isLost = reachable.every((id) => getClientState(world, id).isDone);
   return isLost
     ? 'every available candidate has lost its session and is not watching session.Done()'
     : '';
 }
 
 /** Describes the timing assumption that failed, or returns an empty string if all held. */
-function tooSlow(params: EtcdParams, ledger: Ledger): string {
+function findBrokenTimingAssumption(params: EtcdParams, ledger: FaultStats): string {
   const { electionTimeoutUsMin, electionTimeoutUsMax, heartbeatUs, tickUs, keepAliveUs } = params;
-  const trip = 2 * (ledger.delayUsMax + ledger.writeUsMax);
-  const least = electionTimeoutUsMin - (tickUs ?? 0);
-  if (trip * 5 > least) return 'messages or disk writes are too slow for the election timeout';
-  if (Math.max(heartbeatUs, tickUs ?? 0) * 12 + trip * 12 > least * 10) {
+  const roundTripUs = 2 * (ledger.delayUsMax + ledger.writeUsMax);
+  const minTimeoutUs = electionTimeoutUsMin - (tickUs ?? 0);
+  if (roundTripUs * 5 > minTimeoutUs) return 'messages or disk writes are too slow for the election timeout';
+  if (Math.max(heartbeatUs, tickUs ?? 0) * 12 + roundTripUs * 12 > minTimeoutUs * 10) {
     return 'the heartbeat interval is too long for the election timeout';
   }
-  if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * Math.max(tickUs ?? 0, trip)) {
+  if (electionTimeoutUsMax - electionTimeoutUsMin < 3 * Math.max(tickUs ?? 0, roundTripUs)) {
     return 'the election timeout range is too narrow to prevent repeated split votes';
   }
-  if (3 * trip > params.answerUs)
+  if (3 * roundTripUs > params.answerUs)
     return 'replies take too long for the candidates’ request timeout';
   const ttlUs = Math.max(params.ttlUs, params.ttlLeastUs);
-  if (Math.min(keepAliveUs, ttlUs / 3) + 2 * trip > ttlUs / 2) {
+  if (Math.min(keepAliveUs, ttlUs / 3) + 2 * roundTripUs > ttlUs / 2) {
     return 'keep-alives take too long for the lease TTL';
   }
-  const isApart = ledger.fastestPpm * 10 > ledger.slowestPpm * 11;
-  return isApart ? 'clock rates differed by more than 10%' : '';
+  const hasClockDrift = ledger.fastestPpm * 10 > ledger.slowestPpm * 11;
+  return hasClockDrift ? 'clock rates differed by more than 10%' : '';
 }
 
 /** True if the step dropped a message even though its link and receiver were up. */
@@ -247,7 +247,7 @@ function losesMessage({ event, node, from, world }: Step): boolean {
 /** Election timeouts allowed for electing a Raft leader, with room for split votes. */
 const TIMEOUTS_TO_ELECT = 50;
 
-export const leaderInTime: Property = {
+export const eventualLeaderProperty: Property = {
   id: 'K6',
   kind: 'IF',
   liveness: true,
@@ -257,8 +257,8 @@ export const leaderInTime: Property = {
     'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
   source: 'etcd: client/v3/concurrency/election.go; server/lease/lessor.go',
   start: (run) => {
-    const lost = cell<Micros>(0);
-    return remembering([lost], {
+    const lost = createRewindableValue<Micros>(0);
+    return createStatefulChecker([lost], {
       see: (step) => {
         if (losesMessage(step)) lost.now = step.event.us;
         return null;
@@ -266,21 +266,21 @@ export const leaderInTime: Property = {
       judge: (world, ledger) => {
         const { ttlUs, ttlLeastUs, checkUs, electionTimeoutUsMax } = run.params as EtcdParams;
         const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
-        if (world.seats.length > 0 || unfit(world) !== '') return null;
+        if (world.leaderships.length > 0 || findAvailabilityProblem(world) !== '') return null;
         // Allow for the expiry of a failed client's lease and of a lease whose replies were lost.
         const leasesUs = 3 * (Math.max(ttlUs, ttlLeastUs) + checkUs);
         if (waitedUs <= leasesUs + TIMEOUTS_TO_ELECT * electionTimeoutUsMax) return null;
         const why = `there was no leader for ${waitedUs / 1000} ms although the service was available`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
-      assumed: (ledger, world): Assumed => {
+      assumed: (ledger, world): AssumptionStatus => {
         const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
-        const hand = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
+        const manual = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
         const params = run.params as EtcdParams;
-        const why = unfit(world) || held || hand || tooSlow(params, ledger);
+        const why = findAvailabilityProblem(world) || held || manual || findBrokenTimingAssumption(params, ledger);
         return { held: why === '', why };
       },
-      remark: unfit,
+      remark: findAvailabilityProblem,
     });
   },
 };

@@ -5,77 +5,77 @@
 import type { Command, Database } from '../protocol/types';
 import type { RaftState } from '../../raft/protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
-import { at } from '../../../lib/list';
-import { breach, cell, history, remembering, stateless } from '../../../properties/history';
+import { getItem } from '../../../lib/list';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
-import { DURABLE, forgotten, hasKey, headOf, nowOf, sends, storeOf } from './view';
+import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, hasKey, getFirstKeyRevision, getLocalTimeUs, getSentMessages, getServerTransition } from './view';
 import type { StoreState } from '../protocol/types';
-import type { Stepped } from '../../../properties/steps';
+import type { NodeTransition } from '../../../properties/steps';
 
 /** Formats a database as one line for equality checks. */
-function lineOf({ revision, keys, leases }: Database): string {
-  const named = keys.map(({ createRev, modRev, owner }) => `${createRev}/${modRev}/${owner}`);
-  return `${revision}: ${named.join(' ')}; ${leases.map(({ lease }) => lease).join(' ')}`;
+function serializeDatabase({ revision, keys, leases }: Database): string {
+  const keyTexts = keys.map(({ createRev, modRev, owner }) => `${createRev}/${modRev}/${owner}`);
+  return `${revision}: ${keyTexts.join(' ')}; ${leases.map(({ lease }) => lease).join(' ')}`;
 }
 
 /** Describes an internal inconsistency of the database, or returns an empty string. */
-function unsound({ keys, leases, revision }: Database): string {
+function findDatabaseInconsistency({ keys, leases, revision }: Database): string {
   const orphan = keys.find(({ lease }) => !leases.some((one) => one.lease === lease));
   if (orphan !== undefined)
     return `key ${orphan.createRev} still exists after lease ${orphan.lease} was revoked`;
-  const twice = keys.find((one, place) =>
+  const outOfOrder = keys.find((one, place) =>
     keys.slice(place + 1).some(({ createRev }) => createRev <= one.createRev),
   );
-  if (twice !== undefined)
-    return `a key that follows key ${twice.createRev} does not have a higher create revision`;
+  if (outOfOrder !== undefined)
+    return `a key that follows key ${outOfOrder.createRev} does not have a higher create revision`;
   const late = keys.find(({ modRev }) => modRev > revision);
   return late === undefined
     ? ''
     : `key ${late.createRev} was modified at revision ${late.modRev}, which does not exist yet`;
 }
 
-export const oneHistory: Property = {
+export const consistentDatabasesProperty: Property = {
   id: 'K1',
   kind: 'MUST',
   claim: 'Servers that have applied the same number of log entries hold the same data.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskLoss,
   source: 'etcd: data model; server/lease/lessor.go, Revoke',
   start: () => {
-    const known = history<number, string>();
-    return remembering([known], {
+    const known = createRewindableMap<number, string>();
+    return createStatefulChecker([known], {
       see: (step) => {
-        const seen = storeOf(step);
-        if (seen === null) return null;
-        const { node, before, after } = seen;
+        const transition = getServerTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
         if (after.applied === before.applied) return null;
         if (after.applied > before.applied && after.database.revision < before.database.revision) {
           const why = `${node} went back to revision ${after.database.revision}`;
-          return breach(step, why, [node]);
+          return createViolation(step, why, [node]);
         }
-        const wrong = unsound(after.database);
-        if (wrong !== '') return breach(step, `on ${node}, ${wrong}`, [node]);
-        const line = lineOf(after.database);
+        const problem = findDatabaseInconsistency(after.database);
+        if (problem !== '') return createViolation(step, `on ${node}, ${problem}`, [node]);
+        const line = serializeDatabase(after.database);
         const first = known.get(after.applied);
         if (first === undefined) known.set(after.applied, line);
         if (first === undefined || first === line) return null;
         const why = `${node}’s database after entry ${after.applied} differs from the one previously seen at that entry`;
-        return breach(step, why, [node]);
+        return createViolation(step, why, [node]);
       },
     });
   },
 };
 
 /** Returns the expired leases whose revocation this step proposes. */
-function expiredIn(step: Step, node: NodeId): readonly number[] {
+function getExpiredLeases(step: Step, node: NodeId): readonly number[] {
   if (step.event.kind !== 'timer' || step.event.timer?.name !== 'expiry') return [];
   const { log } = (step.world.part(node, 'raft') as RaftState).stable;
-  const text = at(log, log.length - 1)?.command ?? null;
+  const text = getItem(log, log.length - 1)?.command ?? null;
   const command = text === null ? null : (JSON.parse(text) as Command);
   return command?.op === 'expire' ? command.leases : [];
 }
 
-export const wholeLeases: Property = {
+export const noEarlyLeaseExpiryProperty: Property = {
   id: 'K2',
   kind: 'MUST',
   claim: 'A lease never expires before its TTL has elapsed on the Raft leader’s clock.',
@@ -83,8 +83,8 @@ export const wholeLeases: Property = {
   source: 'etcd: server/lease/lessor.go',
   start: () => {
     /** The last renewal time on the server's clock, keyed by server and lease. */
-    const renewed = history<string, Micros>();
-    const note = ({ node, before, after }: Stepped<StoreState>, step: Step, now: Micros): void => {
+    const renewed = createRewindableMap<string, Micros>();
+    const recordRenewals = ({ node, before, after }: NodeTransition<StoreState>, step: Step, now: Micros): void => {
       const isNew = before.role !== 'leader' && after.role === 'leader';
       const known = before.database.leases;
       for (const { lease } of after.database.leases) {
@@ -96,18 +96,18 @@ export const wholeLeases: Property = {
         const isLate = step.event.kind === 'written';
         renewed.set(`${node} ${lease}`, isLate ? Math.min(decided, now) : now);
       }
-      for (const { message } of sends(step, 'LeaseKeepAliveReply')) {
+      for (const { message } of getSentMessages(step, 'LeaseKeepAliveReply')) {
         if (message.ttl > 0) renewed.set(`${node} ${message.lease}`, now);
       }
     };
-    return remembering([renewed], {
+    return createStatefulChecker([renewed], {
       see: (step) => {
-        const seen = storeOf(step);
-        if (seen === null) return null;
-        const { node, before, after } = seen;
-        const now = nowOf(step, node);
-        const over = before.role === 'leader' ? expiredIn(step, node) : [];
-        for (const lease of over) {
+        const transition = getServerTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
+        const now = getLocalTimeUs(step, node);
+        const expired = before.role === 'leader' ? getExpiredLeases(step, node) : [];
+        for (const lease of expired) {
           const held = [...before.database.leases, ...after.database.leases];
           const ttlUs = held.find((one) => one.lease === lease)?.ttlUs ?? 0;
           const fromUs = renewed.get(`${node} ${lease}`);
@@ -116,63 +116,63 @@ export const wholeLeases: Property = {
           const isOpen = before.expiries.find((one) => one.lease === lease)?.revoking === false;
           if (!isOpen || fromUs === undefined || now - fromUs >= ttlUs) continue;
           const why = `${node} revoked lease ${lease} only ${(now - fromUs) / 1000} ms after renewing it for ${ttlUs / 1000} ms`;
-          return breach(step, why, [node]);
+          return createViolation(step, why, [node]);
         }
-        note(seen, step, now);
+        recordRenewals(transition, step, now);
         return null;
       },
     });
   },
 };
 
-export const queueOrder: Property = {
+export const queueOrderProperty: Property = {
   id: 'K3',
   kind: 'MUST',
   claim: 'Each new leader’s key has a higher create revision than the previous leader’s key.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskLoss,
   source: 'etcd: client/v3/concurrency/election.go, Campaign',
   start: () => {
-    const newest = cell<{ readonly applied: number; readonly head: number }>({
+    const newest = createRewindableValue<{ readonly applied: number; readonly head: number }>({
       applied: 0,
       head: 0,
     });
-    return remembering([newest], {
+    return createStatefulChecker([newest], {
       see: (step) => {
-        const seen = storeOf(step);
-        if (seen === null || seen.after.applied <= newest.now.applied) return null;
-        const head = headOf(seen.after.database);
-        const was = newest.now.head;
-        newest.now = { applied: seen.after.applied, head: head ?? was };
-        if (head === null || head >= was) return null;
-        return breach(
+        const transition = getServerTransition(step);
+        if (transition === null || transition.after.applied <= newest.now.applied) return null;
+        const head = getFirstKeyRevision(transition.after.database);
+        const previousHead = newest.now.head;
+        newest.now = { applied: transition.after.applied, head: head ?? previousHead };
+        if (head === null || head >= previousHead) return null;
+        return createViolation(
           step,
-          `key ${head} reached the front of the queue after the newer key ${was}`,
-          [seen.node],
+          `key ${head} reached the front of the queue after the newer key ${previousHead}`,
+          [transition.node],
         );
       },
     });
   },
 };
 
-export const guardedWrites: Property = {
+export const guardedWritesProperty: Property = {
   id: 'K4',
   kind: 'MUST',
   claim: 'A candidate whose key has been deleted can no longer write as the leader.',
   assumes: '',
   source: 'etcd: client/v3/concurrency/election.go, Proclaim and Resign',
   start: () =>
-    stateless((step) => {
-      const seen = storeOf(step);
-      if (seen === null) return null;
-      const { node, before, after } = seen;
+    createStatelessChecker((step) => {
+      const transition = getServerTransition(step);
+      if (transition === null) return null;
+      const { node, before, after } = transition;
       for (const type of ['ProclaimReply', 'ResignReply'] as const) {
-        for (const { to, message } of sends(step, type)) {
+        for (const { to, message } of getSentMessages(step, type)) {
           const { done, rev } = message;
           const isKnown = hasKey(before.database, rev) || hasKey(after.database, rev);
           if (!done || isKnown || rev > before.database.revision) continue;
           const why = `${node} accepted a write from ${to} although the key with create revision ${rev} had been deleted`;
-          return breach(step, why, [node, to]);
+          return createViolation(step, why, [node, to]);
         }
       }
       return null;

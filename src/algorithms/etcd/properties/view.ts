@@ -10,35 +10,35 @@ import type {
   StoreState,
 } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import type { Ledger } from '../../../properties/types';
+import type { FaultStats } from '../../../properties/types';
 import { findSends, readStepOfKind } from '../../../properties/steps';
-import type { SendFinder, Stepped } from '../../../properties/steps';
+import type { SendFinder, NodeTransition } from '../../../properties/steps';
 
 /** Returns null unless the step ran on a server. */
-export function storeOf(step: Step): Stepped<StoreState> | null {
+export function getServerTransition(step: Step): NodeTransition<StoreState> | null {
   return readStepOfKind<StoreState>(step, 'replica');
 }
 
 /** Returns null unless the step ran on a client. */
-export function clientOf(step: Step): Stepped<ClientState> | null {
+export function getClientTransition(step: Step): NodeTransition<ClientState> | null {
   return readStepOfKind<ClientState>(step, 'candidate');
 }
 
-export function paramsOf(step: Step): EtcdParams {
+export function getEtcdParams(step: Step): EtcdParams {
   return step.params as EtcdParams;
 }
 
 /** Reads the node's monotonic clock, or a server's wall clock if `wallClock` is on. */
-export function nowOf(step: Step, node: NodeId): Micros {
+export function getLocalTimeUs(step: Step, node: NodeId): Micros {
   const { kind, clock } = step.world.node(node);
-  return kind === 'replica' && paramsOf(step).wallClock ? clock.wallUs : clock.localUs;
+  return kind === 'replica' && getEtcdParams(step).wallClock ? clock.wallUs : clock.localUs;
 }
 
 /** Returns the messages of one type that the step sent, excluding network duplicates. */
-export const sends: SendFinder<EtcdMessages> = findSends;
+export const getSentMessages: SendFinder<EtcdMessages> = findSends;
 
 /** Returns the create revision of the first election key, or null if there is none. */
-export function headOf({ keys }: Database): number | null {
+export function getFirstKeyRevision({ keys }: Database): number | null {
   return keys.find(({ key }) => key.startsWith('election/'))?.createRev ?? null;
 }
 
@@ -46,23 +46,23 @@ export function hasKey({ keys }: Database, rev: number): boolean {
   return keys.some(({ createRev }) => createRev === rev);
 }
 
-export function stateOf(world: WorldView, client: NodeId): ClientState {
+export function getClientState(world: WorldView, client: NodeId): ClientState {
   return world.node(client).state as ClientState;
 }
 
 /** Returns the live clients that believe they are the leader. */
-export function believers(world: WorldView): readonly NodeId[] {
-  return world.candidates.filter((id) => world.node(id).up && stateOf(world, id).role === 'leader');
+export function findSelfBelievedLeaders(world: WorldView): readonly NodeId[] {
+  return world.candidates.filter((id) => world.node(id).up && getClientState(world, id).role === 'leader');
 }
 
-export function replicasOf(world: WorldView): readonly NodeId[] {
+export function getReplicaIds(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => world.node(id).kind === 'replica');
 }
 
-export const DURABLE = 'No disk is wiped, so everything the servers have written survives a crash.';
+export const DURABLE_DISK_ASSUMPTION = 'No disk is wiped, so everything the servers have written survives a crash.';
 
 /** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
-export function forgotten({ wiped }: Ledger): string {
+export function describeDiskLoss({ wiped }: FaultStats): string {
   return wiped > 0 ? 'a disk was wiped, so a server lost data that it had written' : '';
 }
 
@@ -70,7 +70,7 @@ export function forgotten({ wiped }: Ledger): string {
  * Explains why a client may learn of its lease's expiry too late or hear from a stale Raft leader.
  * Returns an empty string if neither can happen.
  */
-export function lateNews(params: EtcdParams, ledger: Ledger): string {
+export function findLateNotificationCause(params: EtcdParams, ledger: FaultStats): string {
   if (ledger.lost + ledger.blocked + ledger.cut > 0) return 'messages were lost';
   const isSlow = (us: Micros): boolean => us * 10 > params.electionTimeoutUsMin;
   if (isSlow(ledger.delayUsMax) || isSlow(ledger.writeUsMax)) {

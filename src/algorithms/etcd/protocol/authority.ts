@@ -3,18 +3,18 @@
  * in the most up-to-date database. There is none if all servers are down.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { embeddingIn, leaderAmong } from '../../raft/embedded';
-import { head } from './database';
+import { createRaftEmbedding, findEmbeddedLeader } from '../../raft/embedded';
+import { getQueueHead } from './database';
 import type { Database, StoreState } from './types';
 
 /** Locates the Raft layer within the server nodes. */
-export const RAFT = embeddingIn('replica');
+export const RAFT_EMBEDDING = createRaftEmbedding('replica');
 
 /**
  * Returns the database of the live server that has applied the most entries, or null if all are
  * down.
  */
-export function latest(world: WorldView): Database | null {
+export function findLatestDatabase(world: WorldView): Database | null {
   let best: StoreState | null = null;
   for (const id of world.ids) {
     const { kind, up, state } = world.node(id);
@@ -25,14 +25,14 @@ export function latest(world: WorldView): Database | null {
   return best?.database ?? null;
 }
 
-export function authority(
+export function findElectionLeader(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
-  const database = latest(world);
-  const first = database === null ? null : head(database);
+  const database = findLatestDatabase(world);
+  const first = database === null ? null : getQueueHead(database);
   return first === null ? null : { leader: first.owner, token: first.rev };
 }
 
-export function storeLeader(world: WorldView): NodeId | null {
-  return leaderAmong(world, RAFT);
+export function findRaftLeader(world: WorldView): NodeId | null {
+  return findEmbeddedLeader(world, RAFT_EMBEDDING);
 }

@@ -2,39 +2,39 @@
  * etcd's replicated state machine: pure functions that apply a command to the database. Based on
  * etcd-io/etcd client/v3/concurrency/{election,key}.go and server/lease/lessor.go.
  */
-import type { Command, Database, Key, Observed } from './types';
+import type { Command, Database, Key, ObservedLeader } from './types';
 
 /** The trailing slash keeps keys such as "electionist" out of the election. */
-export const PREFIX = 'election/';
+export const ELECTION_KEY_PREFIX = 'election/';
 
-export const EMPTY: Database = { revision: 0, lastLease: 0, leases: [], keys: [] };
+export const EMPTY_DATABASE: Database = { revision: 0, lastLease: 0, leases: [], keys: [] };
 
-export function keyOf(lease: number): string {
-  return `${PREFIX}${lease.toString(16)}`;
+export function getElectionKeyName(lease: number): string {
+  return `${ELECTION_KEY_PREFIX}${lease.toString(16)}`;
 }
 
 /** Returns the keys under the election prefix, in creation order. */
-export function queue({ keys }: Database): readonly Key[] {
-  return keys.filter(({ key }) => key.startsWith(PREFIX));
+export function getElectionQueue({ keys }: Database): readonly Key[] {
+  return keys.filter(({ key }) => key.startsWith(ELECTION_KEY_PREFIX));
 }
 
 /**
  * Returns the election leader, whose key has the lowest create revision, or null if the queue is
  * empty.
  */
-export function head(database: Database): Observed | null {
-  const first = queue(database)[0];
+export function getQueueHead(database: Database): ObservedLeader | null {
+  const first = getElectionQueue(database)[0];
   return first === undefined
     ? null
     : { rev: first.createRev, owner: first.owner, value: first.value };
 }
 
-export function find({ keys }: Database, lease: number): Key | undefined {
-  const name = keyOf(lease);
+export function findKeyByLease({ keys }: Database, lease: number): Key | undefined {
+  const name = getElectionKeyName(lease);
   return keys.find(({ key }) => key === name);
 }
 
-export type Result =
+export type CommandResult =
   | { readonly op: 'grant'; readonly lease: number; readonly ttlUs: number }
   | { readonly op: 'create'; readonly rev: number; readonly value: string }
   | { readonly op: 'range'; readonly before: Key | null; readonly mine: boolean }
@@ -43,10 +43,10 @@ export type Result =
 
 interface Outcome {
   readonly database: Database;
-  readonly result: Result;
+  readonly result: CommandResult;
 }
 
-export function applied(database: Database, command: Command): Outcome {
+export function applyCommand(database: Database, command: Command): Outcome {
   switch (command.op) {
     case 'grant': {
       const lease = database.lastLease + 1;
@@ -58,25 +58,25 @@ export function applied(database: Database, command: Command): Outcome {
       };
     }
     case 'create':
-      return created(database, command.lease, command.value);
+      return applyCreate(database, command.lease, command.value);
     case 'range': {
-      const found = queue(database).findLast(({ createRev }) => createRev < command.rev) ?? null;
-      const mine = find(database, command.lease)?.createRev === command.rev;
+      const found = getElectionQueue(database).findLast(({ createRev }) => createRev < command.rev) ?? null;
+      const mine = findKeyByLease(database, command.lease)?.createRev === command.rev;
       return { database, result: { op: 'range', before: found, mine } };
     }
     case 'proclaim':
     case 'resign':
-      return guarded(database, command);
+      return applyGuardedWrite(database, command);
     case 'close':
-      return { database: without(database, [command.lease]), result: { op: 'close' } };
+      return { database: revokeLeases(database, [command.lease]), result: { op: 'close' } };
     case 'expire':
-      return { database: without(database, command.leases), result: { op: 'expire' } };
+      return { database: revokeLeases(database, command.leases), result: { op: 'expire' } };
   }
 }
 
 /** Creates the lease's key at the back of the queue, or reads the key if it already exists. */
-function created(database: Database, lease: number, value: string): Outcome {
-  const known = find(database, lease);
+function applyCreate(database: Database, lease: number, value: string): Outcome {
+  const known = findKeyByLease(database, lease);
   const held = database.leases.find((one) => one.lease === lease);
   if (known !== undefined || held === undefined) {
     const rev = known?.createRev ?? 0;
@@ -84,7 +84,7 @@ function created(database: Database, lease: number, value: string): Outcome {
   }
   const rev = database.revision + 1;
   const key: Key = {
-    key: keyOf(lease),
+    key: getElectionKeyName(lease),
     value,
     createRev: rev,
     modRev: rev,
@@ -99,12 +99,12 @@ function created(database: Database, lease: number, value: string): Outcome {
 }
 
 /** Updates or deletes the key only if its create revision still matches. */
-function guarded(
+function applyGuardedWrite(
   database: Database,
   command: Extract<Command, { readonly op: 'proclaim' | 'resign' }>,
 ): Outcome {
   const { op, lease, rev, value } = command;
-  const known = find(database, lease);
+  const known = findKeyByLease(database, lease);
   if (known?.createRev !== rev) return { database, result: { op, done: false, rev } };
   const revision = database.revision + 1;
   const keys =
@@ -117,9 +117,9 @@ function guarded(
 }
 
 /** Removes the leases and deletes their keys in a single revision. */
-function without(database: Database, gone: readonly number[]): Database {
-  const leases = database.leases.filter(({ lease }) => !gone.includes(lease));
-  const keys = database.keys.filter(({ lease }) => !gone.includes(lease));
+function revokeLeases(database: Database, leaseIds: readonly number[]): Database {
+  const leases = database.leases.filter(({ lease }) => !leaseIds.includes(lease));
+  const keys = database.keys.filter(({ lease }) => !leaseIds.includes(lease));
   const isChanged = keys.length < database.keys.length;
   return { ...database, revision: database.revision + (isChanged ? 1 : 0), leases, keys };
 }

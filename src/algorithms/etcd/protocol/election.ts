@@ -4,7 +4,7 @@
  * client/v3/concurrency/{election,key}.go.
  */
 import type { Json } from '../../../engine/protocol';
-import { answered, ask, endSession, isAwaited, tellStore } from './session';
+import { clearPendingRequest, beginRequest, endSession, isPendingRequest, sendToServer } from './session';
 import type {
   CampaignReply,
   ClientContext,
@@ -13,12 +13,12 @@ import type {
   Deleted,
   GuardedReply,
   Leader,
-  Numbered,
+  NumberedReply,
   RangeReply,
 } from './types';
 
 /** Starts campaigning once the session's lease is granted. */
-export function afterGrant(s: ClientState, ctx: ClientContext): void {
+export function joinElection(s: ClientState, ctx: ClientContext): void {
   s.role = 'campaigning';
   ctx.becomes('campaigning', 'session');
   campaign(s, ctx);
@@ -28,14 +28,14 @@ function campaign(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null) return;
   ctx.rule('EL1');
   s.wanted ??= s.value === '' ? ctx.self : s.value;
-  const number = ask(s, 'create', ctx);
-  tellStore(s, { type: 'Campaign', number, lease: s.lease, value: s.wanted }, ctx);
+  const number = beginRequest(s, 'create', ctx);
+  sendToServer(s, { type: 'Campaign', number, lease: s.lease, value: s.wanted }, ctx);
 }
 
 /** The reply reports the client's new or existing key, or revision 0 if the lease is gone. */
 export function onCampaignReply(s: ClientState, m: CampaignReply, ctx: ClientMessageContext): void {
-  if (!isAwaited(s, 'create', m.number) || s.lease === null) return;
-  answered(s, ctx);
+  if (!isPendingRequest(s, 'create', m.number) || s.lease === null) return;
+  clearPendingRequest(s, ctx);
   if (!ctx.when('EL2', m.rev > 0, { rev: m.rev })) {
     ctx.rule('DO3');
     endSession(s, 'revoked', ctx);
@@ -45,28 +45,28 @@ export function onCampaignReply(s: ClientState, m: CampaignReply, ctx: ClientMes
   s.value = m.value;
   if (s.wanted === m.value) s.wanted = null;
   ctx.attempt(m.rev);
-  if (s.wanted === null) look(s, ctx);
+  if (s.wanted === null) queryPredecessor(s, ctx);
   else proclaim(s, ctx);
 }
 
 /** Asks the server for the key directly ahead of this client's key. */
-function look(s: ClientState, ctx: ClientContext): void {
+function queryPredecessor(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null || s.rev === null) return;
   ctx.rule('EL3');
   s.before = null;
-  const number = ask(s, 'range', ctx);
-  tellStore(s, { type: 'Range', number, lease: s.lease, rev: s.rev }, ctx);
+  const number = beginRequest(s, 'range', ctx);
+  sendToServer(s, { type: 'Range', number, lease: s.lease, rev: s.rev }, ctx);
 }
 
 export function onRangeReply(s: ClientState, m: RangeReply, ctx: ClientMessageContext): void {
-  if (!isAwaited(s, 'range', m.number) || s.rev === null) return;
-  answered(s, ctx);
+  if (!isPendingRequest(s, 'range', m.number) || s.rev === null) return;
+  clearPendingRequest(s, ctx);
   const { mine, before } = m;
   if (ctx.when('EL4', before > 0, { before })) {
     s.before = { rev: before, owner: m.owner ?? '' };
     s.role = 'waiting';
     ctx.becomes('waiting', 'behind');
-    tellStore(s, { type: 'Watch', rev: before }, ctx);
+    sendToServer(s, { type: 'Watch', rev: before }, ctx);
     return;
   }
   // The library's Mutex checks that its own key still exists, but its Election does not.
@@ -86,7 +86,7 @@ export function onRangeReply(s: ClientState, m: RangeReply, ctx: ClientMessageCo
  */
 export function onDeleted(s: ClientState, m: Deleted, ctx: ClientMessageContext): void {
   if (s.before === null || s.before.rev !== m.rev || s.awaited !== null) return;
-  look(s, ctx);
+  queryPredecessor(s, ctx);
 }
 
 /**
@@ -109,43 +109,43 @@ export function onLeader(s: ClientState, m: Leader, ctx: ClientMessageContext): 
 function proclaim(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null || s.rev === null || s.wanted === null) return;
   ctx.rule('PR1', { value: s.wanted });
-  const number = ask(s, 'proclaim', ctx);
+  const number = beginRequest(s, 'proclaim', ctx);
   const { lease, rev, wanted: value } = s;
-  tellStore(s, { type: 'Proclaim', number, lease, rev, value }, ctx);
+  sendToServer(s, { type: 'Proclaim', number, lease, rev, value }, ctx);
 }
 
 function resign(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null || s.rev === null) return;
-  const number = ask(s, 'resign', ctx);
+  const number = beginRequest(s, 'resign', ctx);
   const { lease, rev, value } = s;
-  tellStore(s, { type: 'Resign', number, lease, rev, value }, ctx);
+  sendToServer(s, { type: 'Resign', number, lease, rev, value }, ctx);
 }
 
-function close(s: ClientState, ctx: ClientContext): void {
+function closeSession(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null) return;
-  const number = ask(s, 'close', ctx);
-  tellStore(s, { type: 'LeaseRevoke', number, lease: s.lease }, ctx);
+  const number = beginRequest(s, 'close', ctx);
+  sendToServer(s, { type: 'LeaseRevoke', number, lease: s.lease }, ctx);
 }
 
-export function again(s: ClientState, ctx: ClientContext): void {
+export function resendPendingRequest(s: ClientState, ctx: ClientContext): void {
   switch (s.awaited?.what) {
     case 'create':
       return campaign(s, ctx);
     case 'range':
-      return look(s, ctx);
+      return queryPredecessor(s, ctx);
     case 'proclaim':
       return proclaim(s, ctx);
     case 'resign':
       return resign(s, ctx);
     case 'close':
-      return close(s, ctx);
+      return closeSession(s, ctx);
     default:
   }
 }
 
 export function onProclaimReply(s: ClientState, m: GuardedReply, ctx: ClientMessageContext): void {
-  if (!isAwaited(s, 'proclaim', m.number)) return;
-  answered(s, ctx);
+  if (!isPendingRequest(s, 'proclaim', m.number)) return;
+  clearPendingRequest(s, ctx);
   if (!ctx.when('PR2', m.done)) {
     ctx.rule('PR3', { rev: s.rev });
     endSession(s, 'deposed', ctx);
@@ -155,27 +155,27 @@ export function onProclaimReply(s: ClientState, m: GuardedReply, ctx: ClientMess
   s.wanted = null;
   // A Deleted notification would have been ignored while Proclaim was pending, so query the queue
   // again.
-  if (s.role !== 'leader') look(s, ctx);
+  if (s.role !== 'leader') queryPredecessor(s, ctx);
 }
 
 /** After resigning, the client campaigns again from the back of the queue. */
 export function onResignReply(s: ClientState, m: GuardedReply, ctx: ClientMessageContext): void {
-  if (!isAwaited(s, 'resign', m.number)) return;
+  if (!isPendingRequest(s, 'resign', m.number)) return;
   ctx.rule('RE2');
-  answered(s, ctx);
+  clearPendingRequest(s, ctx);
   s.rev = null;
   campaign(s, ctx);
 }
 
 /** The lease and its key are gone, so the client starts a new session. */
-export function onLeaseRevokeReply(s: ClientState, m: Numbered, ctx: ClientMessageContext): void {
-  if (!isAwaited(s, 'close', m.number)) return;
+export function onLeaseRevokeReply(s: ClientState, m: NumberedReply, ctx: ClientMessageContext): void {
+  if (!isPendingRequest(s, 'close', m.number)) return;
   ctx.rule('DO3');
   endSession(s, 'closed', ctx);
 }
 
 /** Stops leading or waiting. This must happen before the server is notified. */
-function stepBack(s: ClientState, why: string, ctx: ClientContext): void {
+function withdraw(s: ClientState, why: string, ctx: ClientContext): void {
   const wasLeader = s.role === 'leader';
   s.role = 'campaigning';
   s.before = null;
@@ -188,7 +188,7 @@ export function onResign(s: ClientState, _args: Json, ctx: ClientContext): void 
   if (s.rev === null) return ctx.refuse('nothingHeld');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');
   ctx.rule('RE1');
-  stepBack(s, 'resigned', ctx);
+  withdraw(s, 'resigned', ctx);
   resign(s, ctx);
 }
 
@@ -197,8 +197,8 @@ export function onClose(s: ClientState, _args: Json, ctx: ClientContext): void {
   if (s.lease === null) return ctx.refuse('noSession');
   if (s.awaited !== null) return ctx.refuse('awaitingReply');
   ctx.rule('RE1');
-  stepBack(s, 'closed', ctx);
-  close(s, ctx);
+  withdraw(s, 'closed', ctx);
+  closeSession(s, ctx);
 }
 
 /**

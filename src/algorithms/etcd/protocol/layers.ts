@@ -2,11 +2,11 @@
  * The etcd protocol layers, which map each message and timer to its server or client handler. Start
  * reading here.
  */
-import type { Json, Part } from '../../../engine/protocol';
+import type { Json, ProtocolLayer } from '../../../engine/protocol';
 import * as client from './client';
-import { EMPTY } from './database';
+import { EMPTY_DATABASE } from './database';
 import * as election from './election';
-import { TO_CLIENTS, TO_STORE } from './messages';
+import { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
 import * as store from './store';
 import type {
   ClientMessages,
@@ -22,9 +22,9 @@ import type {
  * The server's store layer, which runs on top of the Raft layer. Client messages arrive in order,
  * as on a gRPC stream.
  */
-export const storePart: Part<StoreState, StoreMessages, StoreTimer, EtcdParams> = {
-  messages: TO_STORE,
-  sends: TO_CLIENTS,
+export const etcdServerLayer: ProtocolLayer<StoreState, StoreMessages, StoreTimer, EtcdParams> = {
+  messages: SERVER_MESSAGE_SCHEMAS,
+  sends: CLIENT_MESSAGE_SCHEMAS,
   timers: ['expiry'],
   suspect: '',
   ordered: true,
@@ -35,7 +35,7 @@ export const storePart: Part<StoreState, StoreMessages, StoreTimer, EtcdParams> 
     leader: null,
     term: 0,
     applied: 0,
-    database: EMPTY,
+    database: EMPTY_DATABASE,
     waiting: [],
     expiries: [],
     parked: [],
@@ -43,25 +43,25 @@ export const storePart: Part<StoreState, StoreMessages, StoreTimer, EtcdParams> 
     watchers: [],
   }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: store.onStoreStart('start'),
-  onRestart: store.onStoreStart('restart'),
+  onStart: store.createServerStartHandler('start'),
+  onRestart: store.createServerStartHandler('restart'),
   on: {
-    LeaseGrant: store.logged('grant'),
+    LeaseGrant: store.createLoggedRequestHandler('grant'),
     LeaseKeepAlive: store.onLeaseKeepAlive,
-    LeaseRevoke: store.logged('close'),
-    Campaign: store.logged('create'),
-    Range: store.logged('range'),
-    Proclaim: store.logged('proclaim'),
-    Resign: store.logged('resign'),
+    LeaseRevoke: store.createLoggedRequestHandler('close'),
+    Campaign: store.createLoggedRequestHandler('create'),
+    Range: store.createLoggedRequestHandler('range'),
+    Proclaim: store.createLoggedRequestHandler('proclaim'),
+    Resign: store.createLoggedRequestHandler('resign'),
     Watch: store.onWatch,
   },
-  timeouts: { expiry: store.onExpiry },
-  ups: { role: store.onRole, apply: store.onApply },
+  timeouts: { expiry: store.onLeaseExpiryCheck },
+  ups: { role: store.onRaftRoleChange, apply: store.onApply },
 };
 
-export const clientPart: Part<ClientState, ClientMessages, ClientTimer, EtcdParams> = {
-  messages: TO_CLIENTS,
-  sends: TO_STORE,
+export const etcdClientLayer: ProtocolLayer<ClientState, ClientMessages, ClientTimer, EtcdParams> = {
+  messages: CLIENT_MESSAGE_SCHEMAS,
+  sends: SERVER_MESSAGE_SCHEMAS,
   timers: ['answer', 'renew', 'leaseEnd'],
   suspect: 'leaseEnd',
   ordered: true,
@@ -101,9 +101,9 @@ export const clientPart: Part<ClientState, ClientMessages, ClientTimer, EtcdPara
     Closed: client.onClosed,
   },
   timeouts: {
-    answer: client.onAnswer,
-    renew: client.onRenew,
-    leaseEnd: client.onLeaseEnd,
+    answer: client.onRequestTimeout,
+    renew: client.onKeepAliveTimer,
+    leaseEnd: client.onLeaseDeadlineCheck,
   },
   actions: {
     resign: (s, args: Json, ctx) => election.onResign(s, args, ctx),

@@ -3,11 +3,11 @@ import type { ElectionMessages } from '../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../lib/orNull';
 
 /** A write that applies only if the lease's key still has create revision `rev`. */
-const GUARDED = { number: 'int', lease: 'int', rev: 'int', value: 'text' } as const;
-const GUARDED_REPLY = { number: 'int', done: 'bool', rev: 'int' } as const;
+const GUARDED_WRITE_FIELDS = { number: 'int', lease: 'int', rev: 'int', value: 'text' } as const;
+const GUARDED_REPLY_FIELDS = { number: 'int', done: 'bool', rev: 'int' } as const;
 
 /** Messages that servers receive. */
-export const TO_STORE = {
+export const SERVER_MESSAGE_SCHEMAS = {
   LeaseGrant: { number: 'int', ttl: 'int' },
   /**
    * A keep-alive also renews the client's watches. `waits` is the watched key's create revision, if
@@ -19,13 +19,13 @@ export const TO_STORE = {
   Campaign: { number: 'int', lease: 'int', value: 'text' },
   /** Requests the election key with the highest create revision below `rev`. */
   Range: { number: 'int', lease: 'int', rev: 'int' },
-  Proclaim: GUARDED,
-  Resign: GUARDED,
+  Proclaim: GUARDED_WRITE_FIELDS,
+  Resign: GUARDED_WRITE_FIELDS,
   Watch: { rev: 'int' },
 } as const;
 
 /** Messages that clients receive. */
-export const TO_CLIENTS = {
+export const CLIENT_MESSAGE_SCHEMAS = {
   LeaseGrantReply: { number: 'int', lease: 'int', ttl: 'int' },
   /** `ttl` is 0 if the lease no longer exists. */
   LeaseKeepAliveReply: { lease: 'int', ttl: 'int' },
@@ -37,8 +37,8 @@ export const TO_CLIENTS = {
    * own key exists.
    */
   RangeReply: { number: 'int', before: 'int', owner: idOrNull, mine: 'bool' },
-  ProclaimReply: GUARDED_REPLY,
-  ResignReply: GUARDED_REPLY,
+  ProclaimReply: GUARDED_REPLY_FIELDS,
+  ResignReply: GUARDED_REPLY_FIELDS,
   Deleted: { rev: 'int' },
   /** The current election leader. `rev` is 0 if there is none. */
   Leader: { rev: 'int', owner: idOrNull, value: 'text' },
@@ -51,7 +51,7 @@ export const TO_CLIENTS = {
  * Messages counted as election traffic: campaigns and their notifications, but not lease
  * maintenance.
  */
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof TO_STORE | keyof typeof TO_CLIENTS> =
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof SERVER_MESSAGE_SCHEMAS | keyof typeof CLIENT_MESSAGE_SCHEMAS> =
   {
     Campaign: 'always',
     CampaignReply: 'always',

@@ -1,20 +1,20 @@
 /** etcd parameter definitions and their conversion to the values that handlers read. */
-import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
-import { resolveRaft } from '../../raft/embedded';
+import type { NonCandidateNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
+import { resolveRaftParams } from '../../raft/embedded';
 import type { EtcdParams } from './types';
 
 /** Four hours, the longest duration a scenario may specify. */
-const LONGEST_MS = 14_400_000;
-const REPLICAS = [1, 3, 5] as const;
+const MAX_DURATION_MS = 14_400_000;
+const CLUSTER_SIZES = [1, 3, 5] as const;
 
-export const params: readonly ParamSpec[] = [
+export const etcdParamSpecs: readonly ParamSpec[] = [
   {
     name: 'ttlMs',
     unit: 'ms',
     shape: 'number',
     default: 60_000,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     trial: 4000,
     source: 'etcd 3.5, client/v3/concurrency/session.go: 60 s',
     help: 'param.ttlMs',
@@ -25,7 +25,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'numberOrNull',
     default: null,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     typical: 1000,
     source: 'etcd 3.5, client/v3/lease.go: one third of the TTL',
     help: 'param.keepAliveMs',
@@ -47,7 +47,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'range',
     default: [1000, 2000],
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     source:
       'etcd 3.5: E = 10 ticks of 100 ms, and each timeout is randomized between E and 2E - 1 ticks',
     help: 'param.electionTimeoutMs',
@@ -58,7 +58,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'number',
     default: 100,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     source: 'etcd 3.5: one tick of 100 ms',
     help: 'param.heartbeatMs',
   },
@@ -68,7 +68,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'numberOrNull',
     default: 100,
     min: 1,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     source: 'etcd 3.5: one tick per heartbeat interval',
     help: 'param.tickMs',
   },
@@ -118,39 +118,39 @@ export const params: readonly ParamSpec[] = [
 ];
 
 /** Lists the servers s1, s2 and so on. The parameters may not have been validated yet. */
-export function otherNodes(given: { readonly [name: string]: Json }): readonly OtherNode[] {
-  const count = Number(given['replicas']);
-  const isKnown = Number.isSafeInteger(count) && count >= 1 && count <= (REPLICAS.at(-1) ?? 1);
+export function createServerNodes(rawParams: { readonly [name: string]: Json }): readonly NonCandidateNode[] {
+  const count = Number(rawParams['replicas']);
+  const isKnown = Number.isSafeInteger(count) && count >= 1 && count <= (CLUSTER_SIZES.at(-1) ?? 1);
   return Array.from({ length: isKnown ? count : 1 }, (_, index) => ({
     id: `s${index + 1}`,
     kind: 'replica',
   }));
 }
 
-const SECOND = 1_000_000;
+const SECOND_US = 1_000_000;
 
 /** Returns 1.5 minimum election timeouts, rounded up because lease TTLs are whole seconds. */
-function leastTtlUs(electionTimeoutUsMin: Micros): Micros {
-  return Math.ceil((electionTimeoutUsMin * 3) / 2 / SECOND) * SECOND;
+function getMinTtlUs(electionTimeoutUsMin: Micros): Micros {
+  return Math.ceil((electionTimeoutUsMin * 3) / 2 / SECOND_US) * SECOND_US;
 }
 
 /** Converts the scenario's parameters from milliseconds to microseconds at the start of a run. */
-export function resolveParams(given: { readonly [name: string]: Json }): EtcdParams {
-  const us = (name: string): Micros => Math.round(Number(given[name]) * 1000);
-  const raft = resolveRaft({ ...given, noop: true, preVoteReading: 'etcd', reads: 'log' });
+export function resolveParams(rawParams: { readonly [name: string]: Json }): EtcdParams {
+  const us = (name: string): Micros => Math.round(Number(rawParams[name]) * 1000);
+  const raft = resolveRaftParams({ ...rawParams, noop: true, preVoteReading: 'etcd', reads: 'log' });
   const ttlUs = us('ttlMs');
-  const ttlLeastUs = leastTtlUs(raft.electionTimeoutUsMin);
+  const ttlLeastUs = getMinTtlUs(raft.electionTimeoutUsMin);
   const third = Math.max(1, Math.floor(Math.max(ttlUs, ttlLeastUs) / 3));
   return {
     ...raft,
     ttlUs,
-    keepAliveUs: typeof given['keepAliveMs'] === 'number' ? us('keepAliveMs') : third,
-    replicas: Number(given['replicas']),
-    careful: given['careful'] === true,
-    checkKey: given['checkKey'] === true,
-    wallClock: given['wallClock'] === true,
+    keepAliveUs: typeof rawParams['keepAliveMs'] === 'number' ? us('keepAliveMs') : third,
+    replicas: Number(rawParams['replicas']),
+    careful: rawParams['careful'] === true,
+    checkKey: rawParams['checkKey'] === true,
+    wallClock: rawParams['wallClock'] === true,
     ttlLeastUs,
-    checkUs: SECOND / 2,
+    checkUs: SECOND_US / 2,
     // Half the minimum election timeout, so a new Raft leader may be available by the retry.
     answerUs: Math.max(1000, Math.floor(raft.electionTimeoutUsMin / 2)),
   };

@@ -2,9 +2,9 @@
  * Helpers shared by the etcd client and election handlers: tracking the pending request and ending
  * a session.
  */
-import type { Awaited, ClientContext, ClientMessages, ClientState, EtcdMessages } from './types';
+import type { PendingRequest, ClientContext, ClientMessages, ClientState, EtcdMessages } from './types';
 
-type Asking = Exclude<
+type ClientRequest = Exclude<
   {
     [K in keyof EtcdMessages & string]: { readonly type: K } & EtcdMessages[K];
   }[keyof EtcdMessages & string],
@@ -15,34 +15,34 @@ type Asking = Exclude<
  * Records a new pending request, starts its timeout and returns its number. The caller sends the
  * message.
  */
-export function ask(s: ClientState, what: Awaited['what'], ctx: ClientContext): number {
+export function beginRequest(s: ClientState, what: PendingRequest['what'], ctx: ClientContext): number {
   s.number += 1;
   s.awaited = { number: s.number, sentUs: ctx.now, what };
   ctx.setTimer('answer', ctx.params.answerUs);
   return s.number;
 }
 
-export function tellStore(s: ClientState, message: Asking, ctx: ClientContext): void {
+export function sendToServer(s: ClientState, message: ClientRequest, ctx: ClientContext): void {
   if (s.store !== null) ctx.send(s.store, message);
 }
 
-export function askLease(s: ClientState, ctx: ClientContext): void {
-  const number = ask(s, 'grant', ctx);
-  tellStore(s, { type: 'LeaseGrant', number, ttl: ctx.params.ttlUs }, ctx);
+export function requestLease(s: ClientState, ctx: ClientContext): void {
+  const number = beginRequest(s, 'grant', ctx);
+  sendToServer(s, { type: 'LeaseGrant', number, ttl: ctx.params.ttlUs }, ctx);
 }
 
 /** True if a reply with this kind and number answers the pending request. */
-export function isAwaited(s: ClientState, what: Awaited['what'], number: number): boolean {
+export function isPendingRequest(s: ClientState, what: PendingRequest['what'], number: number): boolean {
   return s.awaited !== null && s.awaited.what === what && s.awaited.number === number;
 }
 
-export function answered(s: ClientState, ctx: ClientContext): void {
+export function clearPendingRequest(s: ClientState, ctx: ClientContext): void {
   s.awaited = null;
   ctx.cancelTimer('answer');
 }
 
-export function dropElection(s: ClientState, ctx: ClientContext): void {
-  answered(s, ctx);
+export function clearElectionState(s: ClientState, ctx: ClientContext): void {
+  clearPendingRequest(s, ctx);
   s.rev = null;
   s.before = null;
   s.wanted = null;
@@ -60,7 +60,7 @@ function stopRenewing(s: ClientState, ctx: ClientContext): void {
 /**
  * The library stops renewing and closes `Done()`. The application reacts only if `careful` is on.
  */
-export function doneWith(s: ClientState, why: string, ctx: ClientContext): void {
+export function markSessionDone(s: ClientState, why: string, ctx: ClientContext): void {
   if (ctx.when('DO1', ctx.params.careful)) {
     endSession(s, why, ctx);
     return;
@@ -75,8 +75,8 @@ export function endSession(s: ClientState, why: string, ctx: ClientContext): voi
   stopRenewing(s, ctx);
   s.lease = null;
   s.isDone = false;
-  dropElection(s, ctx);
+  clearElectionState(s, ctx);
   s.role = 'outside';
   ctx.becomes('outside', why);
-  askLease(s, ctx);
+  requestLease(s, ctx);
 }

@@ -4,15 +4,15 @@
  * server/etcdserver (proposals).
  */
 import type { Micros } from '../../../engine/protocol';
-import { ROLE_NAMES, isAsked, propose, takeRole } from '../../shared/replicatedStore';
-import { applied, head, queue } from './database';
-import type { Result } from './database';
+import { STORE_ROLE_NAMES, takePendingRequest, proposeCommand, applyRaftRoleChange } from '../../shared/replicatedStore';
+import { applyCommand, getQueueHead, getElectionQueue } from './database';
+import type { CommandResult } from './database';
 import type {
   Command,
   Database,
-  Expiry,
+  LeaseExpiry,
   LeaseKeepAlive,
-  Observed,
+  ObservedLeader,
   StoreContext,
   StoreMessageContext,
   StoreState,
@@ -20,10 +20,10 @@ import type {
 } from './types';
 
 /** Only the Raft log survives a crash. All other state is rebuilt from it. */
-export function onStoreStart(call: 'start' | 'restart') {
+export function createServerStartHandler(call: 'start' | 'restart') {
   return (_s: StoreState, ctx: StoreContext): void => {
     ctx.rule('SV1');
-    ctx.becomes(ROLE_NAMES.follower, call);
+    ctx.becomes(STORE_ROLE_NAMES.follower, call);
     ctx.down({ call });
   };
 }
@@ -31,16 +31,16 @@ export function onStoreStart(call: 'start' | 'restart') {
 // Raft leadership
 
 /** Promotes or demotes the lessor, which is primary only on the Raft leader. */
-export function onRole(s: StoreState, news: object, ctx: StoreContext): void {
-  const turn = takeRole(s, news, ctx);
-  if (turn === 'won') {
+export function onRaftRoleChange(s: StoreState, update: object, ctx: StoreContext): void {
+  const change = applyRaftRoleChange(s, update, ctx);
+  if (change === 'won') {
     ctx.rule('SV2');
     // Only the previous Raft leader knew the last renewal times, so every lease gets its full TTL
     // again.
-    s.expiries = s.database.leases.map(({ lease, ttlUs }) => expiry(lease, ttlUs, ctx.now));
+    s.expiries = s.database.leases.map(({ lease, ttlUs }) => createExpiry(lease, ttlUs, ctx.now));
     ctx.setTimer('expiry', ctx.params.checkUs);
   }
-  if (turn === 'lost') {
+  if (change === 'lost') {
     ctx.rule('SV3');
     s.expiries = [];
     s.parked = [];
@@ -48,7 +48,7 @@ export function onRole(s: StoreState, news: object, ctx: StoreContext): void {
   }
 }
 
-function expiry(lease: number, ttlUs: Micros, now: Micros): Expiry {
+function createExpiry(lease: number, ttlUs: Micros, now: Micros): LeaseExpiry {
   return { lease, fromUs: now, endUs: now + ttlUs, revoking: false };
 }
 
@@ -56,7 +56,7 @@ function expiry(lease: number, ttlUs: Micros, now: Micros): Expiry {
  * Returns true on the Raft leader. Otherwise replies NotLeader, and drops the client's watches if
  * it is redirected to a known leader.
  */
-function leads(s: StoreState, ctx: StoreMessageContext): boolean {
+function ensureRaftLeader(s: StoreState, ctx: StoreMessageContext): boolean {
   if (!ctx.when('SV4', s.role !== 'leader')) return true;
   if (s.leader !== null) {
     s.observers = s.observers.filter((client) => client !== ctx.from);
@@ -67,14 +67,14 @@ function leads(s: StoreState, ctx: StoreMessageContext): boolean {
 }
 
 /** Creates a handler that proposes a request to Raft and replies once it is applied. */
-export function logged<M extends { readonly number: number }>(
+export function createLoggedRequestHandler<M extends { readonly number: number }>(
   op: Exclude<Command['op'], 'expire'>,
 ) {
   return (s: StoreState, m: M, ctx: StoreMessageContext): void => {
-    if (!leads(s, ctx)) return;
+    if (!ensureRaftLeader(s, ctx)) return;
     ctx.rule('SV5');
     // A new session knows of no leader yet.
-    observe(s, op === 'grant' ? 0 : null, ctx);
+    registerObserver(s, op === 'grant' ? 0 : null, ctx);
     const { lease, rev, value, ttl } = m as Partial<{
       readonly lease: number;
       readonly rev: number;
@@ -83,7 +83,7 @@ export function logged<M extends { readonly number: number }>(
     }>;
     const ttlUs = ttl === undefined ? undefined : Math.max(ttl, ctx.params.ttlLeastUs);
     const fields = { lease, rev, value, ttlUs };
-    propose(s, { op, from: ctx.from, number: m.number, ...fields } as Command, ctx);
+    proposeCommand(s, { op, from: ctx.from, number: m.number, ...fields } as Command, ctx);
   };
 }
 
@@ -91,17 +91,17 @@ export function logged<M extends { readonly number: number }>(
  * Subscribes the sender to leader changes and sends the current leader if the sender's view
  * differs. `seen` is the revision of the leader it knows: 0 for none, null if not reported.
  */
-function observe(s: StoreState, seen: number | null, ctx: StoreMessageContext): void {
+function registerObserver(s: StoreState, seen: number | null, ctx: StoreMessageContext): void {
   const isKnown = s.observers.includes(ctx.from);
   if (!isKnown) s.observers = [...s.observers, ctx.from];
-  const rev = head(s.database)?.rev ?? 0;
-  if (isKnown ? seen !== null && seen !== rev : seen !== rev) tell(s, [ctx.from], ctx);
+  const rev = getQueueHead(s.database)?.rev ?? 0;
+  if (isKnown ? seen !== null && seen !== rev : seen !== rev) sendLeaderUpdate(s, [ctx.from], ctx);
 }
 
-function tell(s: StoreState, clients: readonly string[], ctx: StoreContext): void {
-  const first = head(s.database);
-  const news = { rev: first?.rev ?? 0, owner: first?.owner ?? null, value: first?.value ?? '' };
-  for (const client of clients) ctx.send(client, { type: 'Leader', ...news });
+function sendLeaderUpdate(s: StoreState, clients: readonly string[], ctx: StoreContext): void {
+  const first = getQueueHead(s.database);
+  const update = { rev: first?.rev ?? 0, owner: first?.owner ?? null, value: first?.value ?? '' };
+  for (const client of clients) ctx.send(client, { type: 'Leader', ...update });
 }
 
 // Applying log entries
@@ -113,20 +113,20 @@ export function onApply(s: StoreState, entry: object, ctx: StoreContext): void {
   ctx.rule('AP1');
   if (text === null) return;
   const command = JSON.parse(text) as Command;
-  const was = s.database;
-  const { database, result } = applied(was, command);
+  const previous = s.database;
+  const { database, result } = applyCommand(previous, command);
   s.database = database;
   if (s.role === 'leader') {
     if (result.op === 'grant') {
-      s.expiries = [...s.expiries, expiry(result.lease, result.ttlUs, ctx.now)];
+      s.expiries = [...s.expiries, createExpiry(result.lease, result.ttlUs, ctx.now)];
     }
-    if (isAsked(s, command)) answer(command, result, ctx);
+    if (takePendingRequest(s, command)) replyToCommand(command, result, ctx);
   }
-  if (ctx.when('LE2', database.leases.length < was.leases.length)) revoked(s, ctx);
-  watching(s, was, ctx);
+  if (ctx.when('LE2', database.leases.length < previous.leases.length)) handleRevokedLeases(s, ctx);
+  notifyWatchers(s, previous, ctx);
 }
 
-function answer(command: Command, result: Result, ctx: StoreContext): void {
+function replyToCommand(command: Command, result: CommandResult, ctx: StoreContext): void {
   if (command.op === 'expire') return;
   const { from: to, number } = command;
   switch (result.op) {
@@ -159,7 +159,7 @@ function answer(command: Command, result: Result, ctx: StoreContext): void {
 /**
  * Stops tracking revoked leases and rejects the keep-alives that were waiting for the revocation.
  */
-function revoked(s: StoreState, ctx: StoreContext): void {
+function handleRevokedLeases(s: StoreState, ctx: StoreContext): void {
   const isGone = (lease: number): boolean => !s.database.leases.some((one) => one.lease === lease);
   s.expiries = s.expiries.filter(({ lease }) => !isGone(lease));
   for (const { from, lease } of s.parked.filter((one) => isGone(one.lease))) {
@@ -169,72 +169,72 @@ function revoked(s: StoreState, ctx: StoreContext): void {
 }
 
 /** Notifies the watchers of deleted keys, and all observers if the first key changed. */
-function watching(s: StoreState, was: Database, ctx: StoreContext): void {
+function notifyWatchers(s: StoreState, previous: Database, ctx: StoreContext): void {
   const woken = s.watchers.filter(({ rev }) => isGone(s.database, rev));
   if (ctx.when('WA2', woken.length > 0)) {
     s.watchers = s.watchers.filter(({ rev }) => !isGone(s.database, rev));
     for (const { client, rev } of woken) ctx.send(client, { type: 'Deleted', rev });
   }
-  if (!isNews(head(was), head(s.database))) return;
-  if (ctx.when('OB1', s.observers.length > 0)) tell(s, s.observers, ctx);
+  if (!hasLeaderChanged(getQueueHead(previous), getQueueHead(s.database))) return;
+  if (ctx.when('OB1', s.observers.length > 0)) sendLeaderUpdate(s, s.observers, ctx);
 }
 
 /** True if no election key has this create revision. */
 function isGone(database: Database, rev: number): boolean {
-  return !queue(database).some(({ createRev }) => createRev === rev);
+  return !getElectionQueue(database).some(({ createRev }) => createRev === rev);
 }
 
 /** True if the election leader or its value changed. */
-function isNews(was: Observed | null, is: Observed | null): boolean {
-  return was?.rev !== is?.rev || was?.value !== is?.value;
+function hasLeaderChanged(previous: ObservedLeader | null, current: ObservedLeader | null): boolean {
+  return previous?.rev !== current?.rev || previous?.value !== current?.value;
 }
 
 // Leases
 
 /** Only the primary lessor renews leases, because expiry is measured on its clock. */
 export function onLeaseKeepAlive(s: StoreState, m: LeaseKeepAlive, ctx: StoreMessageContext): void {
-  if (!leads(s, ctx)) return;
+  if (!ensureRaftLeader(s, ctx)) return;
   const { lease } = m;
-  observe(s, m.seen, ctx);
-  if (m.waits !== null) watch(s, m.waits, ctx);
+  registerObserver(s, m.seen, ctx);
+  if (m.waits !== null) registerWatch(s, m.waits, ctx);
   const known = s.expiries.find((one) => one.lease === lease);
   if (ctx.when('LK1', known === undefined, { lease }) || known === undefined) {
     ctx.reply({ type: 'LeaseKeepAliveReply', lease, ttl: 0 });
     return;
   }
   // A lease that has expired on the primary lessor's clock can no longer be renewed.
-  const isOver = known.revoking || ctx.now >= known.endUs;
-  if (ctx.when('LK2', isOver, { leftMs: Math.max(0, known.endUs - ctx.now) / 1000 })) {
+  const isExpired = known.revoking || ctx.now >= known.endUs;
+  if (ctx.when('LK2', isExpired, { leftMs: Math.max(0, known.endUs - ctx.now) / 1000 })) {
     const others = s.parked.filter((one) => one.lease !== lease);
     s.parked = [...others, { from: ctx.from, lease }];
     return;
   }
   ctx.rule('LK3', { lease });
   const ttl = s.database.leases.find((one) => one.lease === lease)?.ttlUs ?? 0;
-  s.expiries = s.expiries.map((one) => (one === known ? expiry(lease, ttl, ctx.now) : one));
+  s.expiries = s.expiries.map((one) => (one === known ? createExpiry(lease, ttl, ctx.now) : one));
   ctx.reply({ type: 'LeaseKeepAliveReply', lease, ttl });
 }
 
 /** Runs every 500 ms and proposes revoking all expired leases in a single revision. */
-export function onExpiry(s: StoreState, ctx: StoreContext): void {
+export function onLeaseExpiryCheck(s: StoreState, ctx: StoreContext): void {
   if (s.role !== 'leader') return;
   ctx.setTimer('expiry', ctx.params.checkUs);
-  const over = s.expiries.filter((one) => !one.revoking && ctx.now >= one.endUs);
-  if (!ctx.when('LE1', over.length > 0, { count: over.length })) return;
-  s.expiries = s.expiries.map((one) => (over.includes(one) ? { ...one, revoking: true } : one));
-  propose(s, { op: 'expire', leases: over.map(({ lease }) => lease) } as Command, ctx);
+  const expired = s.expiries.filter((one) => !one.revoking && ctx.now >= one.endUs);
+  if (!ctx.when('LE1', expired.length > 0, { count: expired.length })) return;
+  s.expiries = s.expiries.map((one) => (expired.includes(one) ? { ...one, revoking: true } : one));
+  proposeCommand(s, { op: 'expire', leases: expired.map(({ lease }) => lease) } as Command, ctx);
 }
 
 // Watches
 
 /** Any server can serve a watch from the entries it has applied. */
 export function onWatch(s: StoreState, m: Watch, ctx: StoreMessageContext): void {
-  observe(s, null, ctx);
-  watch(s, m.rev, ctx);
+  registerObserver(s, null, ctx);
+  registerWatch(s, m.rev, ctx);
 }
 
 /** Watches a key for deletion. Replies immediately if the key is already gone. */
-function watch(s: StoreState, rev: number, ctx: StoreMessageContext): void {
+function registerWatch(s: StoreState, rev: number, ctx: StoreMessageContext): void {
   s.watchers = s.watchers.filter(({ client }) => client !== ctx.from);
   if (ctx.when('WA1', isGone(s.database, rev), { rev })) ctx.reply({ type: 'Deleted', rev });
   else s.watchers = [...s.watchers, { client: ctx.from, rev }];

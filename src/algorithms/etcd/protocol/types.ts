@@ -8,9 +8,9 @@ import type {
   MessagesOf,
   Micros,
   NodeId,
-  PartState,
+  LayerState,
 } from '../../../engine/protocol';
-import type { TO_CLIENTS, TO_STORE } from './messages';
+import type { CLIENT_MESSAGE_SCHEMAS, SERVER_MESSAGE_SCHEMAS } from './messages';
 import type { RaftParams } from '../../raft/protocol/types';
 import type { EtcdRule } from '../presentation/rules';
 
@@ -85,13 +85,13 @@ export type Command =
 // Servers
 
 /** A client request whose command has not been applied yet. */
-export interface Waiting {
+export interface UncommittedRequest {
   readonly from: NodeId;
   readonly number: number;
 }
 
 /** A lease's current period on the primary lessor's clock. */
-export interface Expiry {
+export interface LeaseExpiry {
   readonly lease: number;
   readonly fromUs: Micros;
   readonly endUs: Micros;
@@ -100,7 +100,7 @@ export interface Expiry {
 }
 
 /** A keep-alive for a lease that has expired but is not yet revoked. */
-export interface Parked {
+export interface DeferredKeepAlive {
   readonly from: NodeId;
   readonly lease: number;
 }
@@ -113,7 +113,7 @@ export interface Watcher {
 export type StoreRole = 'follower' | 'candidate' | 'leader';
 
 /** The server's state outside Raft. It is rebuilt from the log after a crash. */
-export interface StoreState extends PartState {
+export interface StoreState extends LayerState {
   stable: { readonly id: NodeId };
   role: StoreRole;
   leader: NodeId | null;
@@ -122,10 +122,10 @@ export interface StoreState extends PartState {
   applied: number;
   database: Database;
   /** Raft leader: requests whose commands are waiting to be committed. */
-  waiting: readonly Waiting[];
+  waiting: readonly UncommittedRequest[];
   /** Raft leader: the lease deadlines that it tracks as primary lessor. Empty on other servers. */
-  expiries: readonly Expiry[];
-  parked: readonly Parked[];
+  expiries: readonly LeaseExpiry[];
+  parked: readonly DeferredKeepAlive[];
   /** Clients that are notified of each new election leader. */
   observers: readonly NodeId[];
   watchers: readonly Watcher[];
@@ -140,27 +140,27 @@ export interface StoreState extends PartState {
 export type ClientRole = 'outside' | 'campaigning' | 'waiting' | 'leader';
 
 /** A request that the client has sent and that has no reply yet. */
-export interface Awaited {
+export interface PendingRequest {
   readonly number: number;
   readonly sentUs: Micros;
   readonly what: 'grant' | 'create' | 'range' | 'proclaim' | 'resign' | 'close';
 }
 
 /** The election leader as reported by a server. */
-export interface Observed {
+export interface ObservedLeader {
   readonly rev: number;
   readonly owner: NodeId;
   readonly value: string;
 }
 
 /** The state of a client application and its etcd library. It is lost in a crash. */
-export interface ClientState extends PartState {
+export interface ClientState extends LayerState {
   stable: { readonly id: NodeId };
   role: ClientRole;
   /** The server that the client is connected to. */
   store: NodeId | null;
   number: number;
-  awaited: Awaited | null;
+  awaited: PendingRequest | null;
   lease: number | null;
   /**
    * True if the session has ended without the application noticing. Keep-alives stop, but
@@ -182,19 +182,19 @@ export interface ClientState extends PartState {
   wanted: string | null;
   /** The preceding key, which the client is watching, and its owner. */
   before: { readonly rev: number; readonly owner: NodeId } | null;
-  observed: Observed | null;
+  observed: ObservedLeader | null;
 }
 
 // Messages
 
-export type StoreMessages = MessagesOf<typeof TO_STORE>;
+export type StoreMessages = MessagesOf<typeof SERVER_MESSAGE_SCHEMAS>;
 export type LeaseKeepAlive = StoreMessages['LeaseKeepAlive'];
 export type Watch = StoreMessages['Watch'];
 
-export type ClientMessages = MessagesOf<typeof TO_CLIENTS>;
+export type ClientMessages = MessagesOf<typeof CLIENT_MESSAGE_SCHEMAS>;
 export type LeaseGrantReply = ClientMessages['LeaseGrantReply'];
 export type LeaseKeepAliveReply = ClientMessages['LeaseKeepAliveReply'];
-export type Numbered = ClientMessages['LeaseRevokeReply'];
+export type NumberedReply = ClientMessages['LeaseRevokeReply'];
 export type CampaignReply = ClientMessages['CampaignReply'];
 export type RangeReply = ClientMessages['RangeReply'];
 export type GuardedReply = ClientMessages['ProclaimReply'];

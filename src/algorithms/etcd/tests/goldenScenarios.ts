@@ -1,11 +1,11 @@
 /**
  * Golden scenarios for etcd, covering leases, the queue, and failures of both clients and servers.
  */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-const QUICK = { ttlMs: 3000, keepAliveMs: 800 };
+const SHORT_LEASES = { ttlMs: 3000, keepAliveMs: 800 };
 
-export const golden: readonly Trouble[] = [
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'the times of the sources, one replica',
     nodes: 4,
@@ -24,7 +24,7 @@ export const golden: readonly Trouble[] = [
     seed: '302',
     disk: { writeMs: [1, 6] },
     network: { delayMs: [2, 30], loss: 0.05, duplicate: 0.1 },
-    params: { ...QUICK, replicas: 3 },
+    params: { ...SHORT_LEASES, replicas: 3 },
     commands: [
       { atMs: 4000, do: 'crash', node: 'store-leader' },
       { atMs: 6500, do: 'restart', node: 'crashed' },
@@ -37,7 +37,7 @@ export const golden: readonly Trouble[] = [
     name: 'five replicas, cuts and clocks, asked by hand',
     nodes: 3,
     seed: '303',
-    params: { ...QUICK, replicas: 5, tickMs: null, careful: true, checkKey: true, wallClock: true },
+    params: { ...SHORT_LEASES, replicas: 5, tickMs: null, careful: true, checkKey: true, wallClock: true },
     clocks: { n1: { ppm: 20_000 }, s2: { ppm: -100_000 }, n2: { ppm: 15_000, offsetMs: -500 } },
     commands: [
       { atMs: 3000, do: 'partition', groups: [['store-leader', 'n1'], ['rest']] },

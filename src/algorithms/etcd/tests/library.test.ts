@@ -4,38 +4,38 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
-import { leadersAtOnce } from '../../shared/testing/playing';
-import { params, resolveParams } from '../protocol/params';
-import { playScenario } from './runs';
-import type { Played } from './runs';
+import { countMaxConcurrentLeaders } from '../../shared/testing/playing';
+import { etcdParamSpecs, resolveParams } from '../protocol/params';
+import { runScenario } from './runs';
+import type { EtcdTestRun } from './runs';
 
 type Params = NonNullable<Scenario['params']>;
 
-function play(
+function createRun(
   commands: readonly Command[],
-  given: Params = {},
-  more: Partial<Scenario> = {},
-): Played {
-  return playScenario({
+  paramOverrides: Params = {},
+  overrides: Partial<Scenario> = {},
+): EtcdTestRun {
+  return runScenario({
     v: 2,
     algorithm: 'etcd',
     nodes: 3,
     seed: '7',
     network: { delayMs: 10 },
     commands,
-    params: { replicas: 3, ...given },
-    ...more,
+    params: { replicas: 3, ...paramOverrides },
+    ...overrides,
   });
 }
 
-const leaders = (run: Played): readonly string[] =>
+const getSelfBelievedLeaders = (run: EtcdTestRun): readonly string[] =>
   run.view.candidates.filter((id) => run.view.node(id).up && run.client(id).role === 'leader');
 
 /**
  * Returns the time in milliseconds and the recipient of each message of this type that a client
  * sent.
  */
-function sent(run: Played, node: string, type: string): readonly (readonly [number, string])[] {
+function getSends(run: EtcdTestRun, node: string, type: string): readonly (readonly [number, string])[] {
   return run.steps.flatMap((step) =>
     step.node === node
       ? step.effects.flatMap((effect) =>
@@ -49,11 +49,11 @@ function sent(run: Played, node: string, type: string): readonly (readonly [numb
 
 describe("a server crash", () => {
   it("moves the keep-alive to the next server 500 ms later after a power loss, keeping all sessions", () => {
-    const run = play([{ atMs: 10_000, do: 'crash', node: 'store-leader', how: 'power' }]).to(
+    const run = createRun([{ atMs: 10_000, do: 'crash', node: 'store-leader', how: 'power' }]).to(
       90_000,
     );
     const dead = run.facts.find((fact) => fact.fact === 'crashed');
-    const asked = sent(run, 'n1', 'LeaseKeepAlive').filter(([ms]) => ms > 10_000);
+    const asked = getSends(run, 'n1', 'LeaseKeepAlive').filter(([ms]) => ms > 10_000);
     const [first, second] = asked;
     expect(first?.[1]).toBe(dead?.node);
     expect(second?.[0]).toBe((first?.[0] ?? 0) + 500);
@@ -62,11 +62,11 @@ describe("a server crash", () => {
   });
 
   it("moves the watch to the next server within 100 ms after a process crash", () => {
-    const run = play([
+    const run = createRun([
       { atMs: 10_000, do: 'crash', node: 'store-leader' },
       { atMs: 13_000, do: 'act', node: 'leader', action: 'resign' },
     ]).to(20_000);
-    const [watch] = sent(run, 'n2', 'Watch').filter(([ms]) => ms > 10_000);
+    const [watch] = getSends(run, 'n2', 'Watch').filter(([ms]) => ms > 10_000);
     expect(watch?.[0]).toBe(10_010);
     expect(run.view.node(watch?.[1] ?? '').up).toBe(true);
     // The failover completes long before the next keep-alive is due.
@@ -75,7 +75,7 @@ describe("a server crash", () => {
   });
 
   it("does not delay a later leader failover beyond one lease TTL", () => {
-    const run = play(
+    const run = createRun(
       [
         { atMs: 10_000, do: 'crash', node: 'store-leader', how: 'power' },
         { atMs: 40_000, do: 'crash', node: 'leader' },
@@ -92,11 +92,11 @@ describe("client-side lease expiry", () => {
     const cut: Command = { atMs: 5000, do: 'partition', groups: [['leader'], ['rest']] };
     for (let seed = 1; seed <= 10; seed++) {
       const scenario = { seed: `${seed}`, network: { delayMs: [5, 15] as [number, number] } };
-      const run = play([cut], { replicas: 1, ttlMs: 3000, careful: true }, scenario).to(12_000);
-      const [over = 0] = run.applied('SE6');
+      const run = createRun([cut], { replicas: 1, ttlMs: 3000, careful: true }, scenario).to(12_000);
+      const [expiredMs = 0] = run.applied('SE6');
       const [leader] = run.seated()[0] ?? [];
       const answers = run.delivered('LeaseKeepAliveReply').filter(([, to]) => to === leader);
-      const lateMs = over - ((answers.at(-1)?.[0] ?? 0) + 3000);
+      const lateMs = expiredMs - ((answers.at(-1)?.[0] ?? 0) + 3000);
       expect(lateMs, `seed ${seed}`).toBeGreaterThan(0);
       expect(lateMs, `seed ${seed}`).toBeLessThanOrEqual(1000);
     }
@@ -111,47 +111,47 @@ describe("an application that does not watch session.Done()", () => {
   ];
 
   it("ends up with every candidate as leader (etcd-io/etcd#11007)", () => {
-    const run = play(outage, { ttlMs: 3000 }).to(60_000);
-    expect(leaders(run)).toEqual(['n1', 'n2', 'n3']);
-    expect(run.view.seats).toEqual([]);
+    const run = createRun(outage, { ttlMs: 3000 }).to(60_000);
+    expect(getSelfBelievedLeaders(run)).toEqual(['n1', 'n2', 'n3']);
+    expect(run.view.leaderships).toEqual([]);
   });
 
   it("has a single leader once careful is on", () => {
-    const run = play(outage, { ttlMs: 3000, careful: true }).to(60_000);
-    expect(leadersAtOnce(run)).toBe(1);
-    expect(leaders(run)).toHaveLength(1);
-    expect(run.view.seats).toHaveLength(1);
+    const run = createRun(outage, { ttlMs: 3000, careful: true }).to(60_000);
+    expect(countMaxConcurrentLeaders(run)).toBe(1);
+    expect(getSelfBelievedLeaders(run)).toHaveLength(1);
+    expect(run.view.leaderships).toHaveLength(1);
   });
 
   it("never starts leading without a key once checkKey is on", () => {
-    const run = play(outage, { ttlMs: 3000, checkKey: true }).to(60_000);
+    const run = createRun(outage, { ttlMs: 3000, checkKey: true }).to(60_000);
     expect(run.applied('EL5')).toHaveLength(2);
-    expect(run.view.seats).toHaveLength(1);
+    expect(run.view.leaderships).toHaveLength(1);
     // The old leader never checks its key again.
-    expect(leaders(run)).toContain('n1');
+    expect(getSelfBelievedLeaders(run)).toContain('n1');
   });
 });
 
 describe("a clock jump", () => {
   const ahead: Command = { atMs: 5000, do: 'clock', node: 's1', jumpMs: 60_000 };
-  const given = { replicas: 1, ttlMs: 10_000 };
+  const paramOverrides = { replicas: 1, ttlMs: 10_000 };
 
   it("expires no lease by default", () => {
-    const run = play([ahead], given).to(20_000);
+    const run = createRun([ahead], paramOverrides).to(20_000);
     expect(run.applied('LE1')).toEqual([]);
     expect(run.seated()).toHaveLength(1);
   });
 
   it("expires all leases at once if the server uses the wall clock", () => {
-    const run = play([ahead], { ...given, wallClock: true }).to(20_000);
+    const run = createRun([ahead], { ...paramOverrides, wallClock: true }).to(20_000);
     expect(run.applied('LE1')[0]).toBeLessThan(5600);
     expect(run.store('s1').database.leases).toEqual([]);
   });
 });
 
 it("enables PreVote by default, as etcd does since 3.5.0", () => {
-  const usual = Object.fromEntries(params.map(({ name, default: value }) => [name, value]));
-  expect(resolveParams(usual)).toMatchObject({
+  const defaults = Object.fromEntries(etcdParamSpecs.map(({ name, default: value }) => [name, value]));
+  expect(resolveParams(defaults)).toMatchObject({
     preVote: true,
     checkQuorum: true,
     careful: false,

@@ -4,14 +4,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
-import { EMPTY, applied, head, queue } from '../protocol/database';
-import { params, resolveParams } from '../protocol/params';
-import { playScenario } from './runs';
+import { EMPTY_DATABASE, applyCommand, getQueueHead, getElectionQueue } from '../protocol/database';
+import { etcdParamSpecs, resolveParams } from '../protocol/params';
+import { runScenario } from './runs';
 import type { Command as LogCommand, Database, Key } from '../protocol/types';
 
-const defaults = Object.fromEntries(params.map(({ name, default: usual }) => [name, usual]));
+const defaults = Object.fromEntries(etcdParamSpecs.map(({ name, default: value }) => [name, value]));
 
-function store(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
+function createScenario(commands: readonly Command[], overrides: Partial<Scenario> = {}): Scenario {
   return {
     v: 2,
     algorithm: 'etcd',
@@ -20,15 +20,15 @@ function store(commands: readonly Command[], more: Partial<Scenario> = {}): Scen
     network: { delayMs: 10 },
     commands,
     params: { ttlMs: 3000 },
-    ...more,
+    ...overrides,
   };
 }
 
 /** Applies the commands in order as requests from n1 and returns the database. */
-function after(commands: readonly Partial<LogCommand>[], from: Database = EMPTY): Database {
+function applyCommands(commands: readonly Partial<LogCommand>[], from: Database = EMPTY_DATABASE): Database {
   return commands.reduce<Database>(
     (database, command, number) =>
-      applied(database, { from: 'n1', number, ...command } as LogCommand).database,
+      applyCommand(database, { from: 'n1', number, ...command } as LogCommand).database,
     from,
   );
 }
@@ -45,14 +45,14 @@ describe("published values", () => {
     expect(resolveParams(defaults).ttlLeastUs).toBe(2_000_000);
     const quick = { ...defaults, electionTimeoutMs: [150, 300] };
     expect(resolveParams(quick).ttlLeastUs).toBe(1_000_000);
-    const run = playScenario(store([], { params: { ttlMs: 500 } })).to(4000);
+    const run = runScenario(createScenario([], { params: { ttlMs: 500 } })).to(4000);
     expect(run.client('n1').leaseLengthUs).toBe(2_000_000);
   });
 
   it("O-L17: revokes a lease within 500 ms after it expires, and never earlier", () => {
     for (let seed = 1; seed <= 20; seed++) {
       const crash: Command = { atMs: [4000, 5000], do: 'crash', node: 'leader' };
-      const run = playScenario(store([crash], { seed: `${seed}` })).to(10_000);
+      const run = runScenario(createScenario([crash], { seed: `${seed}` })).to(10_000);
       const step = run.steps.find(({ effects }) =>
         effects.some((effect) => effect.do === 'rule' && effect.id === 'LE1'),
       );
@@ -67,7 +67,7 @@ describe("published values", () => {
   it("O-L19: notifies only one candidate when the leader crashes, and the next create revision leads", () => {
     for (const nodes of [3, 5, 10]) {
       const crash: Command = { atMs: 5000, do: 'crash', node: 'leader' };
-      const run = playScenario(store([crash], { nodes })).to(10_000);
+      const run = runScenario(createScenario([crash], { nodes })).to(10_000);
       expect(run.delivered('Deleted'), `${nodes} nodes`).toHaveLength(1);
       expect(
         run.seated().map(([, rev]) => rev),
@@ -78,7 +78,7 @@ describe("published values", () => {
 
   it('O-L20: a session lasts 60 s by default', () => {
     expect(resolveParams(defaults).ttlUs).toBe(60_000_000);
-    const run = playScenario(store([], { params: {} })).to(4000);
+    const run = runScenario(createScenario([], { params: {} })).to(4000);
     expect(run.client('n1').leaseLengthUs).toBe(60_000_000);
   });
 });
@@ -86,7 +86,7 @@ describe("published values", () => {
 describe("published test cases", () => {
   it("C-K1: reports the next leader to observers when the leader closes its session", () => {
     const close: Command = { atMs: 5000, do: 'act', node: 'leader', action: 'close' };
-    const run = playScenario(store([close])).to(6000);
+    const run = runScenario(createScenario([close])).to(6000);
     const [first, second] = run.seated();
     expect(second?.[2]).toBeLessThan(5200);
     const third = ['n1', 'n2', 'n3'].find((id) => id !== first?.[0] && id !== second?.[0]) ?? '';
@@ -94,10 +94,10 @@ describe("published test cases", () => {
   });
 
   it("C-K2: changes the value but not the create revision when the same lease campaigns again", () => {
-    const twice = after([GRANT, create(1, 'abc'), create(1, 'def')]);
-    expect(head(twice)).toEqual({ rev: 1, owner: 'n1', value: 'abc' });
-    const said = after([{ op: 'proclaim', lease: 1, rev: 1, value: 'def' }], twice);
-    expect(head(said)).toEqual({ rev: 1, owner: 'n1', value: 'def' });
+    const twice = applyCommands([GRANT, create(1, 'abc'), create(1, 'def')]);
+    expect(getQueueHead(twice)).toEqual({ rev: 1, owner: 'n1', value: 'abc' });
+    const proclaimed = applyCommands([{ op: 'proclaim', lease: 1, rev: 1, value: 'def' }], twice);
+    expect(getQueueHead(proclaimed)).toEqual({ rev: 1, owner: 'n1', value: 'def' });
     const again: Command = {
       atMs: 5000,
       do: 'act',
@@ -105,13 +105,13 @@ describe("published test cases", () => {
       action: 'campaign',
       args: 'def',
     };
-    const run = playScenario(store([again])).to(6000);
+    const run = runScenario(createScenario([again])).to(6000);
     expect(run.store('s1').database.keys[0]).toMatchObject({ createRev: 1, value: 'def' });
     expect(run.seated()).toHaveLength(1);
   });
 
   it("C-K3: excludes a key whose name merely starts with the election name", () => {
-    const trap: Key = {
+    const unrelatedKey: Key = {
       key: 'electiona',
       value: '',
       createRev: 1,
@@ -120,8 +120,8 @@ describe("published test cases", () => {
       lease: 0,
       owner: 'n9',
     };
-    const database = after([GRANT, create(1, 'abc')], { ...EMPTY, revision: 1, keys: [trap] });
-    expect(queue(database)).toHaveLength(1);
-    expect(head(database)).toMatchObject({ rev: 2, owner: 'n1' });
+    const database = applyCommands([GRANT, create(1, 'abc')], { ...EMPTY_DATABASE, revision: 1, keys: [unrelatedKey] });
+    expect(getElectionQueue(database)).toHaveLength(1);
+    expect(getQueueHead(database)).toMatchObject({ rev: 2, owner: 'n1' });
   });
 });

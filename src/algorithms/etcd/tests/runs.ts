@@ -2,11 +2,11 @@
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import type { RaftState } from '../../raft/protocol/types';
-import { Playing, scenarioOf } from '../../shared/testing/playing';
+import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/playing';
 import { algorithm as etcd } from '../index';
 import type { ClientState, StoreState } from '../protocol/types';
 
-export class Played extends Playing {
+export class EtcdTestRun extends ServiceTestRun {
   store(node: NodeId): StoreState {
     return this.view.node(node).state as StoreState;
   }
@@ -21,10 +21,10 @@ export class Played extends Playing {
 }
 
 /** Validates a scenario document as strictly as a share link and creates a run from it. */
-export function playDocument(document: unknown, algorithm: Algorithm = etcd): Played {
-  return new Played(scenarioOf(document, algorithm), algorithm);
+export function runScenarioDocument(document: unknown, algorithm: Algorithm = etcd): EtcdTestRun {
+  return new EtcdTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }
 
-export function playScenario(scenario: Scenario, algorithm: Algorithm = etcd): Played {
-  return new Played(scenario, algorithm);
+export function runScenario(scenario: Scenario, algorithm: Algorithm = etcd): EtcdTestRun {
+  return new EtcdTestRun(scenario, algorithm);
 }

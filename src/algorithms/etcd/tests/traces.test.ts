@@ -3,11 +3,11 @@
  * behavior change appears as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { goldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/golden';
 import type { Command, Scenario } from '../../../scenario/types';
-import { playScenario } from './runs';
+import { runScenario } from './runs';
 
-function store(replicas: number, commands: readonly Command[]): Scenario {
+function createScenario(replicas: number, commands: readonly Command[]): Scenario {
   return {
     v: 2,
     algorithm: 'etcd',
@@ -20,14 +20,14 @@ function store(replicas: number, commands: readonly Command[]): Scenario {
 }
 
 const TRACES: readonly (readonly [string, Scenario, number])[] = [
-  ['first-leader', store(1, []), 2200],
-  ['leader-lost', store(1, [{ atMs: 2200, do: 'crash', node: 'leader' }]), 5000],
-  ['store-leader-lost', store(3, [{ atMs: 2500, do: 'crash', node: 'store-leader' }]), 5000],
+  ['first-leader', createScenario(1, []), 2200],
+  ['leader-lost', createScenario(1, [{ atMs: 2200, do: 'crash', node: 'leader' }]), 5000],
+  ['store-leader-lost', createScenario(3, [{ atMs: 2500, do: 'crash', node: 'store-leader' }]), 5000],
 ];
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const { steps, facts } = playScenario(scenario).to(untilMs);
-    await expect(goldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
+    const { steps, facts } = runScenario(scenario).to(untilMs);
+    await expect(formatGoldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -1,10 +1,10 @@
 /** Coverage goals that random trials rarely reach for Kubernetes, with a scenario that reaches them. */
-import type { Sights } from '../../../fuzz/coverage/types';
-import { crashApiServer } from './faultExperiments';
+import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import { createApiServerCrashScenario } from './faultExperiments';
 
-export const sights: Sights = {
+export const coverageGoals: AlgorithmCoverage = {
   elsewhere: {
-    'rule:TR9': crashApiServer,
-    'handled:Reset': crashApiServer,
+    'rule:TR9': createApiServerCrashScenario,
+    'handled:Reset': createApiServerCrashScenario,
   },
 };

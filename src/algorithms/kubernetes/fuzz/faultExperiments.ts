@@ -3,54 +3,54 @@
  * outage.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { breaks, isLeaderless } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
+import { violatesProperty, isLeaderless } from '../../../fuzz/coverage/facts';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** IDs of the properties that must hold under every fault. */
-const SAFE = ['K1', 'K2', 'K4', 'K5'];
+const SAFETY_PROPERTIES = ['K1', 'K2', 'K4', 'K5'];
 
 /** Shorter timings than the client-go defaults (15 s, 10 s and 2 s). */
-const QUICK = { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 } as const;
+const FAST_PARAMS = { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 } as const;
 
-function three(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
-  return { v: 2, algorithm: 'kubernetes', nodes: 3, seed, params: QUICK, commands, untilMs };
+function createThreeNodeScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
+  return { v: 2, algorithm: 'kubernetes', nodes: 3, seed, params: FAST_PARAMS, commands, untilMs };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'kubernetes', properties: SAFE, unbroken: SAFE, ...rest };
+function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'kubernetes', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
-const pause = cell({
+const pausedLeader = createExperiment({
   id: 'kubernetes/pause',
   what: 'Split brain occurs because the old leader is paused and does not notice that its lease has expired.',
   fault: 'the leader is paused for twice the lease duration (control: for one fifth of it)',
-  properties: [...SAFE, 'K7'],
+  properties: [...SAFETY_PROPERTIES, 'K7'],
   scenario: (seed, isFaulty) =>
-    three(seed, 10_000, [
+    createThreeNodeScenario(seed, 10_000, [
       { atMs: [1000, 1400], do: 'pause', node: 'leader', forMs: isFaulty ? 6000 : 600 },
     ]),
-  isSeen: (run) => breaks(run, 'K7'),
+  isSeen: (run) => violatesProperty(run, 'K7'),
 });
 
-const drift = cell({
+const slowClock = createExperiment({
   id: 'kubernetes/drift',
   what: 'Split brain occurs because the old leader’s slow clock has not reached the renew deadline.',
   fault: 'the partitioned leader’s clock runs at half speed (control: 10% slow)',
-  properties: [...SAFE, 'K7'],
+  properties: [...SAFETY_PROPERTIES, 'K7'],
   scenario: (seed, isFaulty) =>
-    three(seed, 6000, [
+    createThreeNodeScenario(seed, 6000, [
       { atMs: 1000, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : -100_000 },
       { atMs: [1500, 1900], do: 'partition', groups: [['leader'], ['rest']] },
     ]),
-  isSeen: (run) => breaks(run, 'K7'),
+  isSeen: (run) => violatesProperty(run, 'K7'),
 });
 
-const alone = cell({
+const apiServerDown = createExperiment({
   id: 'kubernetes/no-server',
   what: 'There is no leader, because the old leader cannot renew and no other candidate can take over.',
   fault: 'the API server stays down (control: it restarts within one third of the renew deadline)',
   scenario: (seed, isFaulty) =>
-    three(seed, 5000, [
+    createThreeNodeScenario(seed, 5000, [
       { atMs: 1500, do: 'crash', node: 's1' },
       ...(isFaulty ? [] : [{ atMs: 1800, do: 'restart' as const, node: 's1' }]),
     ]),
@@ -58,8 +58,8 @@ const alone = cell({
 });
 
 /** The API server crashes, so its host refuses the next requests. */
-export function crashApiServer(seed: string): Scenario {
-  return three(seed, 1000, [{ atMs: 500, do: 'crash', node: 's1' }]);
+export function createApiServerCrashScenario(seed: string): Scenario {
+  return createThreeNodeScenario(seed, 1000, [{ atMs: 500, do: 'crash', node: 's1' }]);
 }
 
-export const cells: readonly Cell[] = [pause, drift, alone];
+export const faultExperiments: readonly FaultExperiment[] = [pausedLeader, slowClock, apiServerDown];

@@ -3,34 +3,34 @@
  * versions.
  */
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
-import type { candidateOf, serverOf } from '../properties/view';
+import type { getCandidateTransition, getServerTransition } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { as, disguised, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
-import type { Change } from '../../../fuzz/mutation/wrap';
+import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
+import type { LayerMutation } from '../../../fuzz/mutation/wrap';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
+type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
 >['after'];
-type ServerState = After<typeof serverOf>;
-type CandidateState = After<typeof candidateOf>;
+type ServerState = StateAfterStep<typeof getServerTransition>;
+type CandidateState = StateAfterStep<typeof getCandidateTransition>;
 
-const mutant = createMutantFactory('kubernetes');
+const createMutant = createMutantFactory('kubernetes');
 
 /** Creates a mutant whose bug is in the API server rather than in the candidates. */
-function serverMutant(
+function createServerMutant(
   id: string,
   breaks: string,
   noticedBy: readonly string[],
-  change: Change,
+  change: LayerMutation,
 ): Mutant {
   return {
     ...{ id, of: 'kubernetes', breaks, noticedBy },
-    exhibit: (algorithm, play) => play(withServer(algorithm, change)),
+    exhibit: (algorithm, play) => play(withMutatedServer(algorithm, change)),
   };
 }
 
-function withServer(algorithm: Algorithm, change: Change): Algorithm {
+function withMutatedServer(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const { replica } = algorithm.kinds;
   const part = replica?.parts['store'];
   if (replica === undefined || part === undefined) throw new Error('There is no API server');
@@ -38,116 +38,116 @@ function withServer(algorithm: Algorithm, change: Change): Algorithm {
   return { ...algorithm, kinds };
 }
 
-const blind = onMessage('Update', (handle) => (state, m, ctx) => {
-  const { resourceVersion } = as<ServerState>(state).stable;
+const ignoresResourceVersion = wrapMessageHandler('Update', (handle) => (state, m, ctx) => {
+  const { resourceVersion } = castState<ServerState>(state).stable;
   handle(state, { ...m, resourceVersion }, ctx);
 });
 
 /** The candidate trusts the stored `renewTime`, which comes from the holder's clock. */
-const storedTime = onMessage('GetReply', (handle) => (state, m, ctx) => {
+const trustsStoredTime = wrapMessageHandler('GetReply', (handle) => (state, m, ctx) => {
   handle(state, m, ctx);
-  const s = as<CandidateState>(state);
+  const s = castState<CandidateState>(state);
   if (s.observed !== null) s.observedTime = s.observed.renewTime;
 });
 
-const impatient = onMessage('GetReply', (handle) => (state, m, ctx) => {
-  const s = as<CandidateState>(state);
-  const was = s.observedTime;
-  const early = (was ?? 0) - Math.floor((ctx.params as { readonly leaseUs: number }).leaseUs / 2);
-  if (was !== null) s.observedTime = early;
+const waitsHalfLease = wrapMessageHandler('GetReply', (handle) => (state, m, ctx) => {
+  const s = castState<CandidateState>(state);
+  const originalTime = s.observedTime;
+  const early = (originalTime ?? 0) - Math.floor((ctx.params as { readonly leaseUs: number }).leaseUs / 2);
+  if (originalTime !== null) s.observedTime = early;
   handle(state, m, ctx);
-  if (s.observedTime === early) s.observedTime = was;
+  if (s.observedTime === early) s.observedTime = originalTime;
 });
 
-const sameCount = onMessage('GetReply', (handle) => (state, m, ctx) => {
+const keepsTransitionCount = wrapMessageHandler('GetReply', (handle) => (state, m, ctx) => {
   const count = Number((m as { readonly leaderTransitions: number }).leaderTransitions);
   const send: Context['send'] = (to, message) => {
-    const said = message.type === 'Update' ? { ...message, leaderTransitions: count } : message;
-    ctx.send(to, said as typeof message);
+    const outgoing = message.type === 'Update' ? { ...message, leaderTransitions: count } : message;
+    ctx.send(to, outgoing as typeof message);
   };
-  handle(state, m, disguised<Context>(ctx, { send }) as MessageContext);
+  handle(state, m, overrideContext<Context>(ctx, { send }) as MessageContext);
 });
 
 /** Returns a context in which a leader's clock never reaches its renew deadline. */
-function timeless<C extends Context>(state: CandidateState, ctx: C): C {
+function clampTimeBeforeDeadline<C extends Context>(state: CandidateState, ctx: C): C {
   const { leading, deadline } = state;
   if (!leading || deadline === null || ctx.now < deadline) return ctx;
-  return disguised<Context>(ctx, { now: deadline - 1 }) as C;
+  return overrideContext<Context>(ctx, { now: deadline - 1 }) as C;
 }
 
-const neverStops: Change = (part) => {
+const neverStepsDown: LayerMutation = (part) => {
   const messages = ['GetReply', 'UpdateReply'].map((type) =>
-    onMessage(
+    wrapMessageHandler(
       type,
-      (handle) => (s, m, ctx) => handle(s, m, timeless<MessageContext>(as<CandidateState>(s), ctx)),
+      (handle) => (s, m, ctx) => handle(s, m, clampTimeBeforeDeadline<MessageContext>(castState<CandidateState>(s), ctx)),
     ),
   );
   const timers = ['retry', 'call'].map((name) =>
-    onTimer(
+    wrapTimerHandler(
       name,
-      (handle) => (s, ctx, key) => handle(s, timeless(as<CandidateState>(s), ctx), key),
+      (handle) => (s, ctx, key) => handle(s, clampTimeBeforeDeadline(castState<CandidateState>(s), ctx), key),
     ),
   );
-  const sleeps = onTimer('renewDeadline', () => () => undefined);
-  return [...messages, ...timers, sleeps].reduce((changed, change) => change(changed), part);
+  const ignoreDeadlineTimer = wrapTimerHandler('renewDeadline', () => () => undefined);
+  return [...messages, ...timers, ignoreDeadlineTimer].reduce((changed, change) => change(changed), part);
 };
 
 /**
  * The leader measures its deadline from when the reply arrived instead of when the request was
  * sent.
  */
-const countsLate = onMessage('UpdateReply', (handle) => (state, m, ctx) => {
-  const s = as<CandidateState>(state);
+const measuresFromReply = wrapMessageHandler('UpdateReply', (handle) => (state, m, ctx) => {
+  const s = castState<CandidateState>(state);
   if (s.pending !== null) s.pending = { ...s.pending, sentUs: ctx.now };
   handle(state, m, ctx);
 });
 
-const givesUp = onTimer('retry', (handle) => (state, ctx, key) => {
-  const s = as<CandidateState>(state);
+const stopsPolling = wrapTimerHandler('retry', (handle) => (state, ctx, key) => {
+  const s = castState<CandidateState>(state);
   if (s.observed === null || s.leading) handle(state, ctx, key);
 });
 
 export const mutants: readonly Mutant[] = [
-  serverMutant(
+  createServerMutant(
     'kubernetes-blind',
     'The API server ignores the resourceVersion of an update',
     ['K1'],
-    blind,
+    ignoresResourceVersion,
   ),
-  mutant(
+  createMutant(
     'kubernetes-stored-time',
     'A candidate compares the stored renewTime with its own clock',
     ['K2', 'liveness'],
-    storedTime,
+    trustsStoredTime,
   ),
-  mutant(
+  createMutant(
     'kubernetes-impatient',
     'A candidate waits for only half the lease duration',
     ['K2'],
-    impatient,
+    waitsHalfLease,
   ),
-  mutant(
+  createMutant(
     'kubernetes-same-count',
     'A new holder does not increment leaderTransitions',
     ['K4'],
-    sameCount,
+    keepsTransitionCount,
   ),
-  mutant(
+  createMutant(
     'kubernetes-never-stops',
     'A leader keeps acting without renewing its lease',
     ['K5'],
-    neverStops,
+    neverStepsDown,
   ),
-  mutant(
+  createMutant(
     'kubernetes-counts-late',
     'The renew deadline is measured from the reply instead of the request',
     ['K5'],
-    countsLate,
+    measuresFromReply,
   ),
-  mutant(
+  createMutant(
     'kubernetes-gives-up',
     'A candidate stops polling once it has seen the Lease object',
     ['liveness'],
-    givesUp,
+    stopsPolling,
   ),
 ];

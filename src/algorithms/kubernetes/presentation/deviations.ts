@@ -7,7 +7,7 @@ import type { CandidateState, KubernetesParams } from '../protocol/types';
  * True if a process becomes the leader again after losing leadership, without having restarted in
  * between.
  */
-function leadsAgain(step: Step, facts: readonly Fact[]): boolean {
+function regainsLeadership(step: Step, facts: readonly Fact[]): boolean {
   return findNewFacts(step, facts).some((fresh) => {
     if (fresh.fact !== 'role' || fresh.role !== 'leader') return false;
     const last = facts.findLast(
@@ -32,5 +32,5 @@ function stopsBetweenRounds(step: Step): boolean {
 
 export const deviations: readonly Deviation[] = [
   { key: 'about.differs.1', appliesTo: stopsBetweenRounds },
-  { key: 'about.differs.2', appliesTo: leadsAgain },
+  { key: 'about.differs.2', appliesTo: regainsLeadership },
 ];

@@ -4,192 +4,192 @@
  */
 import type {
   AnyMessage,
-  Face,
-  Held,
+  Presentation,
+  BlockingLease,
   Json,
-  KindFace,
-  MessageFace,
+  NodeKindStyle,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
-  Until,
+  Decoration,
+  LayerState,
+  Deadline,
   WorldView,
 } from '../../../engine/protocol';
-import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
+import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { deviations } from './deviations';
-import { isMine, nodeOf } from '../protocol/electing';
-import { SERVER, longestRetry } from '../protocol/params';
-import { table } from './rules';
-import { en } from './texts';
-import type { CandidateState, KubernetesParams, ServerState, Stored } from '../protocol/types';
+import { isLeaseHolder, getNodeFromIdentity } from '../protocol/electing';
+import { API_SERVER_ID, getMaxRetryInterval } from '../protocol/params';
+import { ruleTable } from './rules';
+import { englishTexts } from './texts';
+import type { CandidateState, KubernetesParams, ServerState, ServerStore } from '../protocol/types';
 
-function look(
+function createMessageStyle(
   word: string,
   initial: string,
-  shape: MessageFace['shape'],
-  colour: MessageFace['colour'],
-): MessageFace {
-  return { word: `word.${word}`, initial, shape, colour };
+  shape: MessageStyle['shape'],
+  color: MessageStyle['color'],
+): MessageStyle {
+  return { word: `word.${word}`, initial, shape, color };
 }
 
-const written =
+const createWriteReplyStyler =
   (initial: string) =>
-  ({ done }: AnyMessage): MessageFace =>
+  ({ done }: AnyMessage): MessageStyle =>
     done === true
-      ? look('written', initial, 'grant', 'yes')
-      : look('refused', initial, 'refusal', 'no');
+      ? createMessageStyle('written', initial, 'grant', 'yes')
+      : createMessageStyle('refused', initial, 'refusal', 'no');
 
-const leased = ({ found, holder }: AnyMessage): MessageFace => {
-  if (found !== true) return look('GetReply.none', 'GR', 'answer', 'quiet');
-  if (typeof holder !== 'string') return look('GetReply.free', 'GR', 'answer', 'lead');
-  return { ...look('GetReply', 'GR', 'answer', 'quiet'), carries: nodeOf(holder) };
+const styleGetReply = ({ found, holder }: AnyMessage): MessageStyle => {
+  if (found !== true) return createMessageStyle('GetReply.none', 'GR', 'answer', 'quiet');
+  if (typeof holder !== 'string') return createMessageStyle('GetReply.free', 'GR', 'answer', 'lead');
+  return { ...createMessageStyle('GetReply', 'GR', 'answer', 'quiet'), carries: getNodeFromIdentity(holder) };
 };
 
-const messages: Face['messages'] = {
-  Get: () => look('Get', 'G', 'request', 'quiet'),
-  GetReply: leased,
-  Create: () => look('Create', 'C', 'request', 'ask'),
-  CreateReply: written('CR'),
+const messageStyles: Presentation['messages'] = {
+  Get: () => createMessageStyle('Get', 'G', 'request', 'quiet'),
+  GetReply: styleGetReply,
+  Create: () => createMessageStyle('Create', 'C', 'request', 'ask'),
+  CreateReply: createWriteReplyStyler('CR'),
   Update: ({ holder, acquireTime, renewTime }) => {
-    if (holder === null) return look('Update.free', 'U', 'announce', 'ask');
+    if (holder === null) return createMessageStyle('Update.free', 'U', 'announce', 'ask');
     // A candidate that acquires the lease sets `acquireTime` and `renewTime` to the same value.
-    const isTaken = acquireTime === renewTime;
-    return isTaken ? look('Create', 'U', 'request', 'ask') : look('Update', 'U', 'request', 'ask');
+    const isAcquiring = acquireTime === renewTime;
+    return isAcquiring ? createMessageStyle('Create', 'U', 'request', 'ask') : createMessageStyle('Update', 'U', 'request', 'ask');
   },
-  UpdateReply: written('UR'),
+  UpdateReply: createWriteReplyStyler('UR'),
   Reset: ({ number }) =>
-    look(number === undefined ? 'Reset' : 'Reset.refused', 'RST', 'refusal', 'no'),
+    createMessageStyle(number === undefined ? 'Reset' : 'Reset.refused', 'RST', 'refusal', 'no'),
 };
 
 // Decorations
 
-const storedIn = (world: WorldView): Stored => world.node(SERVER).durable as Stored;
+const getServerStore = (world: WorldView): ServerStore => world.node(API_SERVER_ID).durable as ServerStore;
 
 /**
  * Returns the earliest time at which another process could take over the lease, and the clock it is
  * measured on. A candidate that has not seen the current record must read it first and then wait a
  * full lease duration.
  */
-function takenFrom(leader: NodeId, world: WorldView): Until {
+function getEarliestTakeover(leader: NodeId, world: WorldView): Deadline {
   const { leaseUs } = world.params as KubernetesParams;
-  const { resourceVersion, record } = storedIn(world);
-  const whole = { untilUs: world.node(leader).clock.localUs + leaseUs, clock: leader };
+  const { resourceVersion, record } = getServerStore(world);
+  const fullLease = { untilUs: world.node(leader).clock.localUs + leaseUs, clock: leader };
   let first: { readonly untilUs: number; readonly clock: NodeId } | null = null;
-  let least = Infinity;
+  let minRemainingUs = Infinity;
   for (const id of world.candidates) {
     const { up, state, clock } = world.node(id);
     const { identity, observedTime, version } = state as CandidateState;
     if (!up || identity === record?.holder) continue;
     if (observedTime === null || version !== resourceVersion) continue;
-    const left = observedTime + leaseUs - clock.localUs;
-    if (left >= least) continue;
-    least = left;
+    const remainingUs = observedTime + leaseUs - clock.localUs;
+    if (remainingUs >= minRemainingUs) continue;
+    minRemainingUs = remainingUs;
     first = { untilUs: observedTime + leaseUs, clock: id };
   }
-  return first ?? whole;
+  return first ?? fullLease;
 }
 
 /**
  * Describes the lease that blocks an election while there is no leader: the record still names a
  * holder, so the other candidates must wait for it to expire.
  */
-function heldBy(world: WorldView): Held | null {
-  const holder = storedIn(world).record?.holder ?? null;
+function findHeldLease(world: WorldView): BlockingLease | null {
+  const holder = getServerStore(world).record?.holder ?? null;
   if (holder === null) return null;
-  const of = nodeOf(holder);
+  const of = getNodeFromIdentity(holder);
   const { up, state } = world.node(of);
   const { identity, observed, pending } = state as CandidateState;
-  const isIt = up && identity === holder;
+  const isHolderProcess = up && identity === holder;
   // The holder has only just acquired the lease, or is releasing it.
-  if (isIt && (observed === null || (pending?.record ?? null) !== null)) return null;
+  if (isHolderProcess && (observed === null || (pending?.record ?? null) !== null)) return null;
   const { leaseUs } = world.params as KubernetesParams;
   return {
     what: 'held.lease',
     of,
-    isOld: up && !isIt,
-    until: takenFrom(of, world),
+    isOld: up && !isHolderProcess,
+    until: getEarliestTakeover(of, world),
     wholeUs: leaseUs,
     label: 'mark.observed',
   };
 }
 
-function ofCandidate(s: CandidateState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getCandidateDecorations(s: CandidateState, world: WorldView, node: NodeId): readonly Decoration[] {
   const { leaseUs } = world.params as KubernetesParams;
-  const found: Ornament[] = [{ kind: 'tie', to: SERVER, label: 'mark.tie' }];
+  const found: Decoration[] = [{ kind: 'tie', to: API_SERVER_ID, label: 'mark.tie' }];
   if (s.leading && s.deadline !== null) {
-    const isHolder = storedIn(world).record?.holder === s.identity;
+    const isHolder = getServerStore(world).record?.holder === s.identity;
     found.push({
       kind: 'lease',
       wholeUs: leaseUs,
       holder: { untilUs: s.deadline, clock: node },
-      service: isHolder ? takenFrom(node, world) : null,
+      service: isHolder ? getEarliestTakeover(node, world) : null,
       label: 'mark.lease',
     });
     const value = s.observed?.leaderTransitions ?? 0;
     found.push({ kind: 'token', value, spent: !isHolder, label: 'mark.transitions' });
   } else if (s.observed !== null && s.observed.holder !== null && s.observedTime !== null) {
-    if (isMine(s)) return found;
+    if (isLeaseHolder(s)) return found;
     const until = { untilUs: s.observedTime + leaseUs, clock: node };
     found.push({ kind: 'arc', until, wholeUs: leaseUs, label: 'mark.observed' });
   }
   return found;
 }
 
-function ofServer({ stable: { record } }: ServerState): readonly Ornament[] {
+function getServerDecorations({ stable: { record } }: ServerState): readonly Decoration[] {
   if (record === null) return [];
   return [{ kind: 'token', value: record.leaderTransitions, label: 'mark.transitions' }];
 }
 
 // Variables
 
-function one(name: string, value: Json, durable = false) {
+function createVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
 }
 
-const ms = (us: number | null | undefined): Json =>
+const formatMs = (us: number | null | undefined): Json =>
   us === null || us === undefined ? null : `${us / 1000} ms`;
 
-function candidateVariables(state: PartState): ReturnType<Face['variables']> {
+function getCandidateVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as CandidateState;
   return [
-    one('identity', s.identity),
-    one('leading', s.leading),
-    one('observedHolder', s.observed?.holder ?? null),
-    one('leaderTransitions', s.observed?.leaderTransitions ?? null),
-    one('observedVersion', s.version),
-    one('observedTime', ms(s.observedTime)),
-    one('deadline', ms(s.deadline)),
-    one('request', s.pending?.what ?? null),
+    createVariable('identity', s.identity),
+    createVariable('leading', s.leading),
+    createVariable('observedHolder', s.observed?.holder ?? null),
+    createVariable('leaderTransitions', s.observed?.leaderTransitions ?? null),
+    createVariable('observedVersion', s.version),
+    createVariable('observedTime', formatMs(s.observedTime)),
+    createVariable('deadline', formatMs(s.deadline)),
+    createVariable('request', s.pending?.what ?? null),
   ];
 }
 
-function serverVariables(state: PartState): ReturnType<Face['variables']> {
+function getServerVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const { record, resourceVersion } = (state as ServerState).stable;
   return [
-    one('holder', record?.holder ?? null, true),
-    one('leaderTransitions', record?.leaderTransitions ?? null, true),
-    one('resourceVersion', resourceVersion, true),
-    one('leaseDuration', ms(record?.leaseDuration), true),
-    one('acquireTime', ms(record?.acquireTime), true),
-    one('renewTime', ms(record?.renewTime), true),
+    createVariable('holder', record?.holder ?? null, true),
+    createVariable('leaderTransitions', record?.leaderTransitions ?? null, true),
+    createVariable('resourceVersion', resourceVersion, true),
+    createVariable('leaseDuration', formatMs(record?.leaseDuration), true),
+    createVariable('acquireTime', formatMs(record?.acquireTime), true),
+    createVariable('renewTime', formatMs(record?.renewTime), true),
   ];
 }
 
-const replica: KindFace = {
+const apiServerStyle: NodeKindStyle = {
   glyph: 'store',
   word: 'kind.replica',
   place: 'service',
-  variables: serverVariables,
+  variables: getServerVariables,
 };
 
-export const face: Face = {
+export const presentation: Presentation = {
   roles: {
     server: { glyph: 'plain', word: 'role.server' },
     standby: { glyph: 'plain', word: 'role.standby' },
     leader: { glyph: 'crown', word: 'role.leader' },
   },
-  kinds: { replica, candidate: { glyph: 'server', word: 'kind.candidate', place: 'main' } },
-  messages,
+  kinds: { replica: apiServerStyle, candidate: { glyph: 'server', word: 'kind.candidate', place: 'main' } },
+  messages: messageStyles,
   // Polls and successful renewal replies never stop, so they count as routine traffic.
   routine: ({ type, done, holder, found }) => {
     if (type === 'Get') return true;
@@ -203,23 +203,23 @@ export const face: Face = {
   },
   periods: (params) => {
     const of = params as KubernetesParams;
-    return { routineUs: of.retryUs, detectionUs: of.leaseUs + 2 * longestRetry(of) };
+    return { routineUs: of.retryUs, detectionUs: of.leaseUs + 2 * getMaxRetryInterval(of) };
   },
   attemptWord: 'attempt.transition',
   leadsBy: 'why.acquired',
-  heldBy,
+  heldBy: findHeldLease,
   badge: () => null,
-  sentences: sentencesOf(table),
-  variables: candidateVariables,
-  ornaments: (state, world, node) =>
+  sentences: buildCaptionFunctions(ruleTable),
+  variables: getCandidateVariables,
+  decorations: (state, world, node) =>
     world.node(node).kind === 'replica'
-      ? ofServer(state as ServerState)
-      : ofCandidate(state as CandidateState, world, node),
+      ? getServerDecorations(state as ServerState)
+      : getCandidateDecorations(state as CandidateState, world, node),
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2', 'about.assumes.3'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
   },
   deviations,
   layout: 'tiers',
-  texts: { en: { ...en, ...textsOf(table) } },
+  texts: { en: { ...englishTexts, ...buildCaptionTexts(ruleTable) } },
 };

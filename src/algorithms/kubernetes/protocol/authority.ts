@@ -4,20 +4,20 @@
  * lease.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { nodeOf } from './electing';
-import { SERVER } from './params';
-import type { CandidateState, Stored } from './types';
+import { getNodeFromIdentity } from './electing';
+import { API_SERVER_ID } from './params';
+import type { CandidateState, ServerStore } from './types';
 
 /**
  * Returns the holder's node and the transition count, or null if there is no holder or its process
  * no longer exists.
  */
-export function authority(
+export function findLeaseHolder(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
-  const { record } = world.node(SERVER).durable as Stored;
+  const { record } = world.node(API_SERVER_ID).durable as ServerStore;
   if (record === null || record.holder === null) return null;
-  const leader = nodeOf(record.holder);
+  const leader = getNodeFromIdentity(record.holder);
   if (!world.candidates.includes(leader)) return null;
   const { up, state } = world.node(leader);
   if (!up || (state as CandidateState).identity !== record.holder) return null;

@@ -3,9 +3,9 @@
  * one request per step, and measures lease expiry on its own clock from when it last saw the record
  * change.
  */
-import type { Env, Micros } from '../../../engine/protocol';
-import { JITTER_TENTHS, SERVER, longestRetry } from './params';
-import { recordOf } from './server';
+import type { NodeEnv, Micros } from '../../../engine/protocol';
+import { JITTER_TENTHS, API_SERVER_ID, getMaxRetryInterval } from './params';
+import { pickRecordFields } from './server';
 import type {
   CandidateContext,
   CandidateMessageContext,
@@ -13,17 +13,17 @@ import type {
   GetReply,
   KubernetesParams,
   LeaseRecord,
-  Pending,
-  Reset,
-  Written,
+  PendingRequest,
+  ResetMessage,
+  WriteReply,
 } from './types';
 
 /** A process identity has the form `<node>_<random number>`. */
-export function nodeOf(identity: string): string {
+export function getNodeFromIdentity(identity: string): string {
   return identity.split('_', 1)[0] ?? '';
 }
 
-export function initCandidate(env: Env<KubernetesParams>): CandidateState {
+export function createCandidateState(env: NodeEnv<KubernetesParams>): CandidateState {
   return {
     stable: { id: env.self },
     identity: env.self,
@@ -38,7 +38,7 @@ export function initCandidate(env: Env<KubernetesParams>): CandidateState {
   };
 }
 
-export function copyCandidate(s: CandidateState): CandidateState {
+export function copyCandidateState(s: CandidateState): CandidateState {
   return { ...s, stable: { ...s.stable } };
 }
 
@@ -48,24 +48,24 @@ export function copyCandidate(s: CandidateState): CandidateState {
  */
 export function onStart(s: CandidateState, ctx: CandidateContext): void {
   ctx.rule('CA0');
-  const drawn = ctx.random.between(10_000, 99_999);
-  s.identity = `${ctx.self}_${drawn}`;
+  const randomSuffix = ctx.random.between(10_000, 99_999);
+  s.identity = `${ctx.self}_${randomSuffix}`;
   // Request numbers start at a random offset so that replies meant for an earlier process do not
   // match.
-  s.number = drawn * 100;
+  s.number = randomSuffix * 100;
   ctx.becomes('standby', 'started');
-  begin(s, ctx);
+  tryAcquireOrRenew(s, ctx);
 }
 
 /** True if the last observed record names this process as the holder. */
-export function isMine({ observed, identity }: CandidateState): boolean {
+export function isLeaseHolder({ observed, identity }: CandidateState): boolean {
   return observed !== null && observed.holder === identity;
 }
 
 /**
  * Returns the local time at which the observed lease expires, or 0 if no record has been observed.
  */
-function leaseEnd({ observedTime }: CandidateState, { leaseUs }: KubernetesParams): Micros {
+function getLeaseExpiry({ observedTime }: CandidateState, { leaseUs }: KubernetesParams): Micros {
   return observedTime === null ? 0 : observedTime + leaseUs;
 }
 
@@ -73,16 +73,16 @@ function leaseEnd({ observedTime }: CandidateState, { leaseUs }: KubernetesParam
  * Runs before every handler, so a leader that missed its renew deadline steps down before doing
  * anything else.
  */
-export function stopIfOverdue(s: CandidateState, ctx: CandidateContext): void {
+export function stepDownIfOverdue(s: CandidateState, ctx: CandidateContext): void {
   const { leading, deadline } = s;
   if (!ctx.given('RD1', leading && deadline !== null) || deadline === null) return;
   const { now } = ctx;
   if (!ctx.when('RD1', now >= deadline, { now, deadline })) return;
-  stop(s, 'deadline', ctx);
+  stepDown(s, 'deadline', ctx);
   ctx.setTimer('retry', 0);
 }
 
-function stop(s: CandidateState, why: string, ctx: CandidateContext): void {
+function stepDown(s: CandidateState, why: string, ctx: CandidateContext): void {
   s.leading = false;
   s.deadline = null;
   s.pending = null;
@@ -95,31 +95,31 @@ function stop(s: CandidateState, why: string, ctx: CandidateContext): void {
 // tryAcquireOrRenew
 
 export function onRetry(s: CandidateState, ctx: CandidateContext): void {
-  if (s.pending === null) begin(s, ctx);
+  if (s.pending === null) tryAcquireOrRenew(s, ctx);
 }
 
-function begin(s: CandidateState, ctx: CandidateContext): void {
+function tryAcquireOrRenew(s: CandidateState, ctx: CandidateContext): void {
   s.triedUs = ctx.now;
   ctx.cancelTimer('retry');
   const { now } = ctx;
-  const end = leaseEnd(s, ctx.params);
-  if (ctx.given('TR1', isMine(s)) && ctx.when('TR1', now < end, { now, end })) {
-    write(s, 'fast', renewed(s, ctx), ctx);
+  const end = getLeaseExpiry(s, ctx.params);
+  if (ctx.given('TR1', isLeaseHolder(s)) && ctx.when('TR1', now < end, { now, end })) {
+    sendUpdate(s, 'fast', buildRenewedRecord(s, ctx), ctx);
     return;
   }
-  read(s, ctx);
+  sendGet(s, ctx);
 }
 
-function read(s: CandidateState, ctx: CandidateContext): void {
+function sendGet(s: CandidateState, ctx: CandidateContext): void {
   ctx.rule('TR2');
-  const number = ask(s, 'read', null, ctx);
-  ctx.send(SERVER, { type: 'Get', number });
+  const number = startRequest(s, 'read', null, ctx);
+  ctx.send(API_SERVER_ID, { type: 'Get', number });
 }
 
 /** Records a pending request, starts its timeout and returns the request number. */
-function ask(
+function startRequest(
   s: CandidateState,
-  what: Pending['what'],
+  what: PendingRequest['what'],
   record: LeaseRecord | null,
   ctx: CandidateContext,
 ): number {
@@ -129,24 +129,24 @@ function ask(
   return s.number;
 }
 
-function write(
+function sendUpdate(
   s: CandidateState,
   what: 'fast' | 'write',
   record: LeaseRecord,
   ctx: CandidateContext,
 ): void {
-  const number = ask(s, what, record, ctx);
-  ctx.send(SERVER, { type: 'Update', number, resourceVersion: s.version, ...record });
+  const number = startRequest(s, what, record, ctx);
+  ctx.send(API_SERVER_ID, { type: 'Update', number, resourceVersion: s.version, ...record });
 }
 
 /** A renewal updates `renewTime` but keeps `acquireTime` and `leaderTransitions`. */
-function renewed(s: CandidateState, ctx: CandidateContext): LeaseRecord {
+function buildRenewedRecord(s: CandidateState, ctx: CandidateContext): LeaseRecord {
   const fresh = { holder: s.identity, leaseDuration: ctx.params.leaseUs, renewTime: ctx.wallTime };
   const { acquireTime = ctx.wallTime, leaderTransitions = 0 } = s.observed ?? {};
   return { ...fresh, acquireTime, leaderTransitions };
 }
 
-function isSame(a: LeaseRecord | null, b: LeaseRecord): boolean {
+function isSameRecord(a: LeaseRecord | null, b: LeaseRecord): boolean {
   if (a === null) return false;
   return (
     a.holder === b.holder &&
@@ -164,7 +164,7 @@ function observe(
   ctx: CandidateContext,
 ): void {
   s.version = version;
-  if (isSame(s.observed, record)) return;
+  if (isSameRecord(s.observed, record)) return;
   s.observed = record;
   s.observedTime = ctx.now;
 }
@@ -181,74 +181,74 @@ export function onGetReply(s: CandidateState, m: GetReply, ctx: CandidateMessage
     const [acquireTime, renewTime] = [ctx.wallTime, ctx.wallTime];
     const times = { leaseDuration: ctx.params.leaseUs, acquireTime, renewTime };
     const record: LeaseRecord = { holder: s.identity, ...times, leaderTransitions: 0 };
-    const number = ask(s, 'create', record, ctx);
-    ctx.send(SERVER, { type: 'Create', number, ...record });
+    const number = startRequest(s, 'create', record, ctx);
+    ctx.send(API_SERVER_ID, { type: 'Create', number, ...record });
     return;
   }
-  observe(s, recordOf(m), m.resourceVersion, ctx);
+  observe(s, pickRecordFields(m), m.resourceVersion, ctx);
   const { holder } = m;
-  const end = leaseEnd(s, ctx.params);
+  const end = getLeaseExpiry(s, ctx.params);
   // Lease expiry is checked against the time at which the attempt started.
   const { triedUs: began } = s;
-  const isAnothers = ctx.given('TR4', holder !== null && !isMine(s), { holder });
-  if (isAnothers && ctx.when('TR4', began < end, { began, end })) {
-    const named = nodeOf(s.observed?.holder ?? '');
+  const isHeldByOther = ctx.given('TR4', holder !== null && !isLeaseHolder(s), { holder });
+  if (isHeldByOther && ctx.when('TR4', began < end, { began, end })) {
+    const holderNode = getNodeFromIdentity(s.observed?.holder ?? '');
     // The record may name an earlier process on this node. That process is gone, so there is no
     // leader.
-    const isGone = named === ctx.self;
-    if (!s.leading) ctx.believes(isGone ? null : named, isGone ? null : m.leaderTransitions);
-    failed(s, ctx);
+    const isGone = holderNode === ctx.self;
+    if (!s.leading) ctx.believes(isGone ? null : holderNode, isGone ? null : m.leaderTransitions);
+    handleAttemptFailure(s, ctx);
     return;
   }
-  if (ctx.when('TR5', isMine(s), { holder })) {
-    write(s, 'write', renewed(s, ctx), ctx);
+  if (ctx.when('TR5', isLeaseHolder(s), { holder })) {
+    sendUpdate(s, 'write', buildRenewedRecord(s, ctx), ctx);
     return;
   }
   const leaderTransitions = m.leaderTransitions + 1;
   ctx.rule('TR6', { holder, transitions: leaderTransitions });
   ctx.attempt(leaderTransitions);
-  write(s, 'write', { ...renewed(s, ctx), acquireTime: ctx.wallTime, leaderTransitions }, ctx);
+  sendUpdate(s, 'write', { ...buildRenewedRecord(s, ctx), acquireTime: ctx.wallTime, leaderTransitions }, ctx);
 }
 
-export function onWritten(s: CandidateState, m: Written, ctx: CandidateMessageContext): void {
+export function onWriteReply(s: CandidateState, m: WriteReply, ctx: CandidateMessageContext): void {
   const { pending } = s;
   if (pending === null || !isAwaited(s, m.number) || pending.record === null) return;
   if (ctx.when('RC3', pending.what === 'release')) {
-    ended(s, ctx);
+    finishRelease(s, ctx);
     return;
   }
   if (ctx.when('TR7', !m.done)) {
-    if (pending.what === 'fast') read(s, ctx);
-    else failed(s, ctx);
+    if (pending.what === 'fast') sendGet(s, ctx);
+    else handleAttemptFailure(s, ctx);
     return;
   }
   observe(s, pending.record, m.resourceVersion, ctx);
-  succeeded(s, pending, ctx);
+  handleAttemptSuccess(s, pending, ctx);
 }
 
-export function onCall(s: CandidateState, ctx: CandidateContext): void {
+export function onRequestTimeout(s: CandidateState, ctx: CandidateContext): void {
   if (s.pending === null) return;
   ctx.rule('TR8');
   abandonRequest(s, s.pending, ctx);
 }
 
-export function onReset(s: CandidateState, m: Reset, ctx: CandidateMessageContext): void {
+export function onReset(s: CandidateState, m: ResetMessage, ctx: CandidateMessageContext): void {
   const { pending } = s;
   const isPending = pending !== null && (m.number === undefined || m.number === pending.number);
   if (ctx.when('TR9', isPending) && pending !== null) abandonRequest(s, pending, ctx);
 }
 
-function abandonRequest(s: CandidateState, { what }: Pending, ctx: CandidateContext): void {
-  if (what === 'release') ended(s, ctx);
-  else if (what === 'fast') read(s, ctx);
-  else failed(s, ctx);
+function abandonRequest(s: CandidateState, { what }: PendingRequest, ctx: CandidateContext): void {
+  if (what === 'release') finishRelease(s, ctx);
+  else if (what === 'fast') sendGet(s, ctx);
+  else handleAttemptFailure(s, ctx);
 }
 
 /**
  * Schedules the next attempt. A leader retries at a fixed rate, measured from the start of the
  * failed attempt. A standby waits one retry period plus jitter.
  */
-function failed(s: CandidateState, ctx: CandidateContext): void {
+function handleAttemptFailure(s: CandidateState, ctx: CandidateContext): void {
   s.pending = null;
   ctx.cancelTimer('call');
   const { retryUs } = ctx.params;
@@ -258,7 +258,7 @@ function failed(s: CandidateState, ctx: CandidateContext): void {
   ctx.setTimer('retry', waitUs);
 }
 
-function succeeded(s: CandidateState, { sentUs, record }: Pending, ctx: CandidateContext): void {
+function handleAttemptSuccess(s: CandidateState, { sentUs, record }: PendingRequest, ctx: CandidateContext): void {
   s.pending = null;
   ctx.cancelTimer('call');
   ctx.setTimer('retry', ctx.params.retryUs);
@@ -291,9 +291,9 @@ export function onRenewDeadline(s: CandidateState, ctx: CandidateContext): void 
  * loss of leadership only after the release completes; with `careful`, the leader stops its work
  * first.
  */
-export function release(s: CandidateState, _args: unknown, ctx: CandidateContext): void {
+export function releaseLease(s: CandidateState, _args: unknown, ctx: CandidateContext): void {
   const { observed } = s;
-  if (!ctx.given('RC1', s.leading) || !ctx.given('RC1', isMine(s)) || observed === null)
+  if (!ctx.given('RC1', s.leading) || !ctx.given('RC1', isLeaseHolder(s)) || observed === null)
     return ctx.refuse('nothingHeld');
   const isCareful = ctx.when('RC1', ctx.params.careful);
   if (!isCareful) ctx.rule('RC2');
@@ -306,18 +306,18 @@ export function release(s: CandidateState, _args: unknown, ctx: CandidateContext
     leaderTransitions: observed.leaderTransitions,
   };
   ctx.cancelTimer('retry');
-  const number = ask(s, 'release', record, ctx);
-  if (isCareful) ended(s, ctx);
-  ctx.send(SERVER, { type: 'Update', number, resourceVersion, ...record });
+  const number = startRequest(s, 'release', record, ctx);
+  if (isCareful) finishRelease(s, ctx);
+  ctx.send(API_SERVER_ID, { type: 'Update', number, resourceVersion, ...record });
 }
 
 /**
  * Ends the program. It runs again after the longest retry interval, so the other candidates get to
  * poll first.
  */
-function ended(s: CandidateState, ctx: CandidateContext): void {
-  stop(s, 'released', ctx);
+function finishRelease(s: CandidateState, ctx: CandidateContext): void {
+  stepDown(s, 'released', ctx);
   s.observed = null;
   s.observedTime = null;
-  ctx.setTimer('retry', longestRetry(ctx.params));
+  ctx.setTimer('retry', getMaxRetryInterval(ctx.params));
 }

@@ -2,10 +2,10 @@
  * The protocol layers of the candidates and the API server, which map messages and timers to
  * handlers. Start reading here, then continue with the candidate's handlers.
  */
-import type { Json, Part } from '../../../engine/protocol';
+import type { Json, ProtocolLayer } from '../../../engine/protocol';
 import * as electing from './electing';
-import { TO_CANDIDATES, TO_SERVER } from './messages';
-import { SERVER } from './params';
+import { CANDIDATE_MESSAGES, SERVER_MESSAGES } from './messages';
+import { API_SERVER_ID } from './params';
 import * as server from './server';
 import type {
   CandidateContext,
@@ -18,67 +18,67 @@ import type {
   ServerState,
 } from './types';
 
-type OnMessage<M> = (s: CandidateState, message: M, ctx: CandidateMessageContext) => void;
+type MessageHandler<M> = (s: CandidateState, message: M, ctx: CandidateMessageContext) => void;
 
 /** Wraps a handler so that a leader checks its renew deadline first. */
-function on<M>(handle: OnMessage<M>): OnMessage<M> {
+function wrapMessageHandler<M>(handle: MessageHandler<M>): MessageHandler<M> {
   return (s, message, ctx) => {
-    electing.stopIfOverdue(s, ctx);
+    electing.stepDownIfOverdue(s, ctx);
     handle(s, message, ctx);
   };
 }
 
-type OnTimer = (s: CandidateState, ctx: CandidateContext) => void;
+type TimerHandler = (s: CandidateState, ctx: CandidateContext) => void;
 
-function ring(handle: OnTimer): OnTimer {
+function wrapTimerHandler(handle: TimerHandler): TimerHandler {
   return (s, ctx) => {
-    electing.stopIfOverdue(s, ctx);
+    electing.stepDownIfOverdue(s, ctx);
     handle(s, ctx);
   };
 }
 
-export const candidatePart: Part<
+export const candidateLayer: ProtocolLayer<
   CandidateState,
   CandidateMessages,
   CandidateTimer,
   KubernetesParams
 > = {
-  messages: TO_CANDIDATES,
-  sends: TO_SERVER,
+  messages: CANDIDATE_MESSAGES,
+  sends: SERVER_MESSAGES,
   timers: ['retry', 'call', 'renewDeadline'],
   suspect: 'retry',
-  connection: { closed: 'Reset', isOpen: (s, other) => other === SERVER && s.pending !== null },
-  init: electing.initCandidate,
-  copyState: electing.copyCandidate,
+  connection: { closed: 'Reset', isOpen: (s, other) => other === API_SERVER_ID && s.pending !== null },
+  init: electing.createCandidateState,
+  copyState: electing.copyCandidateState,
   onStart: electing.onStart,
   onRestart: electing.onStart,
   on: {
-    GetReply: on(electing.onGetReply),
-    CreateReply: on(electing.onWritten),
-    UpdateReply: on(electing.onWritten),
-    Reset: on(electing.onReset),
+    GetReply: wrapMessageHandler(electing.onGetReply),
+    CreateReply: wrapMessageHandler(electing.onWriteReply),
+    UpdateReply: wrapMessageHandler(electing.onWriteReply),
+    Reset: wrapMessageHandler(electing.onReset),
   },
   timeouts: {
-    retry: ring(electing.onRetry),
-    call: ring(electing.onCall),
-    renewDeadline: ring(electing.onRenewDeadline),
+    retry: wrapTimerHandler(electing.onRetry),
+    call: wrapTimerHandler(electing.onRequestTimeout),
+    renewDeadline: wrapTimerHandler(electing.onRenewDeadline),
   },
   actions: {
     release: (s, args: Json, ctx) => {
-      electing.stopIfOverdue(s, ctx);
-      electing.release(s, args, ctx);
+      electing.stepDownIfOverdue(s, ctx);
+      electing.releaseLease(s, args, ctx);
     },
   },
 };
 
-export const serverPart: Part<ServerState, ServerMessages, never, KubernetesParams> = {
-  messages: TO_SERVER,
-  sends: TO_CANDIDATES,
+export const apiServerLayer: ProtocolLayer<ServerState, ServerMessages, never, KubernetesParams> = {
+  messages: SERVER_MESSAGES,
+  sends: CANDIDATE_MESSAGES,
   timers: [],
   suspect: '',
   refuse: ({ number }) => ({ type: 'Reset', number }),
-  init: server.initServer,
-  copyState: server.copyServer,
+  init: server.createServerState,
+  copyState: server.copyServerState,
   onStart: server.onServerStart,
   onRestart: server.onServerStart,
   on: { Get: server.onGet, Create: server.onCreate, Update: server.onUpdate },

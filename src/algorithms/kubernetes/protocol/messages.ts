@@ -9,7 +9,7 @@ import { textOrNull } from '../../../lib/orNull';
  * The Lease record (client-go: `LeaderElectionRecord`). Its timestamps come from the writer's clock
  * and are never compared with any clock.
  */
-export const RECORD = {
+export const LEASE_RECORD_FIELDS = {
   /**
    * The identity of the holding process (not its node), generated at each start. Null if the lease
    * was released.
@@ -23,21 +23,21 @@ export const RECORD = {
 } as const;
 
 /** Messages that the API server receives. */
-export const TO_SERVER = {
+export const SERVER_MESSAGES = {
   Get: { number: 'int' },
-  Create: { number: 'int', ...RECORD },
-  Update: { number: 'int', resourceVersion: 'int', ...RECORD },
+  Create: { number: 'int', ...LEASE_RECORD_FIELDS },
+  Update: { number: 'int', resourceVersion: 'int', ...LEASE_RECORD_FIELDS },
 } as const;
 
 /** `done` is false on a conflict: the record already exists, or has changed since it was read. */
-const WRITTEN = { number: 'int', done: 'bool', resourceVersion: 'int' } as const;
+const WRITE_REPLY_FIELDS = { number: 'int', done: 'bool', resourceVersion: 'int' } as const;
 
 /** Messages that candidates receive. */
-export const TO_CANDIDATES = {
+export const CANDIDATE_MESSAGES = {
   /** If `found` is false, no record exists and the record fields are empty. */
-  GetReply: { number: 'int', found: 'bool', resourceVersion: 'int', ...RECORD },
-  CreateReply: WRITTEN,
-  UpdateReply: WRITTEN,
+  GetReply: { number: 'int', found: 'bool', resourceVersion: 'int', ...LEASE_RECORD_FIELDS },
+  CreateReply: WRITE_REPLY_FIELDS,
+  UpdateReply: WRITE_REPLY_FIELDS,
   /**
    * A TCP reset from the host of a crashed API server. With `number`, that request was refused. Without it, the
    * crash closed the connection of the pending request.
@@ -50,7 +50,7 @@ export const TO_CANDIDATES = {
  * heartbeats.
  */
 export const ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof TO_SERVER | keyof typeof TO_CANDIDATES
+  keyof typeof SERVER_MESSAGES | keyof typeof CANDIDATE_MESSAGES
 > = {
   Create: 'always',
   CreateReply: 'always',

@@ -1,29 +1,29 @@
 /**
  * Parameters of Kubernetes leader election, and the single API server that every scenario includes.
  */
-import type { OtherNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
+import type { NonCandidateNode, Json, ParamSpec, Micros } from '../../../engine/protocol';
 import type { KubernetesParams } from './types';
 
 /** Four hours, the longest time a scenario may ask for. */
-const LONGEST_MS = 14_400_000;
+const MAX_DURATION_MS = 14_400_000;
 
-function time(name: string, ms: number, source: string): ParamSpec {
+function createDurationParam(name: string, ms: number, source: string): ParamSpec {
   return {
     name,
     unit: 'ms',
     shape: 'number',
     default: ms,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     source,
     help: `param.${name}`,
   };
 }
 
-export const params: readonly ParamSpec[] = [
-  time('leaseDurationMs', 15_000, 'client-go, leaderelection.go: 15 s by default'),
-  time('renewDeadlineMs', 10_000, 'client-go, leaderelection.go: 10 s by default'),
-  time('retryPeriodMs', 2000, 'client-go, leaderelection.go: 2 s by default'),
+export const paramSpecs: readonly ParamSpec[] = [
+  createDurationParam('leaseDurationMs', 15_000, 'client-go, leaderelection.go: 15 s by default'),
+  createDurationParam('renewDeadlineMs', 10_000, 'client-go, leaderelection.go: 10 s by default'),
+  createDurationParam('retryPeriodMs', 2000, 'client-go, leaderelection.go: 2 s by default'),
   {
     name: 'careful',
     unit: 'flag',
@@ -36,10 +36,10 @@ export const params: readonly ParamSpec[] = [
 ];
 
 /** The replicated store behind the API server is modeled as a single store on this node. */
-export const SERVER = 's1';
+export const API_SERVER_ID = 's1';
 
-export function otherNodes(): readonly OtherNode[] {
-  return [{ id: SERVER, kind: 'replica' }];
+export function getServiceNodes(): readonly NonCandidateNode[] {
+  return [{ id: API_SERVER_ID, kind: 'replica' }];
 }
 
 /**
@@ -52,23 +52,23 @@ export const JITTER_TENTHS = 12;
  * The longest wait between two attempts of a candidate, excluding the duration of the attempt
  * itself.
  */
-export function longestRetry({ retryUs }: KubernetesParams): Micros {
+export function getMaxRetryInterval({ retryUs }: KubernetesParams): Micros {
   return retryUs + Math.floor((retryUs * JITTER_TENTHS) / 10);
 }
 
-const SECOND = 1_000_000;
+const SECOND_US = 1_000_000;
 
 /** The Lease record stores its duration in whole seconds, with a minimum of one. */
-function inRecord(leaseUs: Micros): Micros {
-  return Math.max(1, Math.floor(leaseUs / SECOND)) * SECOND;
+function floorToWholeSeconds(leaseUs: Micros): Micros {
+  return Math.max(1, Math.floor(leaseUs / SECOND_US)) * SECOND_US;
 }
 
 /**
  * Returns warning keys for settings that client-go rejects, or that it accepts although they allow
  * two leaders.
  */
-export function doubts(params: object): readonly string[] {
-  const { leaseUs, askedUs, deadlineUs, retryUs, actUs } = params as KubernetesParams;
+export function getParamWarnings(paramSpecs: object): readonly string[] {
+  const { leaseUs, askedUs, deadlineUs, retryUs, actUs } = paramSpecs as KubernetesParams;
   if (askedUs <= deadlineUs) return ['doubt.lease'];
   if (leaseUs <= deadlineUs) return ['doubt.seconds'];
   if (deadlineUs * 10 <= retryUs * JITTER_TENTHS) return ['doubt.retry'];
@@ -83,7 +83,7 @@ export function resolveParams(given: { readonly [name: string]: Json }): Kuberne
   const retryUs = us('retryPeriodMs');
   return {
     askedUs,
-    leaseUs: inRecord(askedUs),
+    leaseUs: floorToWholeSeconds(askedUs),
     deadlineUs,
     retryUs,
     actUs: retryUs + deadlineUs,

@@ -2,11 +2,11 @@
  * The API server, which stores one Lease object and updates it by compare-and-swap on its version.
  * It does not track candidates, read a clock or expire the lease.
  */
-import type { CreateMessage, LeaseRecord, Numbered, ServerState, UpdateMessage } from './types';
+import type { CreateMessage, LeaseRecord, GetMessage, ServerState, UpdateMessage } from './types';
 import type { ServerContext, ServerMessageContext } from './types';
 
 /** The field values sent in a reply when no record exists. */
-const NOTHING: LeaseRecord = {
+const EMPTY_RECORD: LeaseRecord = {
   holder: null,
   leaseDuration: 0,
   acquireTime: 0,
@@ -15,16 +15,16 @@ const NOTHING: LeaseRecord = {
 };
 
 /** Copies only the Lease record fields, dropping any other fields of a message. */
-export function recordOf(of: LeaseRecord): LeaseRecord {
-  const { holder, leaseDuration, acquireTime, renewTime, leaderTransitions } = of;
+export function pickRecordFields(source: LeaseRecord): LeaseRecord {
+  const { holder, leaseDuration, acquireTime, renewTime, leaderTransitions } = source;
   return { holder, leaseDuration, acquireTime, renewTime, leaderTransitions };
 }
 
-export function initServer(): ServerState {
+export function createServerState(): ServerState {
   return { stable: { record: null, resourceVersion: 0 } };
 }
 
-export function copyServer(s: ServerState): ServerState {
+export function copyServerState(s: ServerState): ServerState {
   return { stable: { ...s.stable } };
 }
 
@@ -34,7 +34,7 @@ export function onServerStart(_s: ServerState, ctx: ServerContext): void {
   ctx.becomes('server', 'started');
 }
 
-export function onGet(s: ServerState, { number }: Numbered, ctx: ServerMessageContext): void {
+export function onGet(s: ServerState, { number }: GetMessage, ctx: ServerMessageContext): void {
   ctx.rule('AS1');
   const { record, resourceVersion } = s.stable;
   ctx.reply({
@@ -42,7 +42,7 @@ export function onGet(s: ServerState, { number }: Numbered, ctx: ServerMessageCo
     number,
     found: record !== null,
     resourceVersion,
-    ...recordOf(record ?? NOTHING),
+    ...pickRecordFields(record ?? EMPTY_RECORD),
   });
 }
 
@@ -50,7 +50,7 @@ export function onCreate(s: ServerState, m: CreateMessage, ctx: ServerMessageCon
   const { number } = m;
   const isFree = s.stable.record === null;
   const { holder, leaderTransitions: transitions } = m;
-  if (ctx.when('AS2', isFree, { holder, transitions })) store(s, m, ctx);
+  if (ctx.when('AS2', isFree, { holder, transitions })) storeRecord(s, m, ctx);
   else ctx.rule('AS3');
   const { resourceVersion } = s.stable;
   ctx.reply({ type: 'CreateReply', number, done: isFree, resourceVersion });
@@ -59,15 +59,15 @@ export function onCreate(s: ServerState, m: CreateMessage, ctx: ServerMessageCon
 export function onUpdate(s: ServerState, m: UpdateMessage, ctx: ServerMessageContext): void {
   const { number, resourceVersion: read, holder, leaderTransitions: transitions } = m;
   const { record, resourceVersion: version } = s.stable;
-  const isSame = record !== null && version === read;
-  if (ctx.when('AS4', isSame, { read, version, holder, transitions })) store(s, m, ctx);
+  const isVersionCurrent = record !== null && version === read;
+  if (ctx.when('AS4', isVersionCurrent, { read, version, holder, transitions })) storeRecord(s, m, ctx);
   else ctx.rule('AS5', { read, version });
   const { resourceVersion } = s.stable;
-  ctx.reply({ type: 'UpdateReply', number, done: isSame, resourceVersion });
+  ctx.reply({ type: 'UpdateReply', number, done: isVersionCurrent, resourceVersion });
 }
 
-function store(s: ServerState, m: LeaseRecord, ctx: ServerMessageContext): void {
-  s.stable.record = recordOf(m);
+function storeRecord(s: ServerState, m: LeaseRecord, ctx: ServerMessageContext): void {
+  s.stable.record = pickRecordFields(m);
   s.stable.resourceVersion += 1;
   ctx.persist();
 }

@@ -9,24 +9,24 @@ import type {
   MessagesOf,
   Micros,
   NodeId,
-  PartState,
+  LayerState,
 } from '../../../engine/protocol';
-import type { RECORD, TO_CANDIDATES, TO_SERVER } from './messages';
+import type { LEASE_RECORD_FIELDS, CANDIDATE_MESSAGES, SERVER_MESSAGES } from './messages';
 import type { KubernetesRule } from '../presentation/rules';
 
-export type LeaseRecord = FieldsOf<typeof RECORD>;
+export type LeaseRecord = FieldsOf<typeof LEASE_RECORD_FIELDS>;
 
 // API server
 
 /** The contents of the store behind the API server. */
-export interface Stored {
+export interface ServerStore {
   readonly record: LeaseRecord | null;
   /** Incremented by every write. An update must specify the version that it read. */
   readonly resourceVersion: number;
 }
 
-export interface ServerState extends PartState {
-  stable: { -readonly [K in keyof Stored]: Stored[K] };
+export interface ServerState extends LayerState {
+  stable: { -readonly [K in keyof ServerStore]: ServerStore[K] };
 }
 
 // Candidates
@@ -41,7 +41,7 @@ export type CandidateRole = 'standby' | 'leader';
  * A request awaiting a reply. `fast` is a renewal sent without reading first, and `release` clears
  * the holder.
  */
-export interface Pending {
+export interface PendingRequest {
   readonly number: number;
   readonly what: 'fast' | 'read' | 'create' | 'write' | 'release';
   readonly sentUs: Micros;
@@ -50,7 +50,7 @@ export interface Pending {
 }
 
 /** The state of a candidate. client-go keeps it in memory, so a crash loses all of it. */
-export interface CandidateState extends PartState {
+export interface CandidateState extends LayerState {
   stable: { readonly id: NodeId };
   /** The identity of this process, generated at startup. */
   identity: string;
@@ -67,7 +67,7 @@ export interface CandidateState extends PartState {
   observedTime: Micros | null;
   /** Sequence number of the most recent request. */
   number: number;
-  pending: Pending | null;
+  pending: PendingRequest | null;
   /** Local time at which the current attempt started. */
   triedUs: Micros;
   /**
@@ -79,15 +79,15 @@ export interface CandidateState extends PartState {
 
 // Messages
 
-export type ServerMessages = MessagesOf<typeof TO_SERVER>;
-export type Numbered = ServerMessages['Get'];
+export type ServerMessages = MessagesOf<typeof SERVER_MESSAGES>;
+export type GetMessage = ServerMessages['Get'];
 export type CreateMessage = ServerMessages['Create'];
 export type UpdateMessage = ServerMessages['Update'];
 
-export type CandidateMessages = MessagesOf<typeof TO_CANDIDATES>;
+export type CandidateMessages = MessagesOf<typeof CANDIDATE_MESSAGES>;
 export type GetReply = CandidateMessages['GetReply'];
-export type Written = CandidateMessages['UpdateReply'];
-export type Reset = CandidateMessages['Reset'];
+export type WriteReply = CandidateMessages['UpdateReply'];
+export type ResetMessage = CandidateMessages['Reset'];
 
 export type KubernetesMessages = ServerMessages & CandidateMessages;
 

@@ -2,15 +2,15 @@
  * The outcome that theory predicts for Kubernetes leader election under each fault, and the reasons
  * why some experiments differ.
  */
-import type { Expected, Reason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
 
-export const expected: readonly Expected[] = [
+export const expected: readonly ExpectedFaultResults[] = [
   // The API server decides who holds the lease, but a candidate's belief that it leads depends on
   // clocks and pauses.
   ['kubernetes', 'H, H, H, H, H, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 
-export const reasons: readonly Reason[] = [
+export const reasons: readonly DeviationReason[] = [
   {
     columns: 'kubernetes',
     row: 'drift-beyond',

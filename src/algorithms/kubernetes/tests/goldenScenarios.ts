@@ -2,9 +2,9 @@
  * Golden scenarios with faults specific to Kubernetes: lost and released leases, and an API server
  * outage.
  */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-export const golden: readonly Trouble[] = [
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'the usual times, two leaders lost and one that lets go',
     nodes: 4,

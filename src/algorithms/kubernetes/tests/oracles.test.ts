@@ -3,22 +3,22 @@
  * after the ID of the result it checks.
  */
 import { describe, expect, it } from 'vitest';
-import { doubts, params, resolveParams } from '../protocol/params';
-import { leadersAtOnce } from '../../shared/testing/playing';
-import { playDocument } from './runs';
-import type { Played } from './runs';
+import { getParamWarnings, paramSpecs, resolveParams } from '../protocol/params';
+import { countMaxConcurrentLeaders } from '../../shared/testing/playing';
+import { runScenarioDocument } from './runs';
+import type { KubernetesTestRun } from './runs';
 import type { LeaseRecord } from '../protocol/types';
 
-const usual = Object.fromEntries(params.map((spec) => [spec.name, spec.default]));
+const defaultParams = Object.fromEntries(paramSpecs.map((spec) => [spec.name, spec.default]));
 
-function play(more: object): Played {
-  return playDocument({
+function play(overrides: object): KubernetesTestRun {
+  return runScenarioDocument({
     v: 2,
     algorithm: 'kubernetes',
     nodes: 3,
     seed: '7',
     network: { delayMs: 1 },
-    ...more,
+    ...overrides,
   });
 }
 
@@ -26,7 +26,7 @@ function play(more: object): Played {
  * Returns the time in ms at which the API server last accepted a write from this node before
  * `beforeMs`.
  */
-function lastWrite(run: Played, node: string, beforeMs: number): number {
+function getLastWriteMs(run: KubernetesTestRun, node: string, beforeMs: number): number {
   const stored = run.steps.flatMap(({ event, from, effects }) =>
     from === node && effects.some((one) => one.do === 'rule' && one.id === 'AS4')
       ? [event.us / 1000]
@@ -37,13 +37,13 @@ function lastWrite(run: Played, node: string, beforeMs: number): number {
 
 describe('O-L25', () => {
   it("O-L25: defaults to 15 s, 10 s and 2 s, which is valid because 15 > 10 > 1.2 x 2", () => {
-    expect(usual).toEqual({
+    expect(defaultParams).toEqual({
       leaseDurationMs: 15_000,
       renewDeadlineMs: 10_000,
       retryPeriodMs: 2000,
       careful: false,
     });
-    const { leaseUs, deadlineUs, retryUs } = resolveParams(usual);
+    const { leaseUs, deadlineUs, retryUs } = resolveParams(defaultParams);
     expect(leaseUs).toBeGreaterThan(deadlineUs);
     expect(deadlineUs).toBeGreaterThan(1.2 * retryUs);
   });
@@ -56,16 +56,16 @@ describe('O-L25', () => {
     [{ renewDeadlineMs: 2401 }, []],
     [{ leaseDurationMs: 12_000 }, ['doubt.round']],
     [{ leaseDurationMs: 13_000 }, []],
-  ])("O-L25: warns about settings that NewLeaderElector rejects or that allow two leaders: %o", (given, told) => {
-    expect(doubts(resolveParams({ ...usual, ...given }))).toEqual(told);
+  ])("O-L25: warns about settings that NewLeaderElector rejects or that allow two leaders: %o", (given, warnings) => {
+    expect(getParamWarnings(resolveParams({ ...defaultParams, ...given }))).toEqual(warnings);
   });
 
   it("O-L25: candidates poll at intervals of 1 to 2.2 retry periods", () => {
     const run = play({}).to(600_000);
     const [leader] = run.led();
     const follower = ['n1', 'n2', 'n3'].find((id) => id !== leader?.[0]) ?? '';
-    const looks = run.applied('TR2', follower);
-    const gaps = looks.slice(1).map((ms, index) => ms - (looks[index] ?? 0) - 2);
+    const polls = run.applied('TR2', follower);
+    const gaps = polls.slice(1).map((ms, index) => ms - (polls[index] ?? 0) - 2);
     expect(gaps.length).toBeGreaterThan(150);
     expect(Math.min(...gaps)).toBeGreaterThanOrEqual(2000);
     expect(Math.max(...gaps)).toBeLessThanOrEqual(4400);
@@ -83,7 +83,7 @@ describe('O-L25', () => {
         commands: [{ atMs: [20_000, 24_000], do: 'crash', node: 'leader' }],
       }).to(60_000);
       const [first, second] = run.led();
-      return (second?.[1] ?? 0) - lastWrite(run, first?.[0] ?? '', 24_000);
+      return (second?.[1] ?? 0) - getLastWriteMs(run, first?.[0] ?? '', 24_000);
     });
     expect(Math.min(...spans)).toBeGreaterThan(15_000);
     expect(Math.max(...spans)).toBeLessThan(23_820);
@@ -99,24 +99,24 @@ describe('O-L25', () => {
         commands: [{ atMs: [20_000, 24_000], do: 'partition', groups: [['leader'], ['rest']] }],
       }).to(60_000);
       const leader = run.led()[0]?.[0] ?? '';
-      const [quit = 0] = run.applied('RD1', leader);
+      const [stepDownMs = 0] = run.applied('RD1', leader);
       const last =
         run
           .applied('LE2', leader)
-          .filter((ms) => ms < quit)
+          .filter((ms) => ms < stepDownMs)
           .at(-1) ?? 0;
-      expect(quit - last, `seed ${seed}`).toBeLessThanOrEqual(12_000);
-      expect(quit - last, `seed ${seed}`).toBeGreaterThan(11_990);
-      expect(leadersAtOnce(run), `seed ${seed}`).toBe(1);
+      expect(stepDownMs - last, `seed ${seed}`).toBeLessThanOrEqual(12_000);
+      expect(stepDownMs - last, `seed ${seed}`).toBeGreaterThan(11_990);
+      expect(countMaxConcurrentLeaders(run), `seed ${seed}`).toBe(1);
     }
   });
 
   it.each([
     ['within', -195_000, 1],
     ['beyond', -300_000, 2],
-  ])("O-L25: tolerates clock rate ratios only up to 1.25 (%s the limit, %s ppm)", (_, ppm, most) => {
+  ])("O-L25: tolerates clock rate ratios only up to 1.25 (%s the limit, %s ppm)", (_, ppm, maxLeaders) => {
     const worst = Array.from({ length: 12 }, (_one, index) =>
-      leadersAtOnce(
+      countMaxConcurrentLeaders(
         play({
           seed: String(index + 1),
           commands: [
@@ -126,7 +126,7 @@ describe('O-L25', () => {
         }).to(70_000),
       ),
     );
-    expect(Math.max(...worst)).toBe(most);
+    expect(Math.max(...worst)).toBe(maxLeaders);
   });
 });
 
@@ -138,7 +138,7 @@ describe("API server outage", () => {
    * two retry periods.
    */
   function countStepDowns(given: object, outageMs: number, fault: object, repair: object): number {
-    const retryMs = resolveParams({ ...usual, ...given }).retryUs / 1000;
+    const retryMs = resolveParams({ ...defaultParams, ...given }).retryUs / 1000;
     return Array.from({ length: 40 }, (_, index) => {
       const atMs = retryMs + (index * retryMs) / 20;
       return play({
@@ -186,7 +186,7 @@ describe('C-K10', () => {
   const CLOCK = { atMs: 1, do: 'clock', node: 'n2', ppm: 0 };
 
   /** Returns the stored record after each write. */
-  function history(run: Played): readonly LeaseRecord[] {
+  function getRecordHistory(run: KubernetesTestRun): readonly LeaseRecord[] {
     const found: LeaseRecord[] = [];
     for (const { node, after, event } of run.steps) {
       if (node !== 's1' || event.kind !== 'deliver' || after === null) continue;
@@ -207,9 +207,9 @@ describe('C-K10', () => {
       nodes: 2,
       commands: [{ atMs: 5000, do: 'act', node: 'leader', action: 'release' }],
     }).to(12_000);
-    const released = history(run).findIndex(({ holder }) => holder === null);
-    expect(history(run)[released]).toMatchObject({ leaderTransitions: 0 });
-    expect(history(run)[released + 1]).toMatchObject({ leaderTransitions: 1 });
+    const released = getRecordHistory(run).findIndex(({ holder }) => holder === null);
+    expect(getRecordHistory(run)[released]).toMatchObject({ leaderTransitions: 0 });
+    expect(getRecordHistory(run)[released + 1]).toMatchObject({ leaderTransitions: 1 });
     // The lease is acquired at the first poll, without waiting for it to expire.
     expect(run.led()[1]?.[1]).toBeLessThan(5000 + 4400 + 10);
   });
@@ -238,7 +238,7 @@ describe('C-K10', () => {
 
   it("C-K10: renews its own lease without changing the transition count or acquireTime", () => {
     const run = play({ nodes: 1 }).to(60_000);
-    const records = history(run);
+    const records = getRecordHistory(run);
     expect(records.length).toBeGreaterThan(25);
     expect(new Set(records.map((one) => `${one.leaderTransitions} ${one.acquireTime}`)).size).toBe(
       1,
@@ -247,11 +247,11 @@ describe('C-K10', () => {
   });
 
   it("C-K10: never compares the stored timestamps with a local clock", () => {
-    const played = (offsetMs: number): Played =>
+    const runWithOffset = (offsetMs: number): KubernetesTestRun =>
       play({
         clocks: { n1: { offsetMs }, n2: { offsetMs: -offsetMs } },
         commands: [{ atMs: 20_000, do: 'crash', node: 'leader' }],
       }).to(60_000);
-    expect(played(0).led()).toEqual(played(1_000_000).led());
+    expect(runWithOffset(0).led()).toEqual(runWithOffset(1_000_000).led());
   });
 });

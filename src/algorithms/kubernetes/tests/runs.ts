@@ -1,20 +1,20 @@
 /** Test helpers for running Kubernetes scenarios and inspecting node state. */
 import type { Algorithm, NodeId } from '../../../engine/protocol';
-import { Playing, scenarioOf } from '../../shared/testing/playing';
+import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/playing';
 import { algorithm as kubernetes } from '../index';
-import type { CandidateState, Stored } from '../protocol/types';
+import type { CandidateState, ServerStore } from '../protocol/types';
 
-export class Played extends Playing {
+export class KubernetesTestRun extends ServiceTestRun {
   candidate(node: NodeId): CandidateState {
     return this.view.node(node).state as CandidateState;
   }
 
-  stored(): Stored {
-    return this.view.node('s1').durable as Stored;
+  stored(): ServerStore {
+    return this.view.node('s1').durable as ServerStore;
   }
 }
 
 /** Runs a scenario document after validating it as strictly as a share link. */
-export function playDocument(document: unknown, algorithm: Algorithm = kubernetes): Played {
-  return new Played(scenarioOf(document, algorithm), algorithm);
+export function runScenarioDocument(document: unknown, algorithm: Algorithm = kubernetes): KubernetesTestRun {
+  return new KubernetesTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }

@@ -1,24 +1,24 @@
 /** Checks that each Kubernetes preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { leadersAtOnce } from '../../shared/testing/playing';
+import { countMaxConcurrentLeaders } from '../../shared/testing/playing';
 import { algorithm } from '../index';
-import { playDocument } from './runs';
-import type { Played } from './runs';
-import { examplesOf } from '../../../scenario/examples';
+import { runScenarioDocument } from './runs';
+import type { KubernetesTestRun } from './runs';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
-function play(id: string): Played {
-  return playDocument(examplesOf(algorithm).find((one) => one.id === id)?.scenario);
+function runPreset(id: string): KubernetesTestRun {
+  return runScenarioDocument(getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario);
 }
 
 /** Returns the time in ms at which the first leader stepped down. */
-function stopped(run: Played): number {
+function getFirstStepDownMs(run: KubernetesTestRun): number {
   const [first] = run.led();
   return run.roles(first?.[0] ?? '').find(([ms, role]) => role === 'standby' && ms > 100)?.[0] ?? 0;
 }
 
 describe("Kubernetes presets", () => {
   it("typical: another candidate takes over after one lease duration and at most two polls", () => {
-    const run = play('typical').to(8000);
+    const run = runPreset('typical').to(8000);
     const [first, second] = run.led();
     const renewed =
       run
@@ -33,7 +33,7 @@ describe("Kubernetes presets", () => {
   });
 
   it("best: the next candidate acquires the lease within one poll, without waiting for expiry", () => {
-    const run = play('best').to(4000);
+    const run = runPreset('best').to(4000);
     const next = run.led()[1]?.[1] ?? Infinity;
     expect(next).toBeGreaterThan(2000);
     expect(next).toBeLessThan(2000 + 440 + 100);
@@ -41,58 +41,58 @@ describe("Kubernetes presets", () => {
   });
 
   it("worst: a restarted node waits for its old process's lease to expire", () => {
-    const run = play('worst').to(8000);
+    const run = runPreset('worst').to(8000);
     expect(run.led()).toHaveLength(2);
     expect(run.led()[1]?.[1]).toBeGreaterThan(2050 + 3000);
     expect(run.stored().record?.leaderTransitions).toBe(1);
   });
 
   it("cut-off: the leader steps down before another candidate takes over", () => {
-    const run = play('cut-off').to(11_000);
-    expect(stopped(run)).toBeLessThan(4200);
-    expect(run.led()[1]?.[1]).toBeGreaterThan(stopped(run));
-    expect(leadersAtOnce(run)).toBe(1);
+    const run = runPreset('cut-off').to(11_000);
+    expect(getFirstStepDownMs(run)).toBeLessThan(4200);
+    expect(run.led()[1]?.[1]).toBeGreaterThan(getFirstStepDownMs(run));
+    expect(countMaxConcurrentLeaders(run)).toBe(1);
   });
 
   it("let-go: two leaders overlap until the release is acknowledged, unless careful is set", () => {
-    const run = play('let-go').to(6000);
+    const run = runPreset('let-go').to(6000);
     const next = run.led()[1]?.[1] ?? Infinity;
-    expect(leadersAtOnce(run)).toBe(2);
-    expect(stopped(run)).toBeGreaterThan(next);
-    const preset = examplesOf(algorithm).find(({ id }) => id === 'let-go')?.scenario as {
+    expect(countMaxConcurrentLeaders(run)).toBe(2);
+    expect(getFirstStepDownMs(run)).toBeGreaterThan(next);
+    const preset = getAlgorithmPresets(algorithm).find(({ id }) => id === 'let-go')?.scenario as {
       readonly params: object;
     };
     const careful = { ...preset, params: { ...preset.params, careful: true } };
-    expect(leadersAtOnce(playDocument(careful).to(6000))).toBe(1);
+    expect(countMaxConcurrentLeaders(runScenarioDocument(careful).to(6000))).toBe(1);
   });
 
   it("only let-go, pause and drift have two leaders at once", () => {
-    for (const { id } of examplesOf(algorithm)) {
-      const most = leadersAtOnce(play(id).to(10_000));
-      expect(most, id).toBe(['let-go', 'pause', 'drift'].includes(id) ? 2 : 1);
+    for (const { id } of getAlgorithmPresets(algorithm)) {
+      const maxLeaders = countMaxConcurrentLeaders(runPreset(id).to(10_000));
+      expect(maxLeaders, id).toBe(['let-go', 'pause', 'drift'].includes(id) ? 2 : 1);
     }
   });
 
   it("no-server: there is no leader from the renew deadline until the API server restarts", () => {
-    const run = play('no-server').to(9000);
-    expect(stopped(run)).toBeLessThan(4200);
+    const run = runPreset('no-server').to(9000);
+    expect(getFirstStepDownMs(run)).toBeLessThan(4200);
     expect(run.led()).toHaveLength(2);
     expect(run.led()[1]?.[1]).toBeGreaterThan(7000);
     expect(run.led()[1]?.[1]).toBeLessThan(7600);
   });
 
   it("lost-answer: the leader reads its own record and remains the leader", () => {
-    const run = play('lost-answer').to(6000);
+    const run = runPreset('lost-answer').to(6000);
     expect(run.applied('TR5')).toHaveLength(1);
     expect(run.led()).toHaveLength(1);
     expect(run.applied('RD1')).toEqual([]);
   });
 
   it("race: only one of the updates based on the same version succeeds", () => {
-    const run = play('race').to(4000);
-    const tries = run.applied('TR6').filter((ms) => ms > 1500);
-    expect(tries.length).toBeGreaterThan(1);
-    expect(run.applied('TR7').filter((ms) => ms > 1500).length).toBe(tries.length - 1);
+    const run = runPreset('race').to(4000);
+    const attempts = run.applied('TR6').filter((ms) => ms > 1500);
+    expect(attempts.length).toBeGreaterThan(1);
+    expect(run.applied('TR7').filter((ms) => ms > 1500).length).toBe(attempts.length - 1);
     expect(run.stored().record?.leaderTransitions).toBe(1);
   });
 });

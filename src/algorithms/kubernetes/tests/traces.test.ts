@@ -3,9 +3,9 @@
  * any change in behavior shows up as a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { goldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/golden';
 import type { Command } from '../../../scenario/types';
-import { playDocument } from './runs';
+import { runScenarioDocument } from './runs';
 
 const TRACES: readonly (readonly [string, readonly Command[], number])[] = [
   ['first-lease', [], 1200],
@@ -15,7 +15,7 @@ const TRACES: readonly (readonly [string, readonly Command[], number])[] = [
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, commands, untilMs) => {
-    const { steps, facts } = playDocument({
+    const { steps, facts } = runScenarioDocument({
       v: 2,
       algorithm: 'kubernetes',
       nodes: 2,
@@ -24,6 +24,6 @@ describe('golden traces', () => {
       commands,
       params: { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 },
     }).to(untilMs);
-    await expect(goldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
+    await expect(formatGoldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -1,19 +1,19 @@
 /** Paxos coverage goals that random trials rarely reach, each with a scenario that reaches it. */
-import type { Sights } from '../../../fuzz/coverage/types';
-import { acceptedTooLate, crashesBetween, refusedInSilence } from './faultExperiments';
-import { crashesProposing, releasedMidway } from './faultExperimentsLease';
+import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import { createLateAcceptScenario, createCrashBetweenPhasesScenario, createIgnoredStaleLeaderScenario } from './faultExperiments';
+import { createCrashWhileProposingScenario, createReleaseDuringExtensionScenario } from './faultExperimentsLease';
 
-export const sights: Sights = {
+export const coverageGoals: AlgorithmCoverage = {
   elsewhere: {
-    'rule:AC3': acceptedTooLate,
-    'rule:MAC3': refusedInSilence,
-    'restart:accepting': crashesBetween,
-    'rule:LAC5': releasedMidway,
-    'rule:LAC6': releasedMidway,
-    'rule:LLN4': releasedMidway,
-    'rule:LRE1': releasedMidway,
-    'rule:LRE2': releasedMidway,
-    'handled:Release': releasedMidway,
-    'restart:proposing': crashesProposing,
+    'rule:AC3': createLateAcceptScenario,
+    'rule:MAC3': createIgnoredStaleLeaderScenario,
+    'restart:accepting': createCrashBetweenPhasesScenario,
+    'rule:LAC5': createReleaseDuringExtensionScenario,
+    'rule:LAC6': createReleaseDuringExtensionScenario,
+    'rule:LLN4': createReleaseDuringExtensionScenario,
+    'rule:LRE1': createReleaseDuringExtensionScenario,
+    'rule:LRE2': createReleaseDuringExtensionScenario,
+    'handled:Release': createReleaseDuringExtensionScenario,
+    'restart:proposing': createCrashWhileProposingScenario,
   },
 };

@@ -4,21 +4,21 @@
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import {
-  attempts,
-  breaks,
-  depositions,
+  countElectionAttempts,
+  violatesProperty,
+  countStepDowns,
   isLeaderless,
-  ledTogether,
+  hadSplitBrain,
 } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
-import { leaseCells } from './faultExperimentsLease';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
+import { leaseFaultExperiments } from './faultExperimentsLease';
 
 /** Properties that only a wiped disk can violate. */
-const ALWAYS = ['P1', 'P2', 'P3', 'P4', 'P5', 'P6'];
+const SAFETY_PROPERTIES = ['P1', 'P2', 'P3', 'P4', 'P5', 'P6'];
 
 type Params = NonNullable<Scenario['params']>;
 
-function paxos(seed: string, nodes: number, untilMs: number, params: Params): Scenario {
+function createScenario(seed: string, nodes: number, untilMs: number, params: Params): Scenario {
   return {
     v: 2,
     algorithm: 'paxos',
@@ -30,30 +30,30 @@ function paxos(seed: string, nodes: number, untilMs: number, params: Params): Sc
   };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'paxos', properties: ALWAYS, unbroken: ALWAYS, ...rest };
+function defineExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'paxos', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
-const duel = cell({
+const duel = defineExperiment({
   id: 'paxos/duel',
   what: 'Two proposers duel forever. Hundreds of ballots produce no decision, but safety holds.',
   fault:
     'both proposers retry after three message delays, offset by half that time (control: 4.2 delays)',
   scenario: (seed, isFaulty) =>
-    paxos(seed, 3, 5000, {
+    createScenario(seed, 3, 5000, {
       proposers: ['n1', 'n2'],
       proposeAtMs: [0, 15],
       retryMs: isFaulty ? 30 : 42,
     }),
-  isSeen: (run) => isLeaderless(run) && attempts(run) > 200,
+  isSeen: (run) => isLeaderless(run) && countElectionAttempts(run) > 200,
 });
 
-const dead = cell({
+const chosenLeaderDown = defineExperiment({
   id: 'paxos/chosen-is-dead',
   what: 'The chosen node is down, and any node that proposes later learns that it is still the chosen leader.',
   fault: 'the chosen node crashes',
   scenario: (seed, isFaulty) => ({
-    ...paxos(seed, 5, 3000, { retryMs: [150, 300] }),
+    ...createScenario(seed, 5, 3000, { retryMs: [150, 300] }),
     commands: isFaulty
       ? [
           { atMs: [400, 600], do: 'crash', node: 'leader' },
@@ -73,12 +73,12 @@ const dead = cell({
   },
 });
 
-const minority = cell({
+const noMajority = defineExperiment({
   id: 'paxos/no-majority',
   what: 'No value is chosen, no matter how often the proposers retry.',
   fault: 'three of five nodes are down (control: two are down)',
   scenario: (seed, isFaulty) => ({
-    ...paxos(seed, 5, 4000, { proposers: ['n1', 'n2'], proposeAtMs: [50] }),
+    ...createScenario(seed, 5, 4000, { proposers: ['n1', 'n2'], proposeAtMs: [50] }),
     commands: [{ atMs: [10, 40], do: 'crash', node: isFaulty ? ['n3', 'n4', 'n5'] : ['n4', 'n5'] }],
   }),
   isSeen: isLeaderless,
@@ -90,14 +90,14 @@ const CHOSEN_WITHOUT_N3: readonly Command[] = [
   { atMs: [100, 200], do: 'crash', node: ['n1', 'n2'] },
 ];
 
-const emptied = cell({
+const diskWiped = defineExperiment({
   id: 'paxos/disk-lost',
   what: 'Two different nodes are chosen in succession because an acceptor forgot the value it accepted.',
   fault: 'an acceptor’s disk is wiped (control: the disk is intact)',
   properties: ['P1', 'P2'],
   unbroken: ['P2'],
   scenario: (seed, isFaulty) => ({
-    ...paxos(seed, 3, 2000, { proposers: ['n1', 'n3'], proposeAtMs: [0, 400] }),
+    ...createScenario(seed, 3, 2000, { proposers: ['n1', 'n3'], proposeAtMs: [0, 400] }),
     commands: [
       ...CHOSEN_WITHOUT_N3,
       ...(isFaulty ? [{ atMs: 250, do: 'wipe', node: 'n2' } as const] : []),
@@ -105,15 +105,15 @@ const emptied = cell({
       { atMs: 300, do: 'restart', node: 'n2' },
     ],
   }),
-  isSeen: (run) => breaks(run, 'P1'),
+  isSeen: (run) => violatesProperty(run, 'P1'),
 });
 
-const cutOff = cell({
+const partitionedLeader = defineExperiment({
   id: 'paxos/two-believe',
   what: 'Two nodes believe they are the leader, but only one of them can get values chosen.',
   fault: 'the leader and one follower are partitioned from the rest',
   scenario: (seed, isFaulty) => ({
-    ...paxos(seed, 5, 2000, { variant: 'multi' }),
+    ...createScenario(seed, 5, 2000, { variant: 'multi' }),
     initial: { leader: 'n1' },
     commands: [
       ...(isFaulty
@@ -129,31 +129,31 @@ const cutOff = cell({
       { atMs: 1000, do: 'request', node: 'leader', op: { put: ['x', 'new'] } },
     ],
   }),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const restless = cell({
+const shortElectionTimeout = defineExperiment({
   id: 'paxos/impatient',
   what: 'One leader after another is replaced, even though none of them has failed.',
   fault: 'the followers time out before the next heartbeat arrives',
   scenario: (seed, isFaulty) =>
-    paxos(seed, 5, 3000, { variant: 'multi', retryMs: isFaulty ? [40, 55] : [150, 300] }),
-  isSeen: (run) => depositions(run, 500_000) > 3,
+    createScenario(seed, 5, 3000, { variant: 'multi', retryMs: isFaulty ? [40, 55] : [150, 300] }),
+  isSeen: (run) => countStepDowns(run, 500_000) > 3,
 });
 
-export const cells: readonly Cell[] = [
+export const faultExperiments: readonly FaultExperiment[] = [
   duel,
-  dead,
-  minority,
-  emptied,
-  cutOff,
-  restless,
-  ...leaseCells,
+  chosenLeaderDown,
+  noMajority,
+  diskWiped,
+  partitionedLeader,
+  shortElectionTimeout,
+  ...leaseFaultExperiments,
 ];
 
 /** A proposer's Accept is ignored without a Nack because a competing Prepare arrives first. */
-export function acceptedTooLate(seed: string): Scenario {
-  return paxos(seed, 3, 400, {
+export function createLateAcceptScenario(seed: string): Scenario {
+  return createScenario(seed, 3, 400, {
     proposers: ['n1', 'n2'],
     proposeAtMs: [0, 15],
     retryMs: [150, 300],
@@ -162,9 +162,9 @@ export function acceptedTooLate(seed: string): Scenario {
 }
 
 /** A proposer crashes between the two phases and restarts. */
-export function crashesBetween(seed: string): Scenario {
+export function createCrashBetweenPhasesScenario(seed: string): Scenario {
   return {
-    ...paxos(seed, 3, 400, { proposers: ['n1'] }),
+    ...createScenario(seed, 3, 400, { proposers: ['n1'] }),
     commands: [
       { atMs: [25, 35], do: 'crash', node: 'n1' },
       { atMs: 100, do: 'restart', node: 'n1' },
@@ -176,9 +176,9 @@ export function crashesBetween(seed: string): Scenario {
  * A leader is partitioned. After the partition heals, the acceptors ignore it without sending a
  * Nack.
  */
-export function refusedInSilence(seed: string): Scenario {
+export function createIgnoredStaleLeaderScenario(seed: string): Scenario {
   return {
-    ...paxos(seed, 5, 1200, { variant: 'multi', nack: false }),
+    ...createScenario(seed, 5, 1200, { variant: 'multi', nack: false }),
     initial: { leader: 'n1' },
     commands: [
       { atMs: 190, do: 'partition', groups: [['n1', 'n2'], ['rest']] },

@@ -4,16 +4,16 @@
  * expired.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { ledTogether } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
+import { hadSplitBrain } from '../../../fuzz/coverage/facts';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold in every PaxosLease fault experiment. */
-const ALWAYS = ['PL3', 'PL4', 'PL5', 'PL6', 'PL7'];
+const SAFETY_PROPERTIES = ['PL3', 'PL4', 'PL5', 'PL6', 'PL7'];
 
 type Params = NonNullable<Scenario['params']>;
 
 /** Creates a three-node cluster in which n1 holds the lease. */
-function three(
+function createThreeNodeScenario(
   seed: string,
   params: Params,
   commands: readonly Command[],
@@ -32,44 +32,44 @@ function three(
   };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'paxos', properties: ALWAYS, unbroken: ALWAYS, ...rest };
+function defineExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'paxos', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
-const CUT_OFF: Command = { atMs: [1200, 1800], do: 'partition', groups: [['n1'], ['rest']] };
+const ISOLATE_HOLDER: Command = { atMs: [1200, 1800], do: 'partition', groups: [['n1'], ['rest']] };
 
-const amnesia = cell({
+const noRestartWait = defineExperiment({
   id: 'paxos/lease-restart',
   what: 'Two nodes hold the lease at the same time because the acceptors forgot that they granted it.',
   fault: 'restarted acceptors reply immediately (control: they wait for M)',
   scenario: (seed, isFaulty) =>
-    three(seed, { restartWaitMs: isFaulty ? null : 10_000 }, [
-      CUT_OFF,
+    createThreeNodeScenario(seed, { restartWaitMs: isFaulty ? null : 10_000 }, [
+      ISOLATE_HOLDER,
       { atMs: [1900, 2500], do: 'crash', node: ['n2', 'n3'] },
       { atMs: [2600, 3000], do: 'restart', node: ['n2', 'n3'] },
     ]),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const drift = cell({
+const drift = defineExperiment({
   id: 'paxos/lease-drift',
   what: 'Two nodes hold the lease at the same time because it expires on the acceptors before it expires on the holder.',
   fault: 'the holder’s clock runs 20% slow and the other clocks run 20% fast',
   scenario: (seed, isFaulty) =>
-    three(seed, {}, [CUT_OFF], {
+    createThreeNodeScenario(seed, {}, [ISOLATE_HOLDER], {
       clocks: isFaulty ? { n1: { ppm: -200_000 }, n2: { ppm: 200_000 }, n3: { ppm: 200_000 } } : {},
     }),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const pause = cell({
+const pause = defineExperiment({
   id: 'paxos/lease-pause',
   what: 'A paused holder believes it is still the leader long after another node has legitimately acquired the lease.',
   fault: 'the holder pauses for twice the lease duration',
-  properties: [...ALWAYS, 'PL1'],
-  unbroken: [...ALWAYS, 'PL1'],
+  properties: [...SAFETY_PROPERTIES, 'PL1'],
+  unbroken: [...SAFETY_PROPERTIES, 'PL1'],
   scenario: (seed, isFaulty) =>
-    three(
+    createThreeNodeScenario(
       seed,
       {},
       isFaulty
@@ -84,7 +84,7 @@ const pause = cell({
           ]
         : [],
     ),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
 /**
@@ -93,7 +93,7 @@ const pause = cell({
  * After a restart wait longer than the lease, n3 accepts n1's old proposal, and n1 counts that
  * acceptance.
  */
-function lateAnswer(seed: string, restartWaitMs: number): Scenario {
+function createLateReplyScenario(seed: string, restartWaitMs: number): Scenario {
   return {
     v: 2,
     algorithm: 'paxos',
@@ -131,20 +131,20 @@ function lateAnswer(seed: string, restartWaitMs: number): Scenario {
   };
 }
 
-const late = cell({
+const lateReply = defineExperiment({
   id: 'paxos/lease-late-answer',
   what: 'A delayed reply lets two nodes hold the lease at the same time, even though M is longer than the lease.',
   fault: 'M is only slightly longer than the lease (control: the lease plus the retry timeout)',
-  scenario: (seed, isFaulty) => lateAnswer(seed, isFaulty ? 1100 : 1900),
-  isSeen: (run) => ledTogether(run),
+  scenario: (seed, isFaulty) => createLateReplyScenario(seed, isFaulty ? 1100 : 1900),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-export const leaseCells: readonly Cell[] = [amnesia, drift, pause, late];
+export const leaseFaultExperiments: readonly FaultExperiment[] = [noRestartWait, drift, pause, lateReply];
 
 /** The holder releases its lease during an extension, then receives a second release request. */
-export function releasedMidway(seed: string): Scenario {
+export function createReleaseDuringExtensionScenario(seed: string): Scenario {
   return {
-    ...three(seed, {}, [
+    ...createThreeNodeScenario(seed, {}, [
       { atMs: 1025, do: 'act', node: 'n1', action: 'release', args: null },
       { atMs: 1040, do: 'act', node: 'n1', action: 'release', args: null },
     ]),
@@ -154,7 +154,7 @@ export function releasedMidway(seed: string): Scenario {
 }
 
 /** A proposer crashes while its proposal is in flight and then restarts. */
-export function crashesProposing(seed: string): Scenario {
+export function createCrashWhileProposingScenario(seed: string): Scenario {
   return {
     v: 2,
     algorithm: 'paxos',

@@ -1,19 +1,19 @@
 /** Conditions of the Paxos rule tables whose values need their own format. */
-import type { Json, Step, Values } from '../../../engine/protocol';
-import { shown } from '../../../sdk/conditions';
-import type { Condition } from '../../../sdk/ruleTable';
+import type { Json, Step, ConditionValues } from '../../../engine/protocol';
+import { formatPseudocodeValue } from '../../../sdk/conditions';
+import type { RuleCondition } from '../../../sdk/ruleTable';
 
 export function defineCondition(
   text: string,
-  format: (values: Values, step: Step) => string,
-): Condition {
+  format: (values: ConditionValues, step: Step) => string,
+): RuleCondition {
   return (values, step) => ({ text, value: format(values, step) });
 }
 
 /** A condition such as `role = leader`, which shows the actual value only if it differs. */
-export function defineEquality(name: string, expected: string): Condition {
+export function defineEquality(name: string, expected: string): RuleCondition {
   return defineCondition(`${name} = ${expected}`, (values) =>
-    values[name] === expected ? '' : shown(values[name]),
+    values[name] === expected ? '' : formatPseudocodeValue(values[name]),
   );
 }
 

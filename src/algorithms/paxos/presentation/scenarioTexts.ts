@@ -1,7 +1,7 @@
 /** Titles and descriptions of the scenarios of all Paxos variants. */
 import { leasePresetTexts } from './lease/scenarioTexts';
 
-export const presetTexts: { readonly [key: string]: string } = {
+export const scenarioTexts: { readonly [key: string]: string } = {
   'preset.typical.title': 'Five competing proposers',
   'preset.typical.watch':
     'All five nodes propose at the same time. The highest ballot collects promises from a majority, the acceptors accept its value, and every node learns which node was chosen.',

@@ -1,17 +1,17 @@
 /** Values that the sentences of all Paxos variants read from a step. */
-import type { Step, Values } from '../../../engine/protocol';
-import { waitsForDisk } from '../../../sdk/conditions';
-import type { Told } from '../../../sdk/ruleTable';
-import { majority } from '../../shared/quorum';
+import type { Step, ConditionValues } from '../../../engine/protocol';
+import { isWaitingForDisk } from '../../../sdk/conditions';
+import type { RuleContext } from '../../../sdk/ruleTable';
+import { getMajoritySize } from '../../shared/quorum';
 
 /** The fields of the message, its sender, the size of a majority, and whether the node waits for its disk. */
-export function getCommonValues({ step, message }: Told<unknown, unknown>): Values {
+export function getCommonSentenceValues({ step, message }: RuleContext<unknown, unknown>): ConditionValues {
   return {
-    ...(message as Values),
+    ...(message as ConditionValues),
     // Every node is also its own acceptor.
     from: step.from === step.node ? 'itself' : step.from,
-    needed: majority(step.world.candidates.length),
-    writes: waitsForDisk(step),
+    needed: getMajoritySize(step.world.candidates.length),
+    writes: isWaitingForDisk(step),
   };
 }
 

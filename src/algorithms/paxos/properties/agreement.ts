@@ -3,43 +3,43 @@
  * chosen values.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { breach, history, remembering } from '../../../properties/history';
-import type { Breach, Property } from '../../../properties/types';
-import { countOf } from './count';
-import { DURABLE, forgotten, formOf, givenAsChosen, learned, named, proposed, sent } from './view';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { Violation, Property } from '../../../properties/types';
+import { createChosenValueTracker } from './count';
+import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, getConsensusVariant, getInitiallyChosenValue, getLearnedValues, formatValue, getSentProposals, getSentMessages } from './view';
 
 const CONSISTENCY = 'Lamport, Paxos Made Simple, section 2.1: the safety requirements';
 
 /** Returns ` for slot 3` in Multi-Paxos, and an empty string for the single decree (slot 0). */
-const forSlot = (slot: number): string => (slot === 0 ? '' : ` for slot ${slot}`);
+const formatSlotSuffix = (slot: number): string => (slot === 0 ? '' : ` for slot ${slot}`);
 
-export const agreement: Property = {
+export const agreementProperty: Property = {
   id: 'P1',
   kind: 'MUST',
   claim: 'Agreement: at most one value is ever chosen (one per slot in Multi-Paxos).',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskLoss,
   source: CONSISTENCY,
   start: (run) => {
-    const count = countOf(run.candidates);
+    const tracker = createChosenValueTracker(run.candidates);
     /** The first node to learn each slot, and the value it learned. */
-    const known = history<number, { readonly node: NodeId; readonly value: string | null }>();
-    return remembering([...count.memory, known], {
-      see: (step): Breach | null => {
+    const known = createRewindableMap<number, { readonly node: NodeId; readonly value: string | null }>();
+    return createStatefulChecker([...tracker.memory, known], {
+      see: (step): Violation | null => {
         const { node } = step;
-        if (node === null || formOf(step.params) === null) return null;
-        for (const { slot, value } of learned(step)) {
+        if (node === null || getConsensusVariant(step.params) === null) return null;
+        for (const { slot, value } of getLearnedValues(step)) {
           const first = known.get(slot);
           if (first === undefined) known.set(slot, { node, value });
           if (first === undefined || first.value === value) continue;
-          const why = `${node} learns ${named(value)}${forSlot(slot)}, but ${first.node} learned ${named(first.value)}`;
-          return breach(step, why, [node, first.node]);
+          const why = `${node} learns ${formatValue(value)}${formatSlotSuffix(slot)}, but ${first.node} learned ${formatValue(first.value)}`;
+          return createViolation(step, why, [node, first.node]);
         }
-        for (const { slot, ballot, value } of count.see(step)) {
-          const first = count.chosen(slot);
+        for (const { slot, ballot, value } of tracker.see(step)) {
+          const first = tracker.chosen(slot);
           if (first === undefined || first === value) continue;
-          const why = `${named(value)} is chosen${forSlot(slot)} in ballot ${ballot}, but ${named(first)} was already chosen`;
-          return breach(step, why, [node]);
+          const why = `${formatValue(value)} is chosen${formatSlotSuffix(slot)} in ballot ${ballot}, but ${formatValue(first)} was already chosen`;
+          return createViolation(step, why, [node]);
         }
         return null;
       },
@@ -51,38 +51,38 @@ export const agreement: Property = {
  * Returns the values that this step makes valid: the ID of a node that starts a ballot, the initial
  * leader, or a client request.
  */
-function wanted(step: Step): readonly string[] {
-  if (formOf(step.params) === 'single') {
-    const given = givenAsChosen(step);
-    const begins = step.node !== null && sent(step, 'Prepare').length > 0;
+function getRequestedValues(step: Step): readonly string[] {
+  if (getConsensusVariant(step.params) === 'single') {
+    const given = getInitiallyChosenValue(step);
+    const begins = step.node !== null && getSentMessages(step, 'Prepare').length > 0;
     return [
       ...(begins && step.node !== null ? [step.node] : []),
       ...(given === null ? [] : [given]),
     ];
   }
   if (step.event.kind !== 'request') return [];
-  return proposed(step).flatMap(({ value }) => (value === null ? [] : [value]));
+  return getSentProposals(step).flatMap(({ value }) => (value === null ? [] : [value]));
 }
 
-export const validity: Property = {
+export const validityProperty: Property = {
   id: 'P2',
   kind: 'MUST',
   claim: 'Validity: only a value that has been proposed can be chosen.',
   assumes: '',
   source: CONSISTENCY,
   start: (run) => {
-    const count = countOf(run.candidates);
-    const asked = history<string, boolean>();
-    return remembering([...count.memory, asked], {
-      see: (step): Breach | null => {
-        if (formOf(step.params) === null) return null;
-        for (const value of wanted(step)) asked.set(value, true);
-        for (const { slot, value } of count.see(step)) {
+    const tracker = createChosenValueTracker(run.candidates);
+    const requested = createRewindableMap<string, boolean>();
+    return createStatefulChecker([...tracker.memory, requested], {
+      see: (step): Violation | null => {
+        if (getConsensusVariant(step.params) === null) return null;
+        for (const value of getRequestedValues(step)) requested.set(value, true);
+        for (const { slot, value } of tracker.see(step)) {
           const isNoop = value === null && slot > 0;
-          if (isNoop || (value !== null && asked.get(value) === true)) continue;
-          return breach(
+          if (isNoop || (value !== null && requested.get(value) === true)) continue;
+          return createViolation(
             step,
-            `${named(value)} is chosen${forSlot(slot)}, but no node proposed it`,
+            `${formatValue(value)} is chosen${formatSlotSuffix(slot)}, but no node proposed it`,
             [],
           );
         }
@@ -92,25 +92,25 @@ export const validity: Property = {
   },
 };
 
-export const learning: Property = {
+export const learnsOnlyChosenProperty: Property = {
   id: 'P3',
   kind: 'MUST',
   claim: 'A node learns a value only if it has been chosen.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskLoss,
   source: CONSISTENCY,
   start: (run) => {
-    const count = countOf(run.candidates);
-    return remembering(count.memory, {
-      see: (step): Breach | null => {
-        if (formOf(step.params) === null) return null;
-        count.see(step);
-        for (const { slot, value } of learned(step)) {
-          const chosen = count.chosen(slot);
+    const tracker = createChosenValueTracker(run.candidates);
+    return createStatefulChecker(tracker.memory, {
+      see: (step): Violation | null => {
+        if (getConsensusVariant(step.params) === null) return null;
+        tracker.see(step);
+        for (const { slot, value } of getLearnedValues(step)) {
+          const chosen = tracker.chosen(slot);
           if (chosen === value) continue;
-          const really = chosen === undefined ? 'no value has been' : `${named(chosen)} was`;
-          const why = `${step.node} learns ${named(value)}${forSlot(slot)}, but ${really} chosen`;
-          return breach(step, why, step.node === null ? [] : [step.node]);
+          const actual = chosen === undefined ? 'no value has been' : `${formatValue(chosen)} was`;
+          const why = `${step.node} learns ${formatValue(value)}${formatSlotSuffix(slot)}, but ${actual} chosen`;
+          return createViolation(step, why, step.node === null ? [] : [step.node]);
         }
         return null;
       },

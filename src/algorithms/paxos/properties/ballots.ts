@@ -3,61 +3,61 @@
  * ballot below an accepted one.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { breach, history, remembering } from '../../../properties/history';
-import type { Breach, Property, RunFacts } from '../../../properties/types';
-import { DURABLE, accepted, forgotten, formOf, named, promiseOnDisk, proposed, sent } from './view';
-import type { Ballotted } from './view';
-import { majorityOf } from '../../../properties/steps';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { Violation, Property, RunInfo } from '../../../properties/types';
+import { DURABLE_DISK_ASSUMPTION, getAcceptedProposals, describeDiskLoss, getConsensusVariant, formatValue, getPersistedPromise, getSentProposals, getSentMessages } from './view';
+import type { SlotProposal } from './view';
+import { getMajoritySize } from '../../../properties/steps';
 
-export const oneValue: Property = {
+export const oneValuePerBallotProperty: Property = {
   id: 'P5',
   kind: 'MUST',
   claim:
     'Each ballot belongs to one proposer and carries only one value (one per slot in Multi-Paxos).',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskLoss,
   source: 'Lamport, Paxos Made Simple, section 2.2; TLA+ specification of Paxos: OneValuePerBallot',
   start: () => {
-    const begun = history<number, NodeId>();
-    const asked = history<string, { readonly value: string | null }>();
+    const ballotOwners = createRewindableMap<number, NodeId>();
+    const proposedValues = createRewindableMap<string, { readonly value: string | null }>();
 
-    const begins = (step: Step, node: NodeId): Breach | null => {
-      for (const message of sent(step, 'Prepare')) {
+    const checkBallotIsNew = (step: Step, node: NodeId): Violation | null => {
+      for (const message of getSentMessages(step, 'Prepare')) {
         const ballot = Number(message['b']);
-        const first = begun.get(ballot);
+        const first = ballotOwners.get(ballot);
         if (first !== undefined) {
-          return breach(
+          return createViolation(
             step,
             `${node} starts ballot ${ballot}, which ${first} has already started`,
             [node],
           );
         }
-        begun.set(ballot, node);
+        ballotOwners.set(ballot, node);
       }
       return null;
     };
 
-    return remembering([begun, asked], {
-      see: (step): Breach | null => {
+    return createStatefulChecker([ballotOwners, proposedValues], {
+      see: (step): Violation | null => {
         const { node } = step;
-        if (node === null || formOf(step.params) === null) return null;
-        for (const { slot, ballot, value } of proposed(step)) {
+        if (node === null || getConsensusVariant(step.params) === null) return null;
+        for (const { slot, ballot, value } of getSentProposals(step)) {
           const key = `${slot} ${ballot}`;
-          const first = asked.get(key);
-          if (first === undefined) asked.set(key, { value });
+          const first = proposedValues.get(key);
+          if (first === undefined) proposedValues.set(key, { value });
           else if (first.value !== value) {
-            const why = `${node} proposes ${named(value)} in ballot ${ballot}, which was already used to propose ${named(first.value)}`;
-            return breach(step, why, [node]);
+            const why = `${node} proposes ${formatValue(value)} in ballot ${ballot}, which was already used to propose ${formatValue(first.value)}`;
+            return createViolation(step, why, [node]);
           }
         }
-        return begins(step, node);
+        return checkBallotIsNew(step, node);
       },
     });
   },
 };
 
 /** A proposal that may still be chosen, with the acceptors that have accepted it. */
-interface Open extends Ballotted {
+interface OpenProposal extends SlotProposal {
   readonly from: readonly NodeId[];
 }
 
@@ -65,42 +65,42 @@ interface Open extends Ballotted {
  * Counts the acceptors that accepted the proposal or still could because they have promised no
  * higher ballot.
  */
-function supporters(step: Step, run: RunFacts, { ballot, from }: Open): number {
-  return run.candidates.filter((id) => from.includes(id) || promiseOnDisk(step, id) <= ballot)
+function countPossibleAcceptors(step: Step, run: RunInfo, { ballot, from }: OpenProposal): number {
+  return run.candidates.filter((id) => from.includes(id) || getPersistedPromise(step, id) <= ballot)
     .length;
 }
 
-export const nothingElse: Property = {
+export const noConflictingAcceptProperty: Property = {
   id: 'P6',
   kind: 'MUST',
   claim:
     'No acceptor accepts a value that conflicts with one that was chosen, or could still be chosen, in a lower ballot.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskLoss,
   source: 'Lamport, Paxos Made Simple, section 2.2: P2c; TLA+ specification of Paxos: SafeAt',
   start: (run) => {
     /** Proposals that have not been ruled out, by slot. */
-    const open = history<number, readonly Open[]>();
-    return remembering([open], {
-      see: (step): Breach | null => {
+    const open = createRewindableMap<number, readonly OpenProposal[]>();
+    return createStatefulChecker([open], {
+      see: (step): Violation | null => {
         const { node } = step;
-        if (node === null || formOf(step.params) === null) return null;
-        for (const one of proposed(step)) {
+        if (node === null || getConsensusVariant(step.params) === null) return null;
+        for (const one of getSentProposals(step)) {
           const known = open.get(one.slot) ?? [];
           if (known.some(({ ballot }) => ballot === one.ballot)) continue;
           open.set(one.slot, [...known, { ...one, from: [] }]);
         }
-        for (const { slot, ballot, value } of accepted(step)) {
-          const left: Open[] = [];
+        for (const { slot, ballot, value } of getAcceptedProposals(step)) {
+          const left: OpenProposal[] = [];
           for (const other of open.get(slot) ?? []) {
             const isThis = other.ballot === ballot;
             const from = isThis && !other.from.includes(node) ? [...other.from, node] : other.from;
             const now = { ...other, from };
-            if (supporters(step, run, now) < majorityOf(run.candidates)) continue;
+            if (countPossibleAcceptors(step, run, now) < getMajoritySize(run.candidates)) continue;
             left.push(now);
             if (other.ballot >= ballot || other.value === value) continue;
-            const why = `${node} accepts ${named(value)} in ballot ${ballot} while ${named(other.value)} can still be chosen in ballot ${other.ballot}`;
-            return breach(step, why, [node]);
+            const why = `${node} accepts ${formatValue(value)} in ballot ${ballot} while ${formatValue(other.value)} can still be chosen in ballot ${other.ballot}`;
+            return createViolation(step, why, [node]);
           }
           open.set(slot, left);
         }

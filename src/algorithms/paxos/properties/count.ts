@@ -3,41 +3,41 @@
  * in one ballot, even if no node knows this.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { history } from '../../../properties/history';
+import { createRewindableMap } from '../../../properties/history';
 import type { Rewindable } from '../../../properties/history';
-import { accepted, givenAsChosen } from './view';
-import type { Ballotted } from './view';
-import { majorityOf } from '../../../properties/steps';
+import { getAcceptedProposals, getInitiallyChosenValue } from './view';
+import type { SlotProposal } from './view';
+import { getMajoritySize } from '../../../properties/steps';
 
-export interface Count {
+export interface ChosenValueTracker {
   readonly memory: readonly Rewindable[];
   /**
    * Records a step and returns the proposals that reached a majority in it, including values that
    * were already chosen.
    */
-  see(step: Step): readonly Ballotted[];
+  see(step: Step): readonly SlotProposal[];
   /** Returns the value chosen for a slot: null for a no-op, undefined if none is chosen yet. */
   chosen(slot: number): string | null | undefined;
 }
 
 /** Encodes a value as a map key that distinguishes a no-op from a request. */
-const keyOf = (value: string | null): string => (value === null ? '' : `=${value}`);
+const toValueKey = (value: string | null): string => (value === null ? '' : `=${value}`);
 
-export function countOf(candidates: readonly NodeId[]): Count {
+export function createChosenValueTracker(candidates: readonly NodeId[]): ChosenValueTracker {
   /** The acceptors of each proposal, keyed by slot, ballot and value. */
-  const votes = history<string, readonly NodeId[]>();
-  const chosen = history<number, { readonly value: string | null }>();
-  const needed = majorityOf(candidates);
+  const votes = createRewindableMap<string, readonly NodeId[]>();
+  const chosen = createRewindableMap<number, { readonly value: string | null }>();
+  const needed = getMajoritySize(candidates);
   return {
     memory: [votes, chosen],
     chosen: (slot) => chosen.get(slot)?.value,
     see: (step) => {
-      const given = givenAsChosen(step);
+      const given = getInitiallyChosenValue(step);
       if (given !== null && chosen.get(0) === undefined) chosen.set(0, { value: given });
       const { node } = step;
-      const completed: Ballotted[] = [];
-      for (const one of node === null ? [] : accepted(step)) {
-        const key = `${one.slot} ${one.ballot} ${keyOf(one.value)}`;
+      const completed: SlotProposal[] = [];
+      for (const one of node === null ? [] : getAcceptedProposals(step)) {
+        const key = `${one.slot} ${one.ballot} ${toValueKey(one.value)}`;
         const before = votes.get(key) ?? [];
         if (node === null || before.includes(node)) continue;
         votes.set(key, [...before, node]);

@@ -4,38 +4,38 @@
  */
 import type { MultiParams, MultiState, SingleParams, SingleState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { cell, history, remembering } from '../../../properties/history';
-import type { Cell, History } from '../../../properties/history';
-import type { Breach, Checker, Ledger, Property, RunFacts } from '../../../properties/types';
-import { coreOf, isDisturbed, roundUs, tampered, unfit } from './quiet';
-import { formOf } from './view';
+import { createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { RewindableValue, RewindableMap } from '../../../properties/history';
+import type { Violation, Checker, FaultStats, Property, RunInfo } from '../../../properties/types';
+import { findLargestLiveGroup, isDisturbed, getMaxRoundTripUs, findTimingInterference, findQuorumProblem } from './quiet';
+import { getConsensusVariant } from './view';
 
 /** A leader must be elected within this many of the longest retry timeouts. */
-const WAITS_TO_LEAD = 50;
+const MAX_TIMEOUTS_WITHOUT_LEADER = 50;
 
-interface Memory {
-  readonly quietSince: Cell<Micros>;
+interface ProgressState {
+  readonly quietSince: RewindableValue<Micros>;
   /** Nodes that are proposing or have a timer set to propose. */
-  readonly active: History<NodeId, boolean>;
+  readonly active: RewindableMap<NodeId, boolean>;
   /**
    * Since when there has been exactly one active proposer. Null if there is not exactly one,
    * undefined before the first step.
    */
-  readonly aloneSince: Cell<Micros | null | undefined>;
+  readonly aloneSince: RewindableValue<Micros | null | undefined>;
   /** The oldest request that the leader of this ballot has not seen chosen. */
-  readonly open: Cell<{ node: NodeId; ballot: number; slot: number; us: Micros } | null>;
+  readonly open: RewindableValue<{ node: NodeId; ballot: number; slot: number; us: Micros } | null>;
   /** Every parameter set used so far, because parameters can change during a run. */
-  readonly versions: Cell<readonly object[]>;
+  readonly versions: RewindableValue<readonly object[]>;
 }
 
-function broken(world: WorldView, why: string, nodes: readonly NodeId[]): Breach {
+function createViolation(world: WorldView, why: string, nodes: readonly NodeId[]): Violation {
   return { event: world.events - 1, us: world.us, why, nodes };
 }
 
 // Single-decree Paxos
 
 /** True if the node is proposing or has a timer set to propose. */
-function isActive(world: WorldView, node: NodeId): boolean {
+function isActiveProposer(world: WorldView, node: NodeId): boolean {
   const { up, state, timers } = world.node(node);
   const { chosen, phase } = state as SingleState;
   if (!up || chosen !== null) return false;
@@ -46,16 +46,16 @@ function isActive(world: WorldView, node: NodeId): boolean {
  * Returns the nodes that stepped or crashed. The first call returns all nodes, because checking may
  * start mid-run.
  */
-function touched({ aloneSince }: Memory, step: Step, facts: readonly Fact[]): readonly NodeId[] {
+function getAffectedNodes({ aloneSince }: ProgressState, step: Step, facts: readonly Fact[]): readonly NodeId[] {
   if (aloneSince.now === undefined) return step.world.candidates;
   const crashed = facts.flatMap((fact) => (fact.fact === 'crashed' ? [fact.node] : []));
   return step.node === null ? crashed : [...crashed, step.node];
 }
 
-function watchProposers(memory: Memory, step: Step, facts: readonly Fact[]): void {
+function watchProposers(memory: ProgressState, step: Step, facts: readonly Fact[]): void {
   const { active, aloneSince } = memory;
-  for (const node of touched(memory, step, facts)) {
-    const is = isActive(step.world, node);
+  for (const node of getAffectedNodes(memory, step, facts)) {
+    const is = isActiveProposer(step.world, node);
     if (aloneSince.now !== undefined && (active.get(node) ?? false) === is) continue;
     active.set(node, is);
     const count = step.world.candidates.filter((id) => active.get(id) === true).length;
@@ -64,19 +64,19 @@ function watchProposers(memory: Memory, step: Step, facts: readonly Fact[]): voi
 }
 
 /** Reports a violation if the only proposer has had enough time and still has no decision. */
-function undecided(memory: Memory, run: RunFacts, world: WorldView, ledger: Ledger): Breach | null {
+function checkLoneProposerDecides(memory: ProgressState, run: RunInfo, world: WorldView, ledger: FaultStats): Violation | null {
   const since = memory.aloneSince.now;
   if (since === null || since === undefined) return null;
   const { proposeAtUs } = run.params as SingleParams;
-  const retryUs = longest(memory);
+  const retryUs = getMaxRetryUs(memory);
   const firstUs = Math.max(...proposeAtUs);
   const fromUs = Math.max(since, memory.quietSince.now, firstUs);
   // Allow for one rejected ballot and a second one above all ballots reported in Nacks.
-  if (world.us - fromUs <= 4 * roundUs(ledger) + 3 * retryUs) return null;
+  if (world.us - fromUs <= 4 * getMaxRoundTripUs(ledger) + 3 * retryUs) return null;
   const node = world.candidates.find((id) => memory.active.get(id) === true);
-  if (node === undefined || !coreOf(world).includes(node)) return null;
+  if (node === undefined || !findLargestLiveGroup(world).includes(node)) return null;
   const ms = (world.us - fromUs) / 1000;
-  return broken(
+  return createViolation(
     world,
     `${node} has been the only proposer for ${ms} ms without reaching a decision`,
     [node],
@@ -85,7 +85,7 @@ function undecided(memory: Memory, run: RunFacts, world: WorldView, ledger: Ledg
 
 // Multi-Paxos
 
-function watchRequests({ open }: Memory, step: Step): void {
+function watchRequests({ open }: ProgressState, step: Step): void {
   const { node, after } = step;
   if (node === null || after === null) return;
   const { role, ballot, stable, nextSlot, proposals } = after as MultiState;
@@ -99,26 +99,26 @@ function watchRequests({ open }: Memory, step: Step): void {
   }
 }
 
-function leaderless(memory: Memory, world: WorldView): Breach | null {
+function checkLeaderElected(memory: ProgressState, world: WorldView): Violation | null {
   const waitedUs = world.us - memory.quietSince.now;
-  if (world.seats.length > 0 || waitedUs <= WAITS_TO_LEAD * longest(memory)) return null;
-  return broken(
+  if (world.leaderships.length > 0 || waitedUs <= MAX_TIMEOUTS_WITHOUT_LEADER * getMaxRetryUs(memory)) return null;
+  return createViolation(
     world,
     `there has been no leader for ${waitedUs / 1000} ms, even though a majority is running and connected`,
     [],
   );
 }
 
-function unchosen(memory: Memory, world: WorldView, ledger: Ledger): Breach | null {
+function checkRequestChosen(memory: ProgressState, world: WorldView, ledger: FaultStats): Violation | null {
   const { now } = memory.open;
   if (now === null) return null;
   const waitedUs = world.us - Math.max(now.us, memory.quietSince.now);
-  const isSeated = world.seats.some(
+  const isEstablishedLeader = world.leaderships.some(
     ({ node, attempt }) => node === now.node && attempt === now.ballot,
   );
   const { heartbeatUs } = world.params as MultiParams;
-  if (!isSeated || waitedUs <= 4 * heartbeatUs + 4 * roundUs(ledger)) return null;
-  return broken(
+  if (!isEstablishedLeader || waitedUs <= 4 * heartbeatUs + 4 * getMaxRoundTripUs(ledger)) return null;
+  return createViolation(
     world,
     `${now.node}’s proposal for slot ${now.slot} has been pending for ${waitedUs / 1000} ms`,
     [now.node],
@@ -128,15 +128,15 @@ function unchosen(memory: Memory, world: WorldView, ledger: Ledger): Breach | nu
 // Shared by both variants
 
 /** Returns the longest retry timeout used at any point in the run. */
-function longest({ versions }: Memory): Micros {
+function getMaxRetryUs({ versions }: ProgressState): Micros {
   return Math.max(...versions.now.map((one) => (one as SingleParams).retryUsMax));
 }
 
 /** Describes the timing assumption that failed, or returns an empty string if all held. */
-function tooSlow(params: object, ledger: Ledger): string {
+function findBrokenTimingAssumption(params: object, ledger: FaultStats): string {
   const { retryUsMin, retryUsMax, nack } = params as SingleParams | MultiParams;
-  const round = roundUs(ledger);
-  if (formOf(params) === 'single') {
+  const round = getMaxRoundTripUs(ledger);
+  if (getConsensusVariant(params) === 'single') {
     if (!nack) return 'without Nacks, a proposer cannot learn how high its next ballot must be';
     return retryUsMin > 2 * round ? '' : 'the retry timeout does not allow for two round trips';
   }
@@ -150,47 +150,47 @@ function tooSlow(params: object, ledger: Ledger): string {
   return '';
 }
 
-function watch(memory: Memory, run: RunFacts, step: Step, facts: readonly Fact[]): void {
+function recordStep(memory: ProgressState, run: RunInfo, step: Step, facts: readonly Fact[]): void {
   const { versions, quietSince } = memory;
   if (versions.now.at(-1) !== step.params) versions.now = [...versions.now, step.params];
   if (isDisturbed(step, facts)) quietSince.now = step.event.us;
-  if (formOf(step.params) === 'single') watchProposers(memory, step, facts);
+  if (getConsensusVariant(step.params) === 'single') watchProposers(memory, step, facts);
   else watchRequests(memory, step);
 }
 
-function check(run: RunFacts): Checker {
-  const memory: Memory = {
-    quietSince: cell<Micros>(0),
-    active: history(),
-    aloneSince: cell<Micros | null | undefined>(undefined),
-    open: cell<Memory['open']['now']>(null),
-    versions: cell<readonly object[]>([run.params]),
+function createProgressChecker(run: RunInfo): Checker {
+  const memory: ProgressState = {
+    quietSince: createRewindableValue<Micros>(0),
+    active: createRewindableMap(),
+    aloneSince: createRewindableValue<Micros | null | undefined>(undefined),
+    open: createRewindableValue<ProgressState['open']['now']>(null),
+    versions: createRewindableValue<readonly object[]>([run.params]),
   };
   const { quietSince, active, aloneSince, open, versions } = memory;
-  const isSingle = formOf(run.params) === 'single';
-  return remembering([quietSince, active, aloneSince, open, versions], {
+  const isSingle = getConsensusVariant(run.params) === 'single';
+  return createStatefulChecker([quietSince, active, aloneSince, open, versions], {
     see: (step, facts) => {
-      watch(memory, run, step, facts);
+      recordStep(memory, run, step, facts);
       return null;
     },
     judge: (world, ledger) => {
-      if (unfit(world) !== '') return null;
-      if (isSingle) return undecided(memory, run, world, ledger);
-      return leaderless(memory, world) ?? unchosen(memory, world, ledger);
+      if (findQuorumProblem(world) !== '') return null;
+      if (isSingle) return checkLoneProposerDecides(memory, run, world, ledger);
+      return checkLeaderElected(memory, world) ?? checkRequestChosen(memory, world, ledger);
     },
     assumed: (ledger, world) => {
-      const slow = versions.now.map((one) => tooSlow(one, ledger)).find((why) => why !== '');
-      const why = unfit(world) || tampered(world, ledger) || (slow ?? '');
+      const slow = versions.now.map((one) => findBrokenTimingAssumption(one, ledger)).find((why) => why !== '');
+      const why = findQuorumProblem(world) || findTimingInterference(world, ledger) || (slow ?? '');
       return { held: why === '', why };
     },
-    remark: unfit,
+    remark: findQuorumProblem,
   });
 }
 
 /** Used for PaxosLease, which has its own liveness property. */
-const idle: Checker = { see: () => null, mark: () => null, rewind: () => undefined };
+const noOpChecker: Checker = { see: () => null, mark: () => null, rewind: () => undefined };
 
-export const decides: Property = {
+export const progressProperty: Property = {
   id: 'P7',
   kind: 'IF',
   liveness: true,
@@ -198,5 +198,5 @@ export const decides: Property = {
   assumes:
     'A majority is running and fully connected, no messages are lost or held, and message delays are short.',
   source: 'Lamport, Paxos Made Simple, section 2.4: Progress',
-  start: (run) => (formOf(run.params) === null ? idle : check(run)),
+  start: (run) => (getConsensusVariant(run.params) === null ? noOpChecker : createProgressChecker(run)),
 };

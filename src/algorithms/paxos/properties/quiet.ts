@@ -3,8 +3,8 @@
  * connected majority can make progress.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import type { Ledger } from '../../../properties/types';
-import { majorityOf } from '../../../properties/steps';
+import type { FaultStats } from '../../../properties/types';
+import { getMajoritySize } from '../../../properties/steps';
 
 /** True if the step dropped a message even though its link and receiver were up. */
 function losesMessage(step: Step): boolean {
@@ -25,7 +25,7 @@ export function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
 }
 
 /** Returns the largest connected group of nodes that are up and not paused. */
-export function coreOf(world: WorldView): readonly NodeId[] {
+export function findLargestLiveGroup(world: WorldView): readonly NodeId[] {
   let largest: readonly NodeId[] = [];
   for (const group of world.groups) {
     const live = group.filter((id) => {
@@ -41,20 +41,20 @@ export function coreOf(world: WorldView): readonly NodeId[] {
  * Explains why the largest live group cannot be expected to decide, or returns an empty string if
  * it can.
  */
-export function unfit(world: WorldView): string {
+export function findQuorumProblem(world: WorldView): string {
   const all = world.candidates;
-  const core = coreOf(world);
-  if (core.length < majorityOf(all))
+  const core = findLargestLiveGroup(world);
+  if (core.length < getMajoritySize(all))
     return 'no majority of nodes is running and able to communicate';
   for (const id of all) {
     if (!world.node(id).up || world.node(id).paused) continue;
     const isInside = core.includes(id);
     for (const other of core) {
-      const there = world.linked(id, other);
-      const back = world.linked(other, id);
-      if (isInside && id !== other && !(there && back))
+      const canSend = world.linked(id, other);
+      const canReceive = world.linked(other, id);
+      if (isInside && id !== other && !(canSend && canReceive))
         return 'the nodes in the majority are not fully connected';
-      if (!isInside && (there || back))
+      if (!isInside && (canSend || canReceive))
         return 'a node outside the majority can still interfere with it';
     }
   }
@@ -64,7 +64,7 @@ export function unfit(world: WorldView): string {
 /**
  * Describes any manual scheduling or clock drift that distorted timing, or returns an empty string.
  */
-export function tampered(world: WorldView, ledger: Ledger): string {
+export function findTimingInterference(world: WorldView, ledger: FaultStats): string {
   if (world.holding.length > 0) return 'messages or timers are being held manually';
   if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
   if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks ran at different rates';
@@ -72,6 +72,6 @@ export function tampered(world: WorldView, ledger: Ledger): string {
 }
 
 /** Upper bound on a round trip, including disk writes. */
-export function roundUs(ledger: Ledger): Micros {
+export function getMaxRoundTripUs(ledger: FaultStats): Micros {
   return 2 * ledger.delayUsMax + 3 * ledger.writeUsMax;
 }

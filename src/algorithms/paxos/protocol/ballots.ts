@@ -7,12 +7,12 @@ import type { NodeId } from '../../../engine/protocol';
 import type { Ballot, CommonParams } from './types';
 
 /** Returns the only node that may use this ballot. `ballot` must be at least 1. */
-export function ownerOf(ballot: Ballot, all: readonly NodeId[]): NodeId {
+export function getBallotOwner(ballot: Ballot, all: readonly NodeId[]): NodeId {
   return all[(ballot - 1) % all.length] ?? '';
 }
 
 /** Returns the smallest ballot owned by `self` that is greater than `above`. */
-export function nextBallot(above: Ballot, self: NodeId, all: readonly NodeId[]): Ballot {
+export function getNextBallot(above: Ballot, self: NodeId, all: readonly NodeId[]): Ballot {
   const first = all.indexOf(self) + 1;
   if (above < first) return first;
   const rounds = Math.floor((above - first) / all.length) + 1;
@@ -20,7 +20,7 @@ export function nextBallot(above: Ballot, self: NodeId, all: readonly NodeId[]):
 }
 
 /** Returns the nodes that propose automatically, in node order. */
-export function proposersOf(
+export function selectProposers(
   { proposers }: Pick<CommonParams, 'proposers'>,
   all: readonly NodeId[],
   rank: (id: NodeId) => number,

@@ -8,7 +8,7 @@ import { idOrNull, textOrNull } from '../../../lib/orNull';
 /** `b` is the rejected ballot, and `maxBal` is the ballot that the acceptor has promised. */
 const NACK = { b: 'int', maxBal: 'int' } as const;
 
-export const SINGLE = {
+export const SINGLE_DECREE_MESSAGE_SCHEMAS = {
   Prepare: { b: 'int' },
   /**
    * `vBal` and `vVal` are the acceptor's highest accepted ballot below `b` and its value, or 0 and
@@ -24,7 +24,7 @@ export const SINGLE = {
 
 const VALUE = { slot: 'int', command: textOrNull } as const;
 
-export const MULTI = {
+export const MULTI_PAXOS_MESSAGE_SCHEMAS = {
   /** Phase 1 covers slot `first` and all later slots. */
   Prepare: { b: 'int', first: 'int' },
   /** `slots` lists the acceptor's accepted values from the Prepare's `first` slot on. */
@@ -39,7 +39,7 @@ export const MULTI = {
 } as const;
 
 /** The value that is chosen is the leader, so both phases are the election. */
-export const SINGLE_ELECTION_MESSAGES: ElectionMessages<keyof typeof SINGLE> = {
+export const SINGLE_ELECTION_MESSAGES: ElectionMessages<keyof typeof SINGLE_DECREE_MESSAGE_SCHEMAS> = {
   Prepare: 'always',
   Promise: 'always',
   Accept: 'always',
@@ -49,7 +49,7 @@ export const SINGLE_ELECTION_MESSAGES: ElectionMessages<keyof typeof SINGLE> = {
 };
 
 /** Phase 1 elects the leader. Phase 2 replicates commands. */
-export const MULTI_ELECTION_MESSAGES: ElectionMessages<keyof typeof MULTI> = {
+export const MULTI_ELECTION_MESSAGES: ElectionMessages<keyof typeof MULTI_PAXOS_MESSAGE_SCHEMAS> = {
   Prepare: 'always',
   Promise: 'always',
   Nack: 'reply',

@@ -6,20 +6,20 @@ import type { Json, ParamSpec } from '../../../engine/protocol';
 import type { CommonParams, MultiParams, SingleParams } from './types';
 
 /** Four hours, the longest duration a scenario may specify. */
-const LONGEST_MS = 14_400_000;
+const MAX_DURATION_MS = 14_400_000;
 
 /** Parameters as written in a scenario, with times in milliseconds. */
-export type Given = { readonly [name: string]: Json };
+export type RawParams = { readonly [name: string]: Json };
 
 /** Defines a duration parameter that can be changed during a run. */
-export function time(name: string, ms: number, source: string): ParamSpec {
+export function defineDurationParam(name: string, ms: number, source: string): ParamSpec {
   return {
     name,
     unit: 'ms',
     shape: 'number',
     default: ms,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     live: true,
     source,
     help: `param.${name}`,
@@ -29,7 +29,7 @@ export function time(name: string, ms: number, source: string): ParamSpec {
 /**
  * Selects the nodes that propose automatically. `one` suits only variants that need no failover.
  */
-export function proposers(choices: readonly string[] = ['all', 'one']): ParamSpec {
+export function defineProposersParam(choices: readonly string[] = ['all', 'one']): ParamSpec {
   return {
     name: 'proposers',
     unit: 'choice',
@@ -43,28 +43,28 @@ export function proposers(choices: readonly string[] = ['all', 'one']): ParamSpe
 }
 
 /** The time of each proposer's first proposal. */
-export function proposeAt(): ParamSpec {
+export function defineProposeAtParam(): ParamSpec {
   return {
     name: 'proposeAtMs',
     unit: 'ms',
     shape: 'numbers',
     default: [0],
     min: 0,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     source: 'Conclave default; the paper does not specify timing',
     help: 'param.proposeAtMs',
   };
 }
 
 /** The timeout after which a proposer retries. */
-export function retry(ms: readonly [number, number], source: string): ParamSpec {
+export function defineRetryParam(ms: readonly [number, number], source: string): ParamSpec {
   return {
     name: 'retryMs',
     unit: 'ms',
     shape: 'range',
     default: ms,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     live: true,
     source,
     help: 'param.retryMs',
@@ -72,7 +72,7 @@ export function retry(ms: readonly [number, number], source: string): ParamSpec 
 }
 
 /** Whether acceptors send a Nack when they reject a ballot. */
-export function nack(): ParamSpec {
+export function defineNackParam(): ParamSpec {
   return {
     name: 'nack',
     unit: 'flag',
@@ -85,13 +85,13 @@ export function nack(): ParamSpec {
 
 const RETRY_MS = [150, 300] as const;
 const HEARTBEAT_MS = 50;
-const RANDOM = 'Raft paper, section 9.3; randomized to break up dueling proposers';
+const RETRY_SOURCE = 'Raft paper, section 9.3; randomized to break up dueling proposers';
 
-export const singleParams: readonly ParamSpec[] = [
-  proposers(),
-  proposeAt(),
-  retry(RETRY_MS, RANDOM),
-  nack(),
+export const singleDecreeParamSpecs: readonly ParamSpec[] = [
+  defineProposersParam(),
+  defineProposeAtParam(),
+  defineRetryParam(RETRY_MS, RETRY_SOURCE),
+  defineNackParam(),
   {
     name: 'learners',
     unit: 'choice',
@@ -103,53 +103,53 @@ export const singleParams: readonly ParamSpec[] = [
   },
 ];
 
-export const multiParams: readonly ParamSpec[] = [
-  proposers(['all']),
-  retry(RETRY_MS, RANDOM),
-  nack(),
-  time('heartbeatMs', HEARTBEAT_MS, 'Conclave default: one third of the shortest retry timeout'),
+export const multiPaxosParamSpecs: readonly ParamSpec[] = [
+  defineProposersParam(['all']),
+  defineRetryParam(RETRY_MS, RETRY_SOURCE),
+  defineNackParam(),
+  defineDurationParam('heartbeatMs', HEARTBEAT_MS, 'Conclave default: one third of the shortest retry timeout'),
 ];
 
-function usOf(ms: Json | undefined, usual: number): number {
-  return Math.round(Number(ms ?? usual) * 1000);
+function toUs(ms: Json | undefined, defaultMs: number): number {
+  return Math.round(Number(ms ?? defaultMs) * 1000);
 }
 
 /**
  * Resolves the validated parameters that all variants share. `retryMs` is the variant's default.
  */
-export function commonOf(given: Given, retryMs: readonly [number, number]): CommonParams {
+export function resolveCommonParams(given: RawParams, retryMs: readonly [number, number]): CommonParams {
   const { proposers: who, retryMs: retrying } = given;
   const [lo, hi] = Array.isArray(retrying)
     ? (retrying as readonly Json[])
     : [retrying ?? retryMs[0], retrying ?? retryMs[1]];
   return {
     proposers: Array.isArray(who) ? (who as readonly string[]) : who === 'one' ? 'one' : 'all',
-    retryUsMin: usOf(lo, retryMs[0]),
-    retryUsMax: usOf(hi, retryMs[1]),
+    retryUsMin: toUs(lo, retryMs[0]),
+    retryUsMax: toUs(hi, retryMs[1]),
     nack: given['nack'] !== false,
   };
 }
 
 /** Converts the times of the first proposals to microseconds. */
-export function proposeAtUsOf({ proposeAtMs }: Given): readonly number[] {
+export function resolveProposeAtUs({ proposeAtMs }: RawParams): readonly number[] {
   return Array.isArray(proposeAtMs)
-    ? (proposeAtMs as readonly Json[]).map((ms) => usOf(ms, 0))
+    ? (proposeAtMs as readonly Json[]).map((ms) => toUs(ms, 0))
     : [0];
 }
 
-export function resolveSingle(given: Given): SingleParams {
+export function resolveSingleDecreeParams(given: RawParams): SingleParams {
   return {
     variant: 'single',
-    ...commonOf(given, RETRY_MS),
-    proposeAtUs: proposeAtUsOf(given),
+    ...resolveCommonParams(given, RETRY_MS),
+    proposeAtUs: resolveProposeAtUs(given),
     learners: given['learners'] === 'all' ? 'all' : 'distinguished',
   };
 }
 
-export function resolveMulti(given: Given): MultiParams {
+export function resolveMultiPaxosParams(given: RawParams): MultiParams {
   return {
     variant: 'multi',
-    ...commonOf(given, RETRY_MS),
-    heartbeatUs: usOf(given['heartbeatMs'], HEARTBEAT_MS),
+    ...resolveCommonParams(given, RETRY_MS),
+    heartbeatUs: toUs(given['heartbeatMs'], HEARTBEAT_MS),
   };
 }

@@ -6,8 +6,8 @@
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { MultiRule } from '../presentation/multi/rules';
 import type { SingleRule } from '../presentation/single/rules';
-import type { MULTI, SINGLE } from './messages';
-import type { List } from '../../../lib/list';
+import type { MULTI_PAXOS_MESSAGE_SCHEMAS, SINGLE_DECREE_MESSAGE_SCHEMAS } from './messages';
+import type { PersistentList } from '../../../lib/list';
 
 /**
  * A positive integer, or 0 for none. The node at position p of n uses p, p + n, p + 2n and so on,
@@ -42,7 +42,7 @@ export interface SingleParams extends CommonParams {
 }
 
 /** State that survives a crash. It must be on disk before the node replies. */
-export interface SingleStable {
+export interface SinglePersistentState {
   /** Proposer: the highest ballot started, or 0 if none. */
   lastTried: Ballot;
   /** Acceptor: the promised ballot. Lower ballots are rejected. */
@@ -52,14 +52,14 @@ export interface SingleStable {
   maxVal: NodeId | null;
 }
 
-export interface Promised {
+export interface ReceivedPromise {
   readonly from: NodeId;
   readonly vBal: Ballot;
   readonly vVal: NodeId | null;
 }
 
 /** The acceptors from which a learner has received Accepted for one ballot. */
-export interface Acceptances {
+export interface BallotAcceptances {
   readonly ballot: Ballot;
   readonly from: readonly NodeId[];
 }
@@ -71,12 +71,12 @@ export type Phase = 'idle' | 'preparing' | 'accepting';
 
 /** The state of a single-decree node, which is proposer, acceptor and learner. */
 export interface SingleState {
-  stable: SingleStable;
+  stable: SinglePersistentState;
   phase: Phase;
   /** Proposer: the current ballot, or 0 if none since the node started. */
   ballot: Ballot;
   /** Proposer: promises for the current ballot, in arrival order. */
-  promises: readonly Promised[];
+  promises: readonly ReceivedPromise[];
   /** Proposer: acceptors that rejected the current ballot. */
   refusals: readonly NodeId[];
   /** Proposer: the value sent in phase 2, or null before phase 2. */
@@ -84,12 +84,12 @@ export interface SingleState {
   /** Proposer: the highest ballot reported in a Nack, or 0 if none. */
   heard: Ballot;
   /** Learner: acceptances for the 32 highest ballots, in ascending order. */
-  acceptances: readonly Acceptances[];
+  acceptances: readonly BallotAcceptances[];
   /** Learner: the chosen value, or null if this node has not learned it. */
   chosen: NodeId | null;
 }
 
-export type SingleMessages = MessagesOf<typeof SINGLE>;
+export type SingleMessages = MessagesOf<typeof SINGLE_DECREE_MESSAGE_SCHEMAS>;
 export type Prepare = SingleMessages['Prepare'];
 export type PromiseMessage = SingleMessages['Promise'];
 export type Accept = SingleMessages['Accept'];
@@ -128,14 +128,14 @@ export interface NumberedSlot extends Slot {
   readonly slot: number;
 }
 
-export interface MultiStable {
+export interface MultiPersistentState {
   lastTried: Ballot;
   /** The promised ballot, which covers all slots. */
   maxBal: Ballot;
   /** Acceptor: accepted values by slot. Null marks an empty slot. */
-  accepted: List<Slot | null>;
+  accepted: PersistentList<Slot | null>;
   /** Learner: chosen values up to the first gap. Persisted with the next promise or acceptance. */
-  ledger: List<Slot>;
+  ledger: PersistentList<Slot>;
 }
 
 /** A value that the leader has proposed and that is not yet chosen. */
@@ -146,7 +146,7 @@ export interface Proposal {
 }
 
 export interface MultiState {
-  stable: MultiStable;
+  stable: MultiPersistentState;
   role: 'follower' | 'preparing' | 'leader';
   /** This node's own ballot, or 0 if none since it started. */
   ballot: Ballot;
@@ -171,7 +171,7 @@ export interface MultiState {
   leaderBallot: Ballot;
 }
 
-export type MultiMessages = MessagesOf<typeof MULTI>;
+export type MultiMessages = MessagesOf<typeof MULTI_PAXOS_MESSAGE_SCHEMAS>;
 export type MultiPrepare = MultiMessages['Prepare'];
 export type MultiPromise = MultiMessages['Promise'];
 export type MultiAccept = MultiMessages['Accept'];

@@ -1,7 +1,7 @@
 /** Built-in PaxosLease scenarios: the typical, best and worst cases, and failure modes. */
 import type { Json, Preset } from '../../../engine/protocol';
 
-function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function definePreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
   const { params, ...rest } = scenario;
   return {
     id: `lease-${id}`,
@@ -24,14 +24,14 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
 }
 
 /** The leaseholder n1 is partitioned, and the other nodes crash and restart. */
-const FORGETFUL: Json = [
+const ISOLATE_HOLDER_AND_RESTART_ACCEPTORS: Json = [
   { atMs: 1500, do: 'partition', groups: [['n1'], ['rest']] },
   { atMs: 2000, do: 'crash', node: ['n2', 'n3'] },
   { atMs: 2200, do: 'restart', node: ['n2', 'n3'] },
 ];
 
 export const leasePresets: readonly Preset[] = [
-  preset('typical', {
+  definePreset('typical', {
     nodes: 5,
     network: { delayMs: [5, 15] },
     commands: [
@@ -40,14 +40,14 @@ export const leasePresets: readonly Preset[] = [
     ],
     untilMs: 26_000,
   }),
-  preset('best', { nodes: 5, params: { proposers: ['n1'] }, untilMs: 8000 }),
-  preset('worst', { initial: { leader: 'n1' }, commands: FORGETFUL, untilMs: 20_000 }),
-  preset('too-short', {
+  definePreset('best', { nodes: 5, params: { proposers: ['n1'] }, untilMs: 8000 }),
+  definePreset('worst', { initial: { leader: 'n1' }, commands: ISOLATE_HOLDER_AND_RESTART_ACCEPTORS, untilMs: 20_000 }),
+  definePreset('too-short', {
     params: { leaseMs: 21, retryMs: 200, proposers: ['n1'] },
     network: { delayMs: [10, 11] },
     untilMs: 1000,
   }),
-  preset('release', {
+  definePreset('release', {
     initial: { leader: 'n1' },
     commands: [
       { atMs: 2500, do: 'act', node: 'n1', action: 'release', args: null },
@@ -57,25 +57,25 @@ export const leasePresets: readonly Preset[] = [
     ],
     untilMs: 8000,
   }),
-  preset('amnesia', {
+  definePreset('amnesia', {
     initial: { leader: 'n1' },
     params: { restartWaitMs: null },
-    commands: FORGETFUL,
+    commands: ISOLATE_HOLDER_AND_RESTART_ACCEPTORS,
     untilMs: 12_000,
   }),
-  preset('drift', {
+  definePreset('drift', {
     initial: { leader: 'n1' },
     clocks: { n1: { ppm: -200_000 }, n2: { ppm: 200_000 }, n3: { ppm: 200_000 } },
     commands: [{ atMs: 1800, do: 'partition', groups: [['n1'], ['rest']] }],
     untilMs: 14_000,
   }),
-  preset('pause', {
+  definePreset('pause', {
     initial: { leader: 'n1' },
     commands: [{ atMs: 1500, do: 'pause', node: 'n1', forMs: 12_000, resumeFirst: 'messages' }],
     untilMs: 18_000,
   }),
   // n4 replies to n1 before it hears from n5. n1's Propose reaches n3 only after n3's restart wait.
-  preset('late-answer', {
+  definePreset('late-answer', {
     nodes: 5,
     network: {
       delayMs: 10,

@@ -1,7 +1,7 @@
 /** Built-in Multi-Paxos scenarios: the typical, best and worst cases, and failure modes. */
 import type { Json, Preset } from '../../../engine/protocol';
 
-function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function definePreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -23,8 +23,8 @@ function put(atMs: number, node: string, value: string): Json {
   return { atMs, do: 'request', node, op: { put: ['x', value] } };
 }
 
-export const multiPresets: readonly Preset[] = [
-  preset('multi-typical', {
+export const multiPaxosPresets: readonly Preset[] = [
+  definePreset('multi-typical', {
     commands: [
       put(600, 'leader', '1'),
       put(800, 'leader', '2'),
@@ -32,11 +32,11 @@ export const multiPresets: readonly Preset[] = [
       put(1800, 'leader', '3'),
     ],
   }),
-  preset('multi-stable', {
+  definePreset('multi-stable', {
     initial: { leader: 'n1' },
     commands: [put(100, 'n1', '1'), put(200, 'n1', '2'), put(300, 'n1', '3')],
   }),
-  preset('multi-gap', {
+  definePreset('multi-gap', {
     initial: { leader: 'n1' },
     commands: [
       // The first request reaches no other node, and the second reaches only n2.
@@ -50,8 +50,8 @@ export const multiPresets: readonly Preset[] = [
       { atMs: 200, do: 'timeout', node: 'n2' },
     ],
   }),
-  preset('multi-impatient', { nodes: 3, params: { retryMs: 35 } }),
-  preset('multi-cut-off', {
+  definePreset('multi-impatient', { nodes: 3, params: { retryMs: 35 } }),
+  definePreset('multi-cut-off', {
     initial: { leader: 'n1' },
     commands: [
       { atMs: 200, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
@@ -62,7 +62,7 @@ export const multiPresets: readonly Preset[] = [
       { atMs: 2000, do: 'timeout', node: 'n2' },
     ],
   }),
-  preset('multi-silent', {
+  definePreset('multi-silent', {
     initial: { leader: 'n1' },
     params: { nack: false },
     commands: [

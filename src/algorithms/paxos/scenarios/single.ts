@@ -3,7 +3,7 @@
  */
 import type { Json, Preset } from '../../../engine/protocol';
 
-function preset(id: string, scenario: { readonly [key: string]: Json }): Preset {
+function definePreset(id: string, scenario: { readonly [key: string]: Json }): Preset {
   const { params, ...rest } = scenario;
   return {
     id,
@@ -22,24 +22,24 @@ function preset(id: string, scenario: { readonly [key: string]: Json }): Preset 
 }
 
 /** Two proposers that start 1.5 message delays apart. */
-function duel(id: string, retryMs: number): Preset {
-  return preset(id, {
+function defineDuelPreset(id: string, retryMs: number): Preset {
+  return definePreset(id, {
     nodes: 3,
     params: { proposers: ['n1', 'n2'], proposeAtMs: [0, 15], retryMs },
   });
 }
 
-export const singlePresets: readonly Preset[] = [
-  preset('typical', { network: { delayMs: [5, 15] } }),
-  preset('best', { params: { proposers: ['n5'] } }),
-  duel('duel', 30),
-  duel('duel-ends', 42),
-  preset('bound', {
+export const singleDecreePresets: readonly Preset[] = [
+  definePreset('typical', { network: { delayMs: [5, 15] } }),
+  definePreset('best', { params: { proposers: ['n5'] } }),
+  defineDuelPreset('duel', 30),
+  defineDuelPreset('duel-ends', 42),
+  definePreset('bound', {
     params: { proposers: ['n1', 'n5'], proposeAtMs: [0, 100] },
     // n1 crashes after its Accept has reached the acceptors but before their replies arrive.
     commands: [{ atMs: 35, do: 'crash', node: 'n1' }],
   }),
-  preset('dead-leader', {
+  definePreset('dead-leader', {
     params: { proposers: ['n5'] },
     commands: [
       { atMs: 100, do: 'crash', node: 'n5' },
@@ -48,7 +48,7 @@ export const singlePresets: readonly Preset[] = [
       { atMs: 400, do: 'timeout', node: 'n1' },
     ],
   }),
-  preset('no-majority', {
+  definePreset('no-majority', {
     params: { proposers: ['n1', 'n2'], proposeAtMs: [100] },
     commands: [
       { atMs: 50, do: 'crash', node: ['n3', 'n4', 'n5'] },

@@ -2,16 +2,16 @@
  * The outcomes that theory predicts for Paxos under each fault, and the reasons why some
  * experiments differ.
  */
-import type { Expected, Reason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
 
-export const expected: readonly Expected[] = [
+export const expected: readonly ExpectedFaultResults[] = [
   ['paxos', 'H ?, H S, H ?, V ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, H ?, X'],
   // A holder's belief depends on clock rates. Partitions are safe because the holder enforces its
   // own deadline.
   ['paxos lease', 'H, H S, H, V, H, H, V ?, H ?, V ?, V, H, V, H, X'],
 ];
 
-export const reasons: readonly Reason[] = [
+export const reasons: readonly DeviationReason[] = [
   {
     columns: 'paxos lease',
     row: 'delay',

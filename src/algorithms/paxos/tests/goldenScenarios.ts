@@ -3,14 +3,14 @@
  * partitions and slow disks.
  */
 import type { Command } from '../../../scenario/types';
-import type { Trouble } from '../../../tests/golden/troubles';
-import { goldenOfLease } from './goldenScenariosLease';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import { leaseGoldenScenarios } from './goldenScenariosLease';
 
 function put(atMs: number, node: string, value: string): Command {
   return { atMs, do: 'request', node, op: { put: ['x', value] } };
 }
 
-const SINGLE: readonly Trouble[] = [
+const SINGLE: readonly GoldenScenarioTemplate[] = [
   {
     name: 'five propose, slow disks',
     nodes: 5,
@@ -60,7 +60,7 @@ const SINGLE: readonly Trouble[] = [
   },
 ];
 
-const MULTI: readonly Trouble[] = [
+const MULTI: readonly GoldenScenarioTemplate[] = [
   {
     name: 'log, requests and slow disks',
     nodes: 5,
@@ -112,6 +112,6 @@ const MULTI: readonly Trouble[] = [
     ],
     untilMs: 4000,
   },
-].map((trouble) => ({ ...trouble, params: { variant: 'multi', ...trouble.params } }) as Trouble);
+].map((trouble) => ({ ...trouble, params: { variant: 'multi', ...trouble.params } }) as GoldenScenarioTemplate);
 
-export const golden: readonly Trouble[] = [...SINGLE, ...MULTI, ...goldenOfLease];
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [...SINGLE, ...MULTI, ...leaseGoldenScenarios];

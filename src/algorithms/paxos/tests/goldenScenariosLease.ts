@@ -2,9 +2,9 @@
  * Golden scenarios for PaxosLease, covering acquisition, extension, expiry, release and each
  * failure mode.
  */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-export const goldenOfLease: readonly Trouble[] = [
+export const leaseGoldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'lease, the holder crashes and returns',
     nodes: 5,

@@ -2,11 +2,11 @@
  * Tests individual steps of single-decree Paxos and Multi-Paxos where the paper is easy to misread.
  */
 import { describe, expect, it } from 'vitest';
-import { at, toArray } from '../../../lib/list';
-import { cluster } from './runs';
-import type { Played } from './runs';
+import { getItem, toArray } from '../../../lib/list';
+import { createCluster } from './runs';
+import type { PaxosTestRun } from './runs';
 
-function rules({ steps }: Played, node: string): readonly string[] {
+function getAppliedRules({ steps }: PaxosTestRun, node: string): readonly string[] {
   return steps.flatMap((step) =>
     step.node !== node
       ? []
@@ -16,7 +16,7 @@ function rules({ steps }: Played, node: string): readonly string[] {
 
 describe("single-decree Paxos", () => {
   it("sends no reply until the disk write completes", () => {
-    const run = cluster(3, { proposers: ['n1'] }, { disk: { writeMs: 5 } });
+    const run = createCluster(3, { proposers: ['n1'] }, { disk: { writeMs: 5 } });
     // Phase 1 takes 5 ms to persist the ballot, 10 to deliver it, 5 to persist the promise and 10
     // to reply.
     run.before(30);
@@ -28,7 +28,7 @@ describe("single-decree Paxos", () => {
   });
 
   it("ignores a duplicate Prepare but accepts a duplicate Accept", () => {
-    const run = cluster(
+    const run = createCluster(
       3,
       { proposers: ['n1'] },
       {
@@ -38,22 +38,22 @@ describe("single-decree Paxos", () => {
         ],
       },
     ).to(200);
-    expect(rules(run, 'n2')).toEqual(['ST2', 'PP1', 'PP3', 'AC1', 'AC1', 'CH2']);
+    expect(getAppliedRules(run, 'n2')).toEqual(['ST2', 'PP1', 'PP3', 'AC1', 'AC1', 'CH2']);
     expect(run.single('n1').promises.map(({ from }) => from)).toEqual(['n1', 'n2']);
   });
 
   it("picks a ballot above all ballots seen or reported in Nacks", () => {
-    const told = cluster(
+    const run = createCluster(
       5,
       { proposers: ['n1', 'n4'], proposeAtMs: [0, 5], retryMs: 200 },
       { commands: [{ atMs: 0, do: 'block', types: ['Accept'] }] },
     );
-    expect(told.to(199).single('n1').heard).toBe(4);
-    expect(told.to(200).single('n1').ballot).toBe(6);
+    expect(run.to(199).single('n1').heard).toBe(4);
+    expect(run.to(200).single('n1').ballot).toBe(6);
   });
 
   it("does not reuse a ballot after a crash", () => {
-    const run = cluster(
+    const run = createCluster(
       3,
       { proposers: ['n1'], retryMs: 50 },
       {
@@ -70,8 +70,8 @@ describe("single-decree Paxos", () => {
 
   it("abandons a ballot that cannot win a majority, unless Nacks are off", () => {
     const params = { proposers: ['n1', 'n5'], proposeAtMs: [4, 0], retryMs: 500 };
-    expect(rules(cluster(5, params).to(60), 'n1')).toContain('NK2');
-    const silent = cluster(5, { ...params, nack: false }).to(45);
+    expect(getAppliedRules(createCluster(5, params).to(60), 'n1')).toContain('NK2');
+    const silent = createCluster(5, { ...params, nack: false }).to(45);
     expect(silent.counts()['Nack']).toBeUndefined();
     expect(silent.single('n1').phase).toBe('preparing');
   });
@@ -79,7 +79,7 @@ describe("single-decree Paxos", () => {
 
 describe('Multi-Paxos', () => {
   it("sends a restarted node the values it missed", () => {
-    const run = cluster(
+    const run = createCluster(
       3,
       { variant: 'multi' },
       {
@@ -97,11 +97,11 @@ describe('Multi-Paxos', () => {
     expect(run.to(299).multi('n1').stable.ledger.length).toBe(3);
     run.to(450);
     expect(toArray(run.multi('n3').stable.ledger)).toEqual(toArray(run.multi('n1').stable.ledger));
-    expect(rules(run, 'n1')).toContain('MHR2');
+    expect(getAppliedRules(run, 'n1')).toContain('MHR2');
   });
 
   it("buffers a value chosen after a gap until the gap is filled", () => {
-    const run = cluster(
+    const run = createCluster(
       3,
       { variant: 'multi' },
       {
@@ -123,7 +123,7 @@ describe('Multi-Paxos', () => {
   });
 
   it("re-proposes every reported slot in the new leader’s ballot", () => {
-    const run = cluster(
+    const run = createCluster(
       3,
       { variant: 'multi' },
       {
@@ -133,12 +133,12 @@ describe('Multi-Paxos', () => {
     ).to(39);
     expect(run.multi('n3').ballot).toBe(6);
     run.to(60);
-    expect(at(run.multi('n2').stable.accepted, 0)).toEqual({ bal: 6, command: null });
+    expect(getItem(run.multi('n2').stable.accepted, 0)).toEqual({ bal: 6, command: null });
     expect(run.multi('n3').nextSlot).toBe(3);
   });
 
   it("rejects a request on a follower and names the leader", () => {
-    const run = cluster(
+    const run = createCluster(
       3,
       { variant: 'multi' },
       {

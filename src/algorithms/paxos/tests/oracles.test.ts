@@ -7,29 +7,29 @@ import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import { toArray } from '../../../lib/list';
 import type { Command } from '../../../scenario/types';
-import type { Played } from './runs';
-import { cluster } from './runs';
+import type { PaxosTestRun } from './runs';
+import { createCluster } from './runs';
 
 /** The message delay, called d in the test titles. */
-const D = 10;
+const DELAY_MS = 10;
 
 function put(atMs: number, node: string, value: string): Command {
   return { atMs, do: 'request', node, op: { put: ['x', value] } };
 }
 
-const X = (value: string): string => JSON.stringify({ put: ['x', value] });
+const encodePut = (value: string): string => JSON.stringify({ put: ['x', value] });
 
-function ledger(run: Played, node: NodeId): readonly (string | null)[] {
+function getLedger(run: PaxosTestRun, node: NodeId): readonly (string | null)[] {
   return toArray(run.multi(node).stable.ledger).map(({ command }) => command);
 }
 
 /** True if one log is a prefix of the other. */
-function agree(a: readonly unknown[], b: readonly unknown[]): boolean {
+function areLogsConsistent(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a.every((one, i) => i >= b.length || one === b[i]);
 }
 
 /** Counts the messages of a type, including those that a node sends to itself. */
-function allSends({ steps }: Played, type: string): number {
+function countSends({ steps }: PaxosTestRun, type: string): number {
   return steps.flatMap(({ effects }) =>
     effects.filter((effect) => effect.do === 'send' && effect.message.type === type),
   ).length;
@@ -37,73 +37,73 @@ function allSends({ steps }: Played, type: string): number {
 
 describe("O-P1 latency of an uncontested decision", () => {
   it.each([3, 5, 7])('%i nodes: accepted at 3d, known to the proposer at 4d', (nodes) => {
-    const run = cluster(nodes, { proposers: ['n1'] });
+    const run = createCluster(nodes, { proposers: ['n1'] });
     const accepted = (): number =>
       run.kernel.view.candidates.filter((id) => run.single(id).stable.maxVal === 'n1').length;
-    run.before(3 * D);
+    run.before(3 * DELAY_MS);
     expect(accepted()).toBe(1);
-    run.to(3 * D);
+    run.to(3 * DELAY_MS);
     expect(accepted()).toBe(nodes);
-    run.before(4 * D);
+    run.before(4 * DELAY_MS);
     expect(run.learnt('n1').size).toBe(0);
     expect(
       run
-        .to(4 * D)
+        .to(4 * DELAY_MS)
         .learnt('n1')
         .get('n1'),
-    ).toBe(4 * D);
+    ).toBe(4 * DELAY_MS);
   });
 
   it("informs other learners at 4d if Accepted goes to all nodes, or at 5d via the proposer", () => {
-    const all = cluster(5, { proposers: ['n1'], learners: 'all' })
+    const all = createCluster(5, { proposers: ['n1'], learners: 'all' })
       .to(100)
       .learnt('n1');
-    const told = cluster(5, { proposers: ['n1'] })
+    const viaProposer = createCluster(5, { proposers: ['n1'] })
       .to(100)
       .learnt('n1');
     for (const id of ['n2', 'n3', 'n4', 'n5']) {
-      expect(all.get(id)).toBe(4 * D);
-      expect(told.get(id)).toBe(5 * D);
+      expect(all.get(id)).toBe(4 * DELAY_MS);
+      expect(viaProposer.get(id)).toBe(5 * DELAY_MS);
     }
   });
 });
 
 describe("O-P2 a stable leader", () => {
   it("has its command accepted by a majority at d and learns the result at 2d", () => {
-    const run = cluster(
+    const run = createCluster(
       5,
       { variant: 'multi' },
       { initial: { leader: 'n1' }, commands: [put(100, 'n1', 'a')] },
     );
     const accepted = (): number =>
       run.kernel.view.candidates.filter((id) => run.multi(id).stable.accepted.length === 1).length;
-    run.before(100 + D);
+    run.before(100 + DELAY_MS);
     expect(accepted()).toBe(1);
-    run.to(100 + D);
+    run.to(100 + DELAY_MS);
     expect(accepted()).toBe(5);
-    run.before(100 + 2 * D);
-    expect(ledger(run, 'n1')).toEqual([]);
-    expect(ledger(run.to(100 + 2 * D), 'n1')).toEqual([X('a')]);
+    run.before(100 + 2 * DELAY_MS);
+    expect(getLedger(run, 'n1')).toEqual([]);
+    expect(getLedger(run.to(100 + 2 * DELAY_MS), 'n1')).toEqual([encodePut('a')]);
   });
 });
 
 describe('O-P3 messages of a decision', () => {
   it.each([3, 4, 5, 9])("sends 4n messages with %i acceptors, including the proposer’s to itself", (nodes) => {
-    const run = cluster(nodes, { proposers: ['n1'] }).to(100);
+    const run = createCluster(nodes, { proposers: ['n1'] }).to(100);
     for (const type of ['Prepare', 'Promise', 'Accept', 'Accepted']) {
-      expect(allSends(run, type), type).toBe(nodes);
+      expect(countSends(run, type), type).toBe(nodes);
       expect(run.counts()[type], type).toBe(nodes - 1);
     }
     expect(run.counts()['Chosen']).toBe(nodes - 1);
   });
 
   it.each([3, 4, 5, 9])("sends 2n messages with %i acceptors and a stable leader", (nodes) => {
-    const run = cluster(
+    const run = createCluster(
       nodes,
       { variant: 'multi' },
       { initial: { leader: 'n1' }, commands: [put(100, 'n1', 'a')] },
     ).to(200);
-    expect(allSends(run, 'Accept') + allSends(run, 'Accepted')).toBe(2 * nodes);
+    expect(countSends(run, 'Accept') + countSends(run, 'Accepted')).toBe(2 * nodes);
     expect(run.counts()['Prepare']).toBeUndefined();
   });
 });
@@ -111,9 +111,9 @@ describe('O-P3 messages of a decision', () => {
 describe("O-P7 message overhead", () => {
   it("uses at most 75 messages per command over 500 sequential commands", () => {
     const commands = Array.from({ length: 500 }, (_, i) => put(100 + 30 * i, 'n1', `${i}`));
-    const run = cluster(5, { variant: 'multi' }, { initial: { leader: 'n1' }, commands });
+    const run = createCluster(5, { variant: 'multi' }, { initial: { leader: 'n1' }, commands });
     run.to(100 + 30 * 500);
-    for (const id of run.kernel.view.candidates) expect(ledger(run, id)).toHaveLength(500);
+    for (const id of run.kernel.view.candidates) expect(getLedger(run, id)).toHaveLength(500);
     const delivered = run.steps.filter(
       ({ event, from, node }) => event.kind === 'deliver' && from !== node,
     ).length;
@@ -128,25 +128,25 @@ describe("O-P7 message overhead", () => {
  * Creates two proposers with a fixed retry timeout. `retry` and the second proposer's `offset` are
  * in message delays.
  */
-function duel(retry: number, offset: number, nodes: number): Played {
-  return cluster(nodes, {
+function createDuel(retry: number, offset: number, nodes: number): PaxosTestRun {
+  return createCluster(nodes, {
     proposers: ['n1', 'n2'],
-    proposeAtMs: [0, offset * D],
-    retryMs: retry * D,
+    proposeAtMs: [0, offset * DELAY_MS],
+    retryMs: retry * DELAY_MS,
   });
 }
 
-const isDecided = (run: Played): boolean => run.beliefs().every((leader) => leader !== null);
+const isDecided = (run: PaxosTestRun): boolean => run.beliefs().every((leader) => leader !== null);
 
 describe("C6 dueling proposers", () => {
   it("livelocks with retry timeout R = 3d and an offset of 1.5d", () => {
-    const run = duel(3, 1.5, 3).to(20_000);
+    const run = createDuel(3, 1.5, 3).to(20_000);
     expect(run.beliefs()).toEqual([null, null, null]);
     expect(run.ballots()).toBeGreaterThan(1300);
   });
 
   it("decides with retry timeout R = 4.2d and an offset of 1.5d", () => {
-    const run = duel(4.2, 1.5, 3).to(200);
+    const run = createDuel(4.2, 1.5, 3).to(200);
     expect(isDecided(run)).toBe(true);
     expect(new Set(run.beliefs()).size).toBe(1);
   });
@@ -162,19 +162,19 @@ describe("C6 dueling proposers", () => {
       for (let offset = 1.1; offset < retry - 0.05; offset += 0.2) {
         const longest = Math.max(offset, retry - offset);
         if (Math.abs(longest - 2) < 0.05) continue;
-        const run = duel(retry, Math.round(offset * 10) / 10, nodes).to(3000);
+        const run = createDuel(retry, Math.round(offset * 10) / 10, nodes).to(3000);
         expect(isDecided(run), `R = ${retry}d, ${offset}d apart`).toBe(longest > 2);
       }
     }
   });
 
   it("makes a lone proposer preempt itself with R = 2d and decide at 4d with a larger R", () => {
-    const lone = (retry: number): Played =>
-      cluster(3, { proposers: ['n1'], retryMs: retry * D }).to(3000);
+    const lone = (retry: number): PaxosTestRun =>
+      createCluster(3, { proposers: ['n1'], retryMs: retry * DELAY_MS }).to(3000);
     expect(isDecided(lone(2))).toBe(false);
     // The proposer is in its second ballot when the first ballot's acceptances arrive, and it still
     // counts them.
-    for (const retry of [2.1, 3, 3.9]) expect(lone(retry).learnt('n1').get('n1')).toBe(4 * D);
+    for (const retry of [2.1, 3, 3.9]) expect(lone(retry).learnt('n1').get('n1')).toBe(4 * DELAY_MS);
   });
 });
 
@@ -186,7 +186,7 @@ describe('C-P1 majority and minority', () => {
   });
 
   it("makes progress only in a majority partition and preserves chosen values", () => {
-    const run = cluster(
+    const run = createCluster(
       5,
       { variant: 'multi' },
       {
@@ -206,19 +206,19 @@ describe('C-P1 majority and minority', () => {
       },
     );
     run.to(1000);
-    expect(ledger(run, 'n1')).toEqual([X('majority')]);
-    expect(ledger(run, 'n4')).toEqual([]);
+    expect(getLedger(run, 'n1')).toEqual([encodePut('majority')]);
+    expect(getLedger(run, 'n4')).toEqual([]);
     // The request in the minority partition is still not chosen after more than two seconds.
     run.to(3090);
-    expect(ledger(run, 'n1')).toEqual([X('majority')]);
+    expect(getLedger(run, 'n1')).toEqual([encodePut('majority')]);
     run.to(4900);
     for (const id of run.kernel.view.candidates) {
-      expect(ledger(run, id)).toContain(X('healed'));
-      expect(agree(ledger(run, 'n3'), ledger(run, id))).toBe(true);
+      expect(getLedger(run, id)).toContain(encodePut('healed'));
+      expect(areLogsConsistent(getLedger(run, 'n3'), getLedger(run, id))).toBe(true);
     }
-    const before = ledger(run.to(6900), 'n3');
+    const before = getLedger(run.to(6900), 'n3');
     run.to(9000);
-    const read = ledger(run, 'n4');
+    const read = getLedger(run, 'n4');
     expect(read).toContain(JSON.stringify({ get: 'x' }));
     expect(read.slice(0, before.length)).toEqual(before);
   });
@@ -226,21 +226,21 @@ describe('C-P1 majority and minority', () => {
 
 describe("C-P3 single server, message loss and repeated partitions", () => {
   it("decides on a single server", () => {
-    expect(cluster(1, {}).to(10).beliefs()).toEqual(['n1']);
-    const run = cluster(1, { variant: 'multi' }, { commands: [put(500, 'n1', 'a')] }).to(600);
-    expect(ledger(run, 'n1')).toEqual([X('a')]);
+    expect(createCluster(1, {}).to(10).beliefs()).toEqual(['n1']);
+    const run = createCluster(1, { variant: 'multi' }, { commands: [put(500, 'n1', 'a')] }).to(600);
+    expect(getLedger(run, 'n1')).toEqual([encodePut('a')]);
   });
 
   it("makes progress with 20 percent message loss and keeps the logs consistent", () => {
     for (const seed of ['1', '2', '3', '4']) {
       const commands = Array.from({ length: 40 }, (_, i) => put(1000 + 200 * i, 'leader', `${i}`));
-      const run = cluster(
+      const run = createCluster(
         5,
         { variant: 'multi' },
         { seed, network: { delayMs: [5, 15], loss: 0.2 }, commands },
       ).to(12_000);
-      const logs = run.kernel.view.candidates.map((id) => ledger(run, id));
-      for (const log of logs) expect(agree(logs[0] ?? [], log)).toBe(true);
+      const logs = run.kernel.view.candidates.map((id) => getLedger(run, id));
+      for (const log of logs) expect(areLogsConsistent(logs[0] ?? [], log)).toBe(true);
       expect(Math.max(...logs.map(({ length }) => length))).toBeGreaterThan(20);
     }
   });
@@ -254,10 +254,10 @@ describe("C-P3 single server, message loss and repeated partitions", () => {
       commands.push({ atMs, do: 'partition', groups: [group, ['rest']] });
       commands.push(put(atMs + 650, 'leader', `${round}`));
     }
-    const run = cluster(5, { variant: 'multi' }, { network: { delayMs: [5, 15] }, commands });
+    const run = createCluster(5, { variant: 'multi' }, { network: { delayMs: [5, 15] }, commands });
     run.to(700 * 14);
-    const logs = run.kernel.view.candidates.map((id) => ledger(run, id));
-    for (const a of logs) for (const b of logs) expect(agree(a, b)).toBe(true);
+    const logs = run.kernel.view.candidates.map((id) => getLedger(run, id));
+    for (const a of logs) for (const b of logs) expect(areLogsConsistent(a, b)).toBe(true);
     const done = logs.flat().filter((command) => command !== null);
     expect(new Set(done).size).toBeGreaterThanOrEqual(10);
   });

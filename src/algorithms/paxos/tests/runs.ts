@@ -5,21 +5,21 @@
 import { Kernel } from '../../../engine/kernel';
 import type { Fact, Json, NodeId, Step } from '../../../engine/protocol';
 import { Trace } from '../../../engine/trace';
-import { assemble } from '../../../scenario/assemble';
-import { validate } from '../../../scenario/schema';
+import { buildRunSpec } from '../../../scenario/assemble';
+import { validateScenario } from '../../../scenario/schema';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import type { MultiState, SingleState } from '../protocol/types';
-import { examplesOf } from '../../../scenario/examples';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
-export interface Played {
+export interface PaxosTestRun {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
   /** Advances the run to `ms`, including the events at that time. */
-  to(ms: number): Played;
+  to(ms: number): PaxosTestRun;
   /** Advances the run to `ms`, excluding the events at that time. */
-  before(ms: number): Played;
+  before(ms: number): PaxosTestRun;
   single(node: NodeId): SingleState;
   multi(node: NodeId): MultiState;
   /** Counts the messages sent so far by type, excluding those that a node sends to itself. */
@@ -33,18 +33,18 @@ export interface Played {
 }
 
 /** Validates a scenario document as strictly as a share link and creates a run from it. */
-export function playDocument(document: unknown): Played {
-  const checked = validate(document, algorithm, 'link');
+export function runScenarioDocument(document: unknown): PaxosTestRun {
+  const checked = validateScenario(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
-  return playScenario(checked.value);
+  return runScenario(checked.value);
 }
 
-export function playPreset(id: string): Played {
-  return playDocument(examplesOf(algorithm).find((one) => one.id === id)?.scenario);
+export function runPreset(id: string): PaxosTestRun {
+  return runScenarioDocument(getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario);
 }
 
-export function playScenario(scenario: Scenario): Played {
-  const spec = assemble(scenario, algorithm);
+export function runScenario(scenario: Scenario): PaxosTestRun {
+  const spec = buildRunSpec(scenario, algorithm);
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
   const facts: Fact[] = [];
@@ -56,17 +56,17 @@ export function playScenario(scenario: Scenario): Played {
       kernel.step();
     }
   };
-  const played: Played = {
+  const run: PaxosTestRun = {
     kernel,
     steps,
     facts,
     to: (ms) => {
       until(ms * 1000);
-      return played;
+      return run;
     },
     before: (ms) => {
       until(ms * 1000 - 1);
-      return played;
+      return run;
     },
     single: (node) => view.node(node).state as SingleState,
     multi: (node) => view.node(node).state as MultiState,
@@ -92,16 +92,16 @@ export function playScenario(scenario: Scenario): Played {
     },
     ballots: () => facts.filter(({ fact }) => fact === 'attempt').length,
   };
-  return played;
+  return run;
 }
 
 /** Creates a run with a constant 10 ms message delay, unless `rest` overrides the network. */
-export function cluster(
+export function createCluster(
   nodes: number,
   params: { readonly [name: string]: Json },
   rest: Partial<Scenario> = {},
-): Played {
-  return playDocument({
+): PaxosTestRun {
+  return runScenarioDocument({
     v: 2,
     algorithm: 'paxos',
     nodes,

@@ -4,9 +4,9 @@
  * 2,000 Paxos trials.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { drawTrial } from '../../../fuzz/schedule';
+import { generateTrial } from '../../../fuzz/schedule';
 import { runTrial } from '../../../fuzz/trial';
-import { loadProperties, propertiesOf } from '../../../properties/registry';
+import { loadProperties, getLoadedProperties } from '../../../properties/registry';
 import { algorithm } from '../index';
 
 beforeAll(() => loadProperties('paxos'));
@@ -15,16 +15,16 @@ const SEEDS = Number(process.env['PAXOS_SEEDS'] ?? 20);
 
 describe('random trials', () => {
   it.each(['single', 'multi'])("finds no violation in variant %s", { timeout: 60_000 }, (variant) => {
-    const wrong: string[] = [];
+    const failures: string[] = [];
     let trials = 0;
     for (let number = 0; trials < SEEDS; number++) {
-      const trial = drawTrial(algorithm, String(number));
+      const trial = generateTrial(algorithm, String(number));
       if (trial.scenario.params?.['variant'] !== variant) continue;
       trials += 1;
-      const outcome = runTrial(trial, algorithm, propertiesOf('paxos'));
+      const outcome = runTrial(trial, algorithm, getLoadedProperties('paxos'));
       if (outcome.verdict !== 'fine')
-        wrong.push(`seed ${number}: ${outcome.verdict}, ${outcome.why}`);
+        failures.push(`seed ${number}: ${outcome.verdict}, ${outcome.why}`);
     }
-    expect(wrong).toEqual([]);
+    expect(failures).toEqual([]);
   });
 });

@@ -3,14 +3,14 @@
  * behavior change appears as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { goldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/golden';
 import type { Json } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { playScenario } from './runs';
+import { runScenario } from './runs';
 
 type Params = { readonly [name: string]: Json };
 
-function paxos(params: Params, rest: Partial<Scenario> = {}): Scenario {
+function createScenario(params: Params, rest: Partial<Scenario> = {}): Scenario {
   return {
     v: 2,
     algorithm: 'paxos',
@@ -25,11 +25,11 @@ function paxos(params: Params, rest: Partial<Scenario> = {}): Scenario {
 const MULTI: Params = { variant: 'multi' };
 
 const TRACES: readonly (readonly [string, Scenario, number])[] = [
-  ['single-unchallenged', paxos({ proposers: ['n1'] }), 100],
-  ['single-duel', paxos({ proposers: ['n1', 'n2'], proposeAtMs: [0, 15], retryMs: 30 }), 100],
+  ['single-unchallenged', createScenario({ proposers: ['n1'] }), 100],
+  ['single-duel', createScenario({ proposers: ['n1', 'n2'], proposeAtMs: [0, 15], retryMs: 30 }), 100],
   [
     'single-bound-by-a-dead-proposer',
-    paxos(
+    createScenario(
       { proposers: ['n1', 'n3'], proposeAtMs: [0, 100] },
       { commands: [{ atMs: 35, do: 'crash', node: 'n1' }] },
     ),
@@ -37,12 +37,12 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
   ],
   [
     'single-slow-disks-all-learn',
-    paxos({ proposers: ['n1'], learners: 'all' }, { disk: { writeMs: 4 } }),
+    createScenario({ proposers: ['n1'], learners: 'all' }, { disk: { writeMs: 4 } }),
     100,
   ],
   [
     'multi-requests',
-    paxos(MULTI, {
+    createScenario(MULTI, {
       initial: { leader: 'n1' },
       commands: [
         { atMs: 60, do: 'request', node: 'n1', op: { put: ['x', '1'] } },
@@ -53,7 +53,7 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
   ],
   [
     'multi-new-leader-fills-a-gap',
-    paxos(MULTI, {
+    createScenario(MULTI, {
       initial: { leader: 'n1' },
       commands: [
         { atMs: 60, do: 'cut', from: 'n1', to: ['n2', 'n3'], oneWay: true },
@@ -70,8 +70,8 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const run = playScenario(scenario).to(untilMs);
+    const run = runScenario(scenario).to(untilMs);
 
-    await expect(goldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
+    await expect(formatGoldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -2,23 +2,23 @@
  * The PaxosLease variant: a majority grants leadership for a limited time, and acceptors store
  * nothing on disk.
  */
-import type { Variant } from '../../../engine/protocol';
-import { authority } from '../protocol/lease/authority';
-import { leaseFace } from '../presentation/lease/visuals';
+import type { VariantOverrides } from '../../../engine/protocol';
+import { findLeaseAuthority } from '../protocol/lease/authority';
+import { leasePresentation } from '../presentation/lease/visuals';
 import { ELECTION_MESSAGES } from '../protocol/lease/messages';
-import { leaseParams, resolveLease } from '../protocol/lease/params';
-import { leasePart } from '../protocol/lease/layer';
+import { leaseParams, resolveLeaseParams } from '../protocol/lease/params';
+import { leaseLayer } from '../protocol/lease/layer';
 import { leaseRules } from '../presentation/lease/rules';
 
-export const leaseVariant: Variant = {
-  mandate: 'granted',
+export const leaseVariant: VariantOverrides = {
+  leadershipRule: 'granted',
   // Acquiring the lease requires replies from a majority of acceptors.
   quorum: true,
-  kinds: { replica: { parts: { paxos: leasePart }, order: ['paxos'] } },
+  kinds: { replica: { parts: { paxos: leaseLayer }, order: ['paxos'] } },
   params: leaseParams,
-  resolveParams: resolveLease,
-  authority,
+  resolveParams: resolveLeaseParams,
+  authority: findLeaseAuthority,
   electionMessages: ELECTION_MESSAGES,
   rules: leaseRules,
-  face: leaseFace,
+  presentation: leasePresentation,
 };

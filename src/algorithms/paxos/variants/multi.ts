@@ -1,19 +1,19 @@
 /** The Multi-Paxos variant: a distinguished leader replicates a log of commands. */
-import type { Variant } from '../../../engine/protocol';
-import { multiParams, resolveMulti } from '../protocol/params';
+import type { VariantOverrides } from '../../../engine/protocol';
+import { multiPaxosParamSpecs, resolveMultiPaxosParams } from '../protocol/params';
 import { authority } from '../protocol/multi/authority';
-import { multiFace } from '../presentation/multi/visuals';
+import { multiPaxosPresentation } from '../presentation/multi/visuals';
 import { MULTI_ELECTION_MESSAGES } from '../protocol/messages';
-import { multiPart } from '../protocol/multi/layer';
-import { multiRules } from '../presentation/multi/rules';
+import { multiPaxosLayer } from '../protocol/multi/layer';
+import { multiPaxosRules } from '../presentation/multi/rules';
 
-export const multiVariant = {
-  mandate: 'majority',
-  kinds: { replica: { parts: { paxos: multiPart }, order: ['paxos'] } },
-  params: multiParams,
-  resolveParams: resolveMulti,
+export const multiPaxosVariant = {
+  leadershipRule: 'majority',
+  kinds: { replica: { parts: { paxos: multiPaxosLayer }, order: ['paxos'] } },
+  params: multiPaxosParamSpecs,
+  resolveParams: resolveMultiPaxosParams,
   authority,
   electionMessages: MULTI_ELECTION_MESSAGES,
-  rules: multiRules,
-  face: multiFace,
-} as const satisfies Variant;
+  rules: multiPaxosRules,
+  presentation: multiPaxosPresentation,
+} as const satisfies VariantOverrides;

@@ -1,22 +1,22 @@
 /** The single-decree Paxos variant: one final decision on which node is the leader. */
-import type { Variant } from '../../../engine/protocol';
-import { authority } from '../../../sdk/authority';
-import { resolveSingle, singleParams } from '../protocol/params';
-import { singleFace } from '../presentation/single/visuals';
+import type { VariantOverrides } from '../../../engine/protocol';
+import { findEffectiveLeader } from '../../../sdk/authority';
+import { resolveSingleDecreeParams, singleDecreeParamSpecs } from '../protocol/params';
+import { singleDecreePresentation } from '../presentation/single/visuals';
 import { SINGLE_ELECTION_MESSAGES } from '../protocol/messages';
-import { singlePart } from '../protocol/single/layer';
-import { singleRules } from '../presentation/single/rules';
+import { singleDecreeLayer } from '../protocol/single/layer';
+import { singleDecreeRules } from '../presentation/single/rules';
 
-export const singleVariant = {
-  mandate: 'component',
+export const singleDecreeVariant = {
+  leadershipRule: 'component',
   // The chosen leader is never replaced, even if it crashes, and a node that missed the decision
   // may never learn it.
   recovers: false,
-  kinds: { replica: { parts: { paxos: singlePart }, order: ['paxos'] } },
-  params: singleParams,
-  resolveParams: resolveSingle,
-  authority,
+  kinds: { replica: { parts: { paxos: singleDecreeLayer }, order: ['paxos'] } },
+  params: singleDecreeParamSpecs,
+  resolveParams: resolveSingleDecreeParams,
+  authority: findEffectiveLeader,
   electionMessages: SINGLE_ELECTION_MESSAGES,
-  rules: singleRules,
-  face: singleFace,
-} as const satisfies Variant;
+  rules: singleDecreeRules,
+  presentation: singleDecreePresentation,
+} as const satisfies VariantOverrides;

@@ -4,28 +4,28 @@
  */
 import type { Json, NodeId } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
-import { Roles, applied, sight, together } from '../../../fuzz/coverage/lookouts';
-import type { Lookout, Sights } from '../../../fuzz/coverage/types';
-import { minorityCut } from './faultExperiments';
-import { askedWhileHanding, toldTwice } from './faultExperimentsSwitches';
+import { RoleTracker, hasAppliedRule, createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/lookouts';
+import type { CoverageObserver, AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import { createMinorityPartitionScenario } from './faultExperiments';
+import { createRequestDuringTransferScenario, createDuplicateTimeoutNowScenario } from './faultExperimentsSwitches';
 
-const ofRaft: Lookout = (_run, saw) => {
-  const roles = new Roles();
+const raftObserver: CoverageObserver = (_run, markReached) => {
+  const roles = new RoleTracker();
   /** The candidates of each term, and the terms that had a leader. */
-  const stood = new Map<number, Set<NodeId>>();
-  const led = new Set<number>();
-  let newest = 0;
+  const candidatesByTerm = new Map<number, Set<NodeId>>();
+  const termsWithLeader = new Set<number>();
+  let latestTerm = 0;
   return (step, facts) => {
-    if (roles.of(step.node) === 'leader' && applied(step, 'T1')) saw('overthrown');
-    if (applied(step, 'AE5')) saw('log-repaired');
+    if (roles.of(step.node) === 'leader' && hasAppliedRule(step, 'T1')) markReached('overthrown');
+    if (hasAppliedRule(step, 'AE5')) markReached('log-repaired');
     for (const fact of facts) {
       roles.note(fact);
-      if (fact.fact === 'belief' && fact.leader === fact.node) led.add(fact.attempt ?? 0);
+      if (fact.fact === 'belief' && fact.leader === fact.node) termsWithLeader.add(fact.attempt ?? 0);
       if (fact.fact !== 'attempt') continue;
-      const before = stood.get(newest)?.size ?? 0;
-      if (fact.key > newest && before > 1 && !led.has(newest)) saw('split-vote');
-      newest = Math.max(newest, fact.key);
-      stood.set(fact.key, (stood.get(fact.key) ?? new Set()).add(fact.node));
+      const before = candidatesByTerm.get(latestTerm)?.size ?? 0;
+      if (fact.key > latestTerm && before > 1 && !termsWithLeader.has(latestTerm)) markReached('split-vote');
+      latestTerm = Math.max(latestTerm, fact.key);
+      candidatesByTerm.set(fact.key, (candidatesByTerm.get(fact.key) ?? new Set()).add(fact.node));
     }
   };
 };
@@ -34,7 +34,7 @@ const ofRaft: Lookout = (_run, saw) => {
  * Covers a learner that has not caught up, a learner crash, a change of several voters at once, and
  * removal of the leader.
  */
-function newcomers(seed: string): Scenario {
+function createMembershipScenario(seed: string): Scenario {
   const change = (atMs: number, action: string, args: Json): Command => ({
     atMs,
     do: 'act',
@@ -65,7 +65,7 @@ function newcomers(seed: string): Scenario {
 }
 
 /** The leader crashes before it has committed a membership change. */
-function interruptChange(seed: string): Scenario {
+function createInterruptedChangeScenario(seed: string): Scenario {
   return {
     v: 2,
     algorithm: 'raft',
@@ -82,32 +82,32 @@ function interruptChange(seed: string): Scenario {
   };
 }
 
-export const sights: Sights = {
-  lookouts: [together, ofRaft],
+export const coverageGoals: AlgorithmCoverage = {
+  lookouts: [observeTwoLeaders, raftObserver],
   own: [
-    sight(
+    createCoverageGoal(
       'two-leaders',
       'Two leaders in different terms at the same time, after the old leader is isolated (R12)',
       {
         share: 0.3,
-        where: (seed) => minorityCut(seed, 1700),
+        where: (seed) => createMinorityPartitionScenario(seed, 1700),
       },
     ),
-    sight('split-vote', 'A term with several candidates and no winner'),
-    sight('overthrown', 'A leader sees a higher term and steps down'),
-    sight('log-repaired', "A follower deletes entries that conflict with the leader's log"),
+    createCoverageGoal('split-vote', 'A term with several candidates and no winner'),
+    createCoverageGoal('overthrown', 'A leader sees a higher term and steps down'),
+    createCoverageGoal('log-repaired', "A follower deletes entries that conflict with the leader's log"),
   ],
   elsewhere: {
-    'rule:CR3': askedWhileHanding,
-    'rule:TL4': askedWhileHanding,
-    'rule:TN1': toldTwice,
+    'rule:CR3': createRequestDuringTransferScenario,
+    'rule:TL4': createRequestDuringTransferScenario,
+    'rule:TN1': createDuplicateTimeoutNowScenario,
     // Random membership changes rarely target the right node at the right time.
-    'rule:MC2': newcomers,
-    'rule:MC3': newcomers,
-    'rule:MC6': newcomers,
-    'rule:MC7': newcomers,
-    'rule:MC10': interruptChange,
-    'restart:learner': newcomers,
-    'restart:outside': newcomers,
+    'rule:MC2': createMembershipScenario,
+    'rule:MC3': createMembershipScenario,
+    'rule:MC6': createMembershipScenario,
+    'rule:MC7': createMembershipScenario,
+    'rule:MC10': createInterruptedChangeScenario,
+    'restart:learner': createMembershipScenario,
+    'restart:outside': createMembershipScenario,
   },
 };

@@ -4,48 +4,48 @@
  * timers.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import type { Stepped } from '../properties/view';
+import type { RaftTransition } from '../properties/view';
 import {
-  breaks,
-  depositions,
+  violatesProperty,
+  countStepDowns,
   isLeaderless,
-  leadersNow,
-  ledTogether,
+  getSelfDeclaredLeaders,
+  hadSplitBrain,
 } from '../../../fuzz/coverage/facts';
-import { raftSwitchCells } from './faultExperimentsSwitches';
-import type { Cell } from '../../../fuzz/coverage/types';
+import { optionalFeatureExperiments } from './faultExperimentsSwitches';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
-type RaftState = Stepped['after'];
+type RaftState = RaftTransition['after'];
 
-const SAFE = ['R1', 'R3', 'R4', 'R5', 'R6'];
+const SAFETY_PROPERTIES = ['R1', 'R3', 'R4', 'R5', 'R6'];
 
 /** n1 is the initial leader. */
-function five(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
+function createFiveNodeScenario(seed: string, untilMs: number, commands: readonly Command[]): Scenario {
   return { v: 2, algorithm: 'raft', nodes: 5, seed, initial: { leader: 'n1' }, commands, untilMs };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'raft', properties: SAFE, unbroken: SAFE, ...rest };
+function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'raft', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
 /** Partitions the leader and one follower from the other three servers. */
-export function minorityCut(seed: string, healMs: number | null): Scenario {
+export function createMinorityPartitionScenario(seed: string, healMs: number | null): Scenario {
   const heal: readonly Command[] = healMs === null ? [] : [{ atMs: healMs, do: 'heal' }];
-  return five(seed, 2000, [
+  return createFiveNodeScenario(seed, 2000, [
     { atMs: [300, 400], do: 'partition', groups: [['n1', 'any'], ['rest']] },
     { atMs: 1500, do: 'request', node: 'n1', op: { put: ['x', '1'] } },
     ...heal,
   ]);
 }
 
-const durableLost = cell({
+const diskLost = createExperiment({
   id: 'raft/disk-lost',
   what: 'A server that lost its disk helps elect a leader that is missing a committed entry (R4).',
   fault: "the server's disk is wiped before it restarts",
   properties: ['R4'],
   unbroken: [],
   scenario: (seed, isFaulty) => ({
-    ...five(seed, 2500, [
+    ...createFiveNodeScenario(seed, 2500, [
       { atMs: 200, do: 'cut', from: 'n3', to: ['n1', 'n2'] },
       { atMs: [250, 300], do: 'request', node: 'n1', op: { put: ['x', '1'] } },
       { atMs: 400, do: 'crash', node: ['n1', 'n2'] },
@@ -55,21 +55,21 @@ const durableLost = cell({
     ]),
     nodes: 3,
   }),
-  isSeen: (run) => breaks(run, 'R4'),
+  isSeen: (run) => violatesProperty(run, 'R4'),
 });
 
-const majorityDown = cell({
+const majorityDown = createExperiment({
   id: 'raft/majority-down',
   what: 'No leader is elected, because fewer than a majority of the servers are up.',
   fault: 'three of five servers crash (two in the control run)',
   scenario: (seed, isFaulty) =>
-    five(seed, 3000, [
+    createFiveNodeScenario(seed, 3000, [
       { atMs: [200, 400], do: 'crash', node: isFaulty ? ['n1', 'n2', 'n3'] : ['n1', 'n2'] },
     ]),
   isSeen: isLeaderless,
 });
 
-const slowMessages = cell({
+const slowMessages = createExperiment({
   id: 'raft/delay-over-timeout',
   what: 'There is no stable leader, because candidates time out again before the replies arrive.',
   fault: 'messages take longer than the election timeout',
@@ -81,55 +81,55 @@ const slowMessages = cell({
     untilMs: 3000,
     network: { delayMs: isFaulty ? [250, 450] : [5, 15] },
   }),
-  isSeen: (run) => isLeaderless(run) || depositions(run) > 1,
+  isSeen: (run) => isLeaderless(run) || countStepDowns(run) > 1,
 });
 
-const twoLeaders = cell({
+const twoLeaders = createExperiment({
   id: 'raft/two-leaders',
   what: 'Two servers are leaders at the same time, in different terms, without violating safety.',
   fault: 'a partition isolates the old leader and one follower',
   scenario: (seed, isFaulty) =>
     isFaulty
-      ? minorityCut(seed, null)
-      : five(seed, 2000, minorityCut(seed, null).commands?.slice(1) ?? []),
-  isSeen: (run) => ledTogether(run),
+      ? createMinorityPartitionScenario(seed, null)
+      : createFiveNodeScenario(seed, 2000, createMinorityPartitionScenario(seed, null).commands?.slice(1) ?? []),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const minorityWaits = cell({
+const minorityWaits = createExperiment({
   id: 'raft/minority-waits',
   what: 'A request sent to the leader on the minority side is never committed.',
   fault: 'a partition isolates the leader and one follower',
   scenario: (seed, isFaulty) =>
     isFaulty
-      ? minorityCut(seed, null)
-      : five(seed, 2000, minorityCut(seed, null).commands?.slice(1) ?? []),
+      ? createMinorityPartitionScenario(seed, null)
+      : createFiveNodeScenario(seed, 2000, createMinorityPartitionScenario(seed, null).commands?.slice(1) ?? []),
   isSeen: ({ kernel }) => {
     const { stable, commitIndex } = kernel.view.node('n1').state as RaftState;
     return stable.log.length > commitIndex;
   },
 });
 
-const oneWay = cell({
+const oneWayCut = createExperiment({
   id: 'raft/one-way-cut',
   what: 'A server that can send but not receive messages deposes one leader after another.',
   fault: 'all links to n2 are cut in one direction, so it receives nothing',
   scenario: (seed, isFaulty) =>
-    five(
+    createFiveNodeScenario(
       seed,
       2000,
       isFaulty
         ? [{ atMs: [200, 300], do: 'cut', from: ['n1', 'n3', 'n4', 'n5'], to: 'n2', oneWay: true }]
         : [],
     ),
-  isSeen: (run) => depositions(run) > 2,
+  isSeen: (run) => countStepDowns(run) > 2,
 });
 
-const returning = cell({
+const rejoiningServer = createExperiment({
   id: 'raft/returning-server',
   what: 'A previously isolated server rejoins with a high term and deposes a healthy leader.',
   fault: 'n2 is isolated for one second',
   scenario: (seed, isFaulty) =>
-    five(
+    createFiveNodeScenario(
       seed,
       2000,
       isFaulty
@@ -139,10 +139,10 @@ const returning = cell({
           ]
         : [],
     ),
-  isSeen: (run) => depositions(run, 1_300_000) > 0,
+  isSeen: (run) => countStepDowns(run, 1_300_000) > 0,
 });
 
-const equalTimeouts = cell({
+const equalTimeouts = createExperiment({
   id: 'raft/equal-timeouts',
   what: 'Every election ends in a split vote, so there is never a leader.',
   fault: 'all election timeouts are 150 ms (150 to 300 ms in the control run)',
@@ -158,40 +158,40 @@ const equalTimeouts = cell({
 });
 
 /** Makes n1's clock slow and all other clocks fast by `ppm` parts per million. */
-function clocksApart(ppm: number): NonNullable<Scenario['clocks']> {
+function createSkewedClocks(ppm: number): NonNullable<Scenario['clocks']> {
   return { n1: { ppm: -ppm }, n2: { ppm }, n3: { ppm }, n4: { ppm }, n5: { ppm } };
 }
 
-const drift = cell({
+const clockDrift = createExperiment({
   id: 'raft/clocks-apart',
   what: "A healthy leader is deposed because its followers' faster clocks time out between heartbeats.",
   fault: 'clocks run at 0.5 and 1.5 times the true rate (1% apart in the control run)',
   scenario: (seed, isFaulty) => ({
-    ...five(seed, 2000, []),
-    clocks: clocksApart(isFaulty ? 500_000 : 5_000),
+    ...createFiveNodeScenario(seed, 2000, []),
+    clocks: createSkewedClocks(isFaulty ? 500_000 : 5_000),
   }),
-  isSeen: (run) => depositions(run) > 0,
+  isSeen: (run) => countStepDowns(run) > 0,
 });
 
-const pausedLeader = cell({
+const pausedLeader = createExperiment({
   id: 'raft/paused-leader',
   what: 'A paused leader resumes and still believes it is the leader, although it has been replaced.',
   fault: 'the leader pauses for one second',
   scenario: (seed, isFaulty) =>
-    five(seed, 1600, isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n1', forMs: 1000 }] : []),
-  isSeen: (run) => ledTogether(run) && leadersNow(run).length === 1,
+    createFiveNodeScenario(seed, 1600, isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n1', forMs: 1000 }] : []),
+  isSeen: (run) => hadSplitBrain(run) && getSelfDeclaredLeaders(run).length === 1,
 });
 
-export const cells: readonly Cell[] = [
-  durableLost,
+export const faultExperiments: readonly FaultExperiment[] = [
+  diskLost,
   majorityDown,
   slowMessages,
   twoLeaders,
   minorityWaits,
-  oneWay,
-  returning,
+  oneWayCut,
+  rejoiningServer,
   equalTimeouts,
-  drift,
+  clockDrift,
   pausedLeader,
-  ...raftSwitchCells,
+  ...optionalFeatureExperiments,
 ];

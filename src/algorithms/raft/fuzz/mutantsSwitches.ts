@@ -3,19 +3,19 @@
  * machine. Random trials rarely expose read bugs, so the fault experiments and the R14 tests cover
  * those.
  */
-import type { Stepped, handled } from '../properties/view';
-import { byFewer } from './mutantsMembers';
+import type { RaftTransition, getHandledMessage } from '../properties/view';
+import { withSmallerQuorum } from './mutantsMembers';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { as, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
+import { castState, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-type RaftState = Stepped['after'];
-type PreVote = NonNullable<ReturnType<typeof handled<'PreVote'>>>;
+type RaftState = RaftTransition['after'];
+type PreVote = NonNullable<ReturnType<typeof getHandledMessage<'PreVote'>>>;
 
-const mutant = createMutantFactory('raft');
+const createMutant = createMutantFactory('raft');
 
-const preVoteAdopted = onMessage('PreVote', (handle) => (state, m, ctx) => {
-  const { stable } = as<RaftState>(state);
+const adoptsPreVoteTerm = wrapMessageHandler('PreVote', (handle) => (state, m, ctx) => {
+  const { stable } = castState<RaftState>(state);
   const { term } = m as PreVote;
   handle(state, m, ctx);
   if (term <= stable.currentTerm) return;
@@ -24,41 +24,41 @@ const preVoteAdopted = onMessage('PreVote', (handle) => (state, m, ctx) => {
   ctx.persist();
 });
 
-const preVoteByFewer = onMessage('PreVoteReply', byFewer);
+const preVoteOffByOne = wrapMessageHandler('PreVoteReply', withSmallerQuorum);
 
-const quorumNotChecked = onTimer('quorum', (handle) => (state, ctx, key) => {
-  const s = as<RaftState>(state);
+const quorumNotChecked = wrapTimerHandler('quorum', (handle) => (state, ctx, key) => {
+  const s = castState<RaftState>(state);
   s.active = Object.fromEntries(ctx.peers.map((peer) => [peer, true]));
   handle(state, ctx, key);
 });
 
-const notApplied = onMessage('AppendEntries', (handle) => (state, m, ctx) => {
-  const s = as<RaftState>(state);
+const notApplied = wrapMessageHandler('AppendEntries', (handle) => (state, m, ctx) => {
+  const s = castState<RaftState>(state);
   const { machine } = s;
   handle(state, m, ctx);
   if (Object.keys(machine).length > 0) s.machine = machine;
 });
 
-export const raftSwitchMutants: readonly Mutant[] = [
-  mutant(
+export const optionalFeatureMutants: readonly Mutant[] = [
+  createMutant(
     'pre-vote-adopts-term',
     'A voter adopts the term proposed in a PreVote.',
     ['R15'],
-    preVoteAdopted,
+    adoptsPreVoteTerm,
   ),
-  mutant(
+  createMutant(
     'pre-vote-by-fewer',
     'A pre-candidate starts an election with one pre-vote fewer than a majority.',
     ['R15'],
-    preVoteByFewer,
+    preVoteOffByOne,
   ),
-  mutant(
+  createMutant(
     'quorum-not-checked',
     'A leader counts all followers as active, whether or not they have responded.',
     ['R16'],
     quorumNotChecked,
   ),
-  mutant(
+  createMutant(
     'not-applied',
     'A follower marks entries as applied without updating its state machine.',
     ['R5'],

@@ -1,23 +1,23 @@
 /** Rules, captions and UI text for membership changes (Raft §6; thesis, chapter 4). */
-import type { Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../../sdk/ruleTable';
+import type { ConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onChange = { group: 'On a membership change request' };
 const onCommit = { group: 'When a configuration is committed' };
 
-type Step = Told<RaftState, RaftParams>;
+type RaftRuleStep = RuleContext<RaftState, RaftParams>;
 
-const majorityOf = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
+const getMajority = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
 
 /** Caption values that describe the voters after a step. */
-function voters({ after }: Step): Values {
+function getVoterValues({ after }: RaftRuleStep): ConditionValues {
   const { voters: now, old } = after.members;
   return {
     members: now.join(', '),
     count: now.length,
-    majority: majorityOf(now),
-    ...(old !== null && { oldCount: old.length, oldMajority: majorityOf(old) }),
+    majority: getMajority(now),
+    ...(old !== null && { oldCount: old.length, oldMajority: getMajority(old) }),
   };
 }
 
@@ -25,32 +25,32 @@ function voters({ after }: Step): Values {
  * Classifies a membership change for its caption, and names the affected server if there is exactly
  * one.
  */
-function whatChanged({ before, after }: Step): Values {
-  const { members: was } = before;
-  const { members: is } = after;
-  if (is.old !== null) return { what: 'joint' };
-  const only = (some: readonly string[], than: readonly string[]): readonly string[] =>
-    some.filter((id) => !than.includes(id));
-  const [come, gone] = [only(is.voters, was.voters), only(was.voters, is.voters)];
-  const [learning, dropped] = [
-    only(is.learners, was.learners),
-    only(was.learners, is.learners).filter((id) => !is.voters.includes(id)),
+function describeMembershipChange({ before, after }: RaftRuleStep): ConditionValues {
+  const { members: previous } = before;
+  const { members: current } = after;
+  if (current.old !== null) return { what: 'joint' };
+  const difference = (ids: readonly string[], excluded: readonly string[]): readonly string[] =>
+    ids.filter((id) => !excluded.includes(id));
+  const [addedVoters, removedVoters] = [difference(current.voters, previous.voters), difference(previous.voters, current.voters)];
+  const [addedLearners, removedLearners] = [
+    difference(current.learners, previous.learners),
+    difference(previous.learners, current.learners).filter((id) => !current.voters.includes(id)),
   ];
-  const touched = [...new Set([...come, ...gone, ...learning, ...dropped])];
-  const [who = ''] = touched;
-  if (touched.length !== 1) return { what: 'several' };
-  if (come.length === 1) return { who, what: was.learners.includes(who) ? 'promoted' : 'added' };
-  if (gone.length === 1) return { who, what: learning.length === 1 ? 'demoted' : 'removed' };
-  return { who, what: learning.length === 1 ? 'learner' : 'dropped' };
+  const affected = [...new Set([...addedVoters, ...removedVoters, ...addedLearners, ...removedLearners])];
+  const [who = ''] = affected;
+  if (affected.length !== 1) return { what: 'several' };
+  if (addedVoters.length === 1) return { who, what: previous.learners.includes(who) ? 'promoted' : 'added' };
+  if (removedVoters.length === 1) return { who, what: addedLearners.length === 1 ? 'demoted' : 'removed' };
+  return { who, what: addedLearners.length === 1 ? 'learner' : 'dropped' };
 }
 
-export const changingRules = {
+export const membershipRules = {
   MC1: {
     ...onChange,
     source: 'Raft thesis §4.1',
     if: 'unknown server, not leader, no change, or no voters would remain',
     do: 'do nothing',
-    say: {
+    caption: {
       by: 'why',
       unknownNode:
         '{{node}} rejects the membership change because it names a server that does not exist.',
@@ -60,14 +60,14 @@ export const changingRules = {
       noChange:
         '{{node}} ignores the membership change because the configuration would stay the same.',
     },
-    tell: ({ values: { invalid } }) => ({ why: String(invalid) }),
+    getValues: ({ values: { invalid } }) => ({ why: String(invalid) }),
   },
   MC2: {
     ...onChange,
     source: 'Raft thesis §3.10, §4.1; etcd-io/raft',
     if: 'a leadership transfer or another membership change is in progress',
     do: 'reject',
-    say: {
+    caption: {
       by: 'transferee',
       null: '{{node}} rejects the membership change because the previous one is not committed yet. Only one is allowed at a time.',
       other:
@@ -79,7 +79,7 @@ export const changingRules = {
     source: 'Raft thesis §4.2.1; etcd',
     if: 'a learner to be promoted is missing a committed entry older than one election timeout',
     do: 'reject',
-    say: '{{node}} refuses to promote {{behind}}, which has not caught up with the log yet.',
+    caption: '{{node}} refuses to promote {{behind}}, which has not caught up with the log yet.',
   },
   MC4: {
     ...onChange,
@@ -89,8 +89,8 @@ export const changingRules = {
       'append a no-op entry, unless the log has an entry from currentTerm',
       'make the change once that entry is committed',
     ],
-    news: 2,
-    say: '{{node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
+    priority: 2,
+    caption: '{{node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
   },
   MC5: {
     ...onChange,
@@ -102,8 +102,8 @@ export const changingRules = {
       '  for each new server: matchIndex := 0; CheckQuorum counts it as active',
       '  replicate the configuration to all of its members',
     ],
-    news: 3,
-    say: {
+    priority: 3,
+    caption: {
       by: 'what',
       added:
         '{{node}} adds {{who}} as a voter. A majority is now {{majority}} of {{count}} voters.',
@@ -124,7 +124,7 @@ export const changingRules = {
       other:
         '{{node}} makes several membership changes at once. The voters are now {{members}}, and a majority is {{majority}}.',
     },
-    tell: (told) => ({ ...voters(told), ...whatChanged(told) }),
+    getValues: (ruleStep) => ({ ...getVoterValues(ruleStep), ...describeMembershipChange(ruleStep) }),
   },
   MC6: {
     ...onCommit,
@@ -133,32 +133,32 @@ export const changingRules = {
       'if it is joint, an entry from currentTerm is committed and no transfer is in progress:',
       '  append the new configuration on its own',
     ],
-    news: 3,
-    say: 'The joint configuration is committed, so {{node}} switches to the new configuration ({{members}}).',
-    tell: voters,
+    priority: 3,
+    caption: 'The joint configuration is committed, so {{node}} switches to the new configuration ({{members}}).',
+    getValues: getVoterValues,
   },
   MC7: {
     ...onCommit,
     source: 'Raft thesis §4.2.2',
     do: 'if the leader is not a voter in that configuration: step down',
-    news: 4,
-    say: 'The new configuration is committed and {{node}} is no longer a voter, so it steps down.',
+    priority: 4,
+    caption: 'The new configuration is committed and {{node}} is no longer a voter, so it steps down.',
   },
   MC8: {
     group: 'When the log changes',
     source: 'Raft thesis §4.1',
     do: 'use the latest configuration in the log, whether or not it is committed',
-    news: 2,
-    say: {
+    priority: 2,
+    caption: {
       by: 'how',
       cut: "{{node}} deletes entries that conflict with {{from}}'s log, including a configuration. Its list of voters is now {{members}}.",
       joint:
         '{{node}} stores a joint configuration, which requires majorities of both the old and the new voters.',
       other: '{{node}} stores a new configuration. Its list of voters is now {{members}}.',
     },
-    tell: (told) => ({
-      ...voters(told),
-      how: told.values['isCut'] === true ? 'cut' : told.after.members.old !== null ? 'joint' : '',
+    getValues: (ruleStep) => ({
+      ...getVoterValues(ruleStep),
+      how: ruleStep.values['isCut'] === true ? 'cut' : ruleStep.after.members.old !== null ? 'joint' : '',
     }),
   },
   MC9: {
@@ -166,7 +166,7 @@ export const changingRules = {
     source: 'etcd-io/raft; Raft thesis §4.2.2',
     if: 'not a voter in the latest configuration, and not needed to commit it',
     do: 'wait for a message from a leader',
-    say: '{{node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
+    caption: '{{node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
   },
   MC10: {
     group: 'On becoming leader during a membership change',
@@ -174,9 +174,9 @@ export const changingRules = {
     if: 'the last configuration is joint, or not known to be committed',
     do: 'append a no-op entry even if noop is off; committing it completes the change',
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const changingTexts = {
+export const membershipTexts = {
   'action.add': 'add as a voter',
   'action.addLearner': 'add as a learner',
   'action.promote': 'promote to voter',

@@ -1,11 +1,11 @@
 /** Rules, captions and UI text for CheckQuorum and the leader lease. */
-import type { Rules } from '../../../sdk/ruleTable';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onQuorum = { group: 'CheckQuorum', source: 'etcd-io/raft, CheckQuorum' };
 const onLease = { group: 'Leader lease' };
 
-export const contactRules = {
+export const checkQuorumAndLeaseRules = {
   CQ1: {
     ...onQuorum,
     if: 'servers that responded, including self >= majority',
@@ -13,7 +13,7 @@ export const contactRules = {
       'if checkQuorum and leader, once every minimum election timeout:',
       '  if a majority has responded since the last check: remain leader; clear active',
     ],
-    say: {
+    caption: {
       by: 'how',
       alone: '{{node}} is the only voter, so it passes the quorum check and remains the leader.',
       joint:
@@ -21,7 +21,7 @@ export const contactRules = {
       other:
         '{{node}} has heard from {{active}} of {{voters}} voters, including itself, since the last quorum check. It remains the leader.',
     },
-    tell: ({ step, after: { members } }) => {
+    getValues: ({ step, after: { members } }) => {
       const isAlone = members.voters.length === 1 && members.voters[0] === step.node;
       return { how: members.old !== null ? 'joint' : isAlone ? 'alone' : 'many' };
     },
@@ -29,7 +29,7 @@ export const contactRules = {
   CQ2: {
     ...onQuorum,
     do: ['  else: become follower in the same term'],
-    say: {
+    caption: {
       by: 'isJoint',
       true: '{{node}} has not heard from majorities of both the old and the new voters since the last quorum check. It steps down.',
       other:
@@ -44,7 +44,7 @@ export const contactRules = {
       'on RequestVote or PreVote with a higher term (not a transfer), if checkQuorum or leaderLease:',
       '  if leader, or heard from a leader within the minimum election timeout: ignore it',
     ],
-    say: {
+    caption: {
       by: 'role',
       leader:
         "{{node}} ignores {{from}}'s vote request because it is still the leader of term {{term}}.",
@@ -60,8 +60,8 @@ export const contactRules = {
       'if leaderLease, when a majority has acknowledged a round of heartbeats:',
       '  lease expiry := time the round was sent + minimum election timeout / 1.1',
     ],
-    say: "A majority has acknowledged {{node}}'s heartbeat, so its lease is valid for another {{leftMs}} ms.",
-    tell: ({ step, after }) => {
+    caption: "A majority has acknowledged {{node}}'s heartbeat, so its lease is valid for another {{leftMs}} ms.",
+    getValues: ({ step, after }) => {
       const leftUs = after.leaseUntilUs - step.world.node(step.node ?? '').clock.localUs;
       return { leftMs: Math.max(0, Math.round(leftUs / 1000)) };
     },
@@ -70,16 +70,16 @@ export const contactRules = {
     ...onLease,
     source: 'hashicorp/raft',
     do: 'when the lease expires: become follower in the same term',
-    say: {
+    caption: {
       by: 'byHand',
       true: "{{node}}'s lease timer is fired manually, so it steps down.",
       false: "{{node}}'s lease expires before a majority renews it, so {{node}} steps down.",
     },
-    tell: ({ step }) => ({ byHand: step.byHand }),
+    getValues: ({ step }) => ({ byHand: step.byHand }),
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const contactTexts = {
+export const checkQuorumAndLeaseTexts = {
   'wait.quorum': 'CheckQuorum timer',
   'wait.lease': 'lease',
   'mark.lease': "time left on the leader's lease",

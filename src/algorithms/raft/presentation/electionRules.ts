@@ -1,22 +1,22 @@
 /** Rules, captions and message styles for startup, terms and voting (Raft §5.1, §5.2, §5.4.1). */
-import type { Face, Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../../sdk/ruleTable';
+import type { Presentation, ConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
 import { getOwn } from '../../../lib/getOwn';
-import { lastIndex } from '../protocol/log';
+import { getLastLogIndex } from '../protocol/log';
 import type { RaftParams, RaftState, RequestVoteReply } from '../protocol/types';
 
 const FIGURE_2 = 'Raft, Figure 2';
 
-type Step = Told<RaftState, RaftParams>;
+type RaftRuleStep = RuleContext<RaftState, RaftParams>;
 
 /**
  * Returns the role that a server leaves in this step, or `follower` if its role does not change.
  */
-export function givenUp({ before, after }: Step): RaftState['role'] {
+export function getAbandonedRole({ before, after }: RaftRuleStep): RaftState['role'] {
   return before.role === after.role ? 'follower' : before.role;
 }
 
-const isWriting = ({ step }: Step): boolean =>
+const isWriting = ({ step }: RaftRuleStep): boolean =>
   step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0);
 
 // Startup and terms
@@ -27,15 +27,15 @@ const onStart = { group: 'On start' };
  * A higher term gets its own caption only when no other rule describes the step: when it arrives in
  * a reply, or makes a candidate or leader follow another server.
  */
-function newsOfTerm(told: Step): Values {
-  const role = givenUp(told);
-  const type = told.step.message?.type;
+function describeTermChange(ruleStep: RaftRuleStep): ConditionValues {
+  const role = getAbandonedRole(ruleStep);
+  const type = ruleStep.step.message?.type;
   if (type === 'RequestVote' || type === 'TimeoutNow') return { news: 'none' };
   if (type !== 'AppendEntries') return { news: role };
-  return { news: told.before.role === 'follower' ? 'none' : `${role} follows` };
+  return { news: ruleStep.before.role === 'follower' ? 'none' : `${role} follows` };
 }
 
-const starting = {
+const startupRules = {
   ST1: {
     ...onStart,
     source: 'Raft §5.2',
@@ -43,7 +43,7 @@ const starting = {
       'become follower in term 0',
       'start the election timer with a random timeout in [min, max]',
     ],
-    say: '{{node}} starts as a follower and waits to hear from a leader.',
+    caption: '{{node}} starts as a follower and waits to hear from a leader.',
   },
   ST2: {
     ...onStart,
@@ -53,13 +53,13 @@ const starting = {
       '  log := the specified log; currentTerm := the highest term in any log',
       '  the leader sends AppendEntries to all other servers, which follow it',
     ],
-    say: {
+    caption: {
       by: 'leader',
       self: '{{node}} starts as the leader of term {{term}}.',
       null: '{{node}} starts as a follower in term {{term}}, with the log specified in the scenario.',
       other: '{{node}} starts as a follower of {{leader}} in term {{term}}.',
     },
-    tell: ({ after }) => ({ leader: after.role === 'leader' ? 'self' : after.leaderHint }),
+    getValues: ({ after }) => ({ leader: after.role === 'leader' ? 'self' : after.leaderHint }),
   },
   RS1: {
     group: 'On restart',
@@ -69,7 +69,7 @@ const starting = {
       'become follower; commitIndex := 0',
       'start the election timer with a random timeout in [min, max]',
     ],
-    say: {
+    caption: {
       by: 'kept',
       // Nothing is recovered if nothing was persisted or the disk was wiped.
       nothing:
@@ -85,10 +85,10 @@ const starting = {
       vote_other:
         '{{node}} restarts and recovers term {{term}}, its vote for {{votedFor}} and {{count}} log entries from disk. It does not know the leader yet.',
     },
-    tell: ({ after }) => {
+    getValues: ({ after }) => {
       const { log, currentTerm, votedFor, snapshot } = after.stable;
       if (snapshot !== null) return { kept: 'snapshot', first: snapshot.index };
-      const count = lastIndex(log);
+      const count = getLastLogIndex(log);
       if (count === 0 && currentTerm === 0) return { kept: 'nothing' };
       return { kept: votedFor === null ? 'term' : 'vote', votedFor, count };
     },
@@ -98,8 +98,8 @@ const starting = {
     source: 'Raft §5.1',
     if: 'message.term > currentTerm',
     do: ['currentTerm := message.term; votedFor := none', 'become follower'],
-    news: 4,
-    say: {
+    priority: 4,
+    caption: {
       by: 'news',
       follower: '{{node}} learns of term {{term}} from {{from}} and updates its own term.',
       leader: '{{node}} learns of term {{term}} from {{from}}, so it steps down as leader.',
@@ -112,22 +112,22 @@ const starting = {
       'precandidate follows':
         '{{node}} receives AppendEntries from {{from}} with a higher term ({{term}}), so it abandons its pre-vote.',
     },
-    tell: newsOfTerm,
+    getValues: describeTermChange,
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
 // Starting an election
 
 const onTimer = { group: 'On election timeout', source: 'Raft §5.2' };
 
 /** A timer fires within this many local microseconds of its deadline unless something delays it. */
-const LATE_US = 10;
+const TIMER_TOLERANCE_US = 10;
 
 /**
  * Caption values for how long the server waited, and whether its timer fired early, on time or
  * late.
  */
-function waited({ step, before, after }: Step): Values {
+function describeElectionTimeout({ step, before, after }: RaftRuleStep): ConditionValues {
   const waitedUs = after.waitingSinceUs - before.waitingSinceUs;
   const waitedMs = Math.round(waitedUs / 1000);
   // The timer fires early if the user fired it manually or the scenario randomized the first timer.
@@ -136,10 +136,10 @@ function waited({ step, before, after }: Step): Values {
   const how = before.role === 'candidate' ? 'again' : 'first';
   // The timer fires late if the server was paused or the timer was held. The caption then reports
   // the wait on the local clock.
-  return { how: earlyUs < -LATE_US ? `${how}, late` : how, waitedMs };
+  return { how: earlyUs < -TIMER_TOLERANCE_US ? `${how}, late` : how, waitedMs };
 }
 
-const standing = {
+const candidacyRules = {
   E1: {
     ...onTimer,
     do: [
@@ -148,7 +148,7 @@ const standing = {
       '  votedFor := self',
       '  reset the election timer to a random timeout in [min, max]',
     ],
-    say: {
+    caption: {
       by: 'how',
       first:
         '{{node}} has not heard from a leader for {{waitedMs}} ms, so it starts an election for term {{term}}.',
@@ -163,7 +163,7 @@ const standing = {
       'by its clock':
         '{{node}} times out without hearing from a leader and starts an election for term {{term}}.',
     },
-    tell: waited,
+    getValues: describeElectionTimeout,
   },
   E2: {
     ...onTimer,
@@ -176,9 +176,9 @@ const standing = {
     ...onTimer,
     if: 'leader',
     do: 'do nothing',
-    say: '{{node}} ignores the election timeout because it is the leader of term {{term}}.',
+    caption: '{{node}} ignores the election timeout because it is the leader of term {{term}}.',
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
 // Voting
 
@@ -188,29 +188,29 @@ const onVote = { group: 'On RequestVote' };
  * Classifies a granted vote: a first vote, a repeated vote, a vote by a former candidate or leader,
  * or one that waits for a disk write.
  */
-function granting(told: Step): Values {
-  const { currentTerm, votedFor } = told.before.stable;
-  const { term, candidate } = told.message;
+function describeGrantedVote(ruleStep: RaftRuleStep): ConditionValues {
+  const { currentTerm, votedFor } = ruleStep.before.stable;
+  const { term, candidate } = ruleStep.message;
   if (currentTerm === term && votedFor === candidate) return { how: 'again' };
-  const role = givenUp(told);
+  const role = getAbandonedRole(ruleStep);
   if (role === 'leader' || role === 'candidate') return { how: role };
-  return { how: isWriting(told) ? 'written' : 'first' };
+  return { how: isWriting(ruleStep) ? 'written' : 'first' };
 }
 
-const voting = {
+const votingRules = {
   RV1: {
     ...onVote,
     source: FIGURE_2,
     if: 'message.term < currentTerm',
     do: 'reject; reply with currentTerm',
-    say: "{{node}} rejects {{from}}'s vote request for term {{asked}} because it is already in term {{term}}.",
+    caption: "{{node}} rejects {{from}}'s vote request for term {{asked}} because it is already in term {{term}}.",
   },
   RV2: {
     ...onVote,
     source: 'Raft §5.4.1',
     if: "candidate's (lastLogTerm, lastLogIndex) < voter's (lastLogTerm, lastLogIndex)",
     do: ['reject'],
-    say: {
+    caption: {
       by: 'role',
       leader:
         "{{node}} sees term {{term}} and steps down as leader. It rejects {{from}}'s vote request because its own log is more up-to-date.",
@@ -219,20 +219,20 @@ const voting = {
       other:
         "{{node}} rejects {{from}}'s vote request because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
     },
-    tell: (told) => ({ role: givenUp(told) }),
+    getValues: (ruleStep) => ({ role: getAbandonedRole(ruleStep) }),
   },
   RV3: {
     ...onVote,
     source: 'Raft §5.2',
     if: 'votedFor is another server',
     do: 'reject',
-    say: {
+    caption: {
       by: 'whom',
       self: "{{node}} rejects {{from}}'s vote request because it has already voted for itself in term {{term}}.",
       other:
         "{{node}} rejects {{from}}'s vote request because it has already voted for {{votedFor}} in term {{term}}.",
     },
-    tell: ({ step, values }) => ({ whom: values['votedFor'] === step.node ? 'self' : 'other' }),
+    getValues: ({ step, values }) => ({ whom: values['votedFor'] === step.node ? 'self' : 'other' }),
   },
   RV4: {
     ...onVote,
@@ -241,7 +241,7 @@ const voting = {
       'else: votedFor := the candidate; reset the election timer',
       '  persist currentTerm and votedFor, then grant the vote',
     ],
-    say: {
+    caption: {
       by: 'how',
       first: '{{node}} has not voted in term {{term}} yet, so it votes for {{from}}.',
       written:
@@ -251,14 +251,14 @@ const voting = {
       again:
         '{{node}} has already voted for {{from}} in term {{term}}, so it grants the same vote again.',
     },
-    tell: granting,
+    getValues: describeGrantedVote,
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
 /**
  * Caption values for a vote count. A joint configuration counts the old and new voters separately.
  */
-export function tellCount({ after, before, step, values }: Step): Values {
+export function describeVoteCount({ after, before, step, values }: RaftRuleStep): ConditionValues {
   const { members } = after;
   const { granted } = values;
   if (members.old === null) return { how: String(granted) };
@@ -279,13 +279,13 @@ export function tellCount({ after, before, step, values }: Step): Values {
 
 const onReply = { group: 'On RequestVoteReply', source: 'Raft §5.2' };
 
-const counting = {
+const voteCountingRules = {
   RVR1: {
     ...onReply,
     source: FIGURE_2,
     if: 'not candidate, or message.term < currentTerm',
     do: 'ignore',
-    say: {
+    caption: {
       by: 'role',
       leader:
         '{{node}} is already the leader of term {{term}}, so it ignores the reply from {{from}}.',
@@ -296,7 +296,7 @@ const counting = {
   RVR2: {
     ...onReply,
     do: 'count the first reply from each voter in this term',
-    say: {
+    caption: {
       by: 'how',
       true: "{{node}} receives {{from}}'s vote and now has {{yes}} of the {{majority}} votes it needs.",
       false:
@@ -304,14 +304,14 @@ const counting = {
       joint:
         "After {{from}}'s reply, {{node}} has votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },
-    tell: tellCount,
+    getValues: describeVoteCount,
   },
   RVR3: {
     ...onReply,
     if: 'votes granted >= majority',
     lines: ['if a majority of voters have granted their vote: become leader'],
-    news: 1,
-    say: {
+    priority: 1,
+    caption: {
       by: 'isJoint',
       true: '{{node}} is elected leader for term {{term}} by majorities of both the old and the new voters.',
       other:
@@ -323,23 +323,23 @@ const counting = {
     source: 'not in the paper; etcd does the same',
     if: 'voters that have not rejected < majority',
     lines: ['if rejections have made a majority impossible:', '  become follower in the same term'],
-    say: {
+    caption: {
       by: 'isJoint',
       true: '{{node}} can no longer win majorities of both the old and the new voters in term {{term}}, so it reverts to follower.',
       other:
         '{{no}} of {{voters}} voters have rejected {{node}}, so it cannot win term {{term}} and reverts to follower.',
     },
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const electionRules = { ...starting, ...standing, ...voting, ...counting };
+export const electionRules = { ...startupRules, ...candidacyRules, ...votingRules, ...voteCountingRules };
 
-export const electionMessages: Face['messages'] = {
-  RequestVote: () => ({ word: 'word.requestVote', initial: 'RV', shape: 'request', colour: 'ask' }),
+export const electionMessageStyles: Presentation['messages'] = {
+  RequestVote: () => ({ word: 'word.requestVote', initial: 'RV', shape: 'request', color: 'ask' }),
   RequestVoteReply: (m) =>
     (m as unknown as RequestVoteReply).granted
-      ? { word: 'word.yes', initial: 'RVR', shape: 'grant', colour: 'yes' }
-      : { word: 'word.no', initial: 'RVR', shape: 'refusal', colour: 'no' },
+      ? { word: 'word.yes', initial: 'RVR', shape: 'grant', color: 'yes' }
+      : { word: 'word.no', initial: 'RVR', shape: 'refusal', color: 'no' },
 };
 
 export const electionTexts = {

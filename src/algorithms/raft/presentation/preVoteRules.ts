@@ -1,13 +1,13 @@
 /** Rules, captions, message styles and UI text for PreVote (Raft thesis §9.6). */
-import type { Face } from '../../../engine/protocol';
-import type { Rules } from '../../../sdk/ruleTable';
-import { tellCount } from './electionRules';
+import type { Presentation } from '../../../engine/protocol';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
+import { describeVoteCount } from './electionRules';
 import type { PreVoteReply, RaftParams, RaftState } from '../protocol/types';
 
 const THESIS = 'Raft thesis §9.6';
 const ETCD = 'etcd-io/raft';
 
-const onAsked = { group: 'On PreVote', source: THESIS };
+const onPreVote = { group: 'On PreVote', source: THESIS };
 const onReply = { group: 'On PreVoteReply', source: THESIS };
 
 export const preVoteRules = {
@@ -20,18 +20,18 @@ export const preVoteRules = {
       '  reset the election timer to a random timeout in [min, max]',
       '  send PreVote(currentTerm + 1, lastLogIndex, lastLogTerm) to all other servers',
     ],
-    say: '{{node}} times out. Before starting term {{next}}, it sends PreVote to find out whether it could win.',
-    tell: ({ after }) => ({ next: after.stable.currentTerm + 1 }),
+    caption: '{{node}} times out. Before starting term {{next}}, it sends PreVote to find out whether it could win.',
+    getValues: ({ after }) => ({ next: after.stable.currentTerm + 1 }),
   },
   PV2: {
-    ...onAsked,
+    ...onPreVote,
     source: ETCD,
     if: 'message.term < currentTerm',
     do: 'reject; reply with currentTerm',
-    say: "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
+    caption: "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
   },
   PV6: {
-    ...onAsked,
+    ...onPreVote,
     source: ETCD,
     if: [
       'message.term = currentTerm',
@@ -41,7 +41,7 @@ export const preVoteRules = {
       'if message.term = currentTerm and (voted for another server, or has not voted but knows the leader):',
       '  reject',
     ],
-    say: {
+    caption: {
       by: 'votedFor',
       null: "{{node}} rejects {{from}}'s PreVote for term {{asked}} because {{leader}} is already the leader of that term.",
       other:
@@ -49,20 +49,20 @@ export const preVoteRules = {
     },
   },
   PV3: {
-    ...onAsked,
+    ...onPreVote,
     if: "the candidate's log is less up-to-date than the voter's",
     do: 'reject',
-    say: "{{node}} rejects {{from}}'s PreVote because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
+    caption: "{{node}} rejects {{from}}'s PreVote because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
   },
   PV4: {
-    ...onAsked,
+    ...onPreVote,
     source: 'Raft thesis §9.6; not in etcd-io/raft',
     if: [
       'preVoteReading = thesis',
       'leader, or heard from a leader within the minimum election timeout',
     ],
     do: 'reject',
-    say: {
+    caption: {
       by: 'role',
       leader:
         "{{node}} rejects {{from}}'s PreVote for term {{asked}} because it is still the leader of term {{term}}.",
@@ -71,21 +71,21 @@ export const preVoteRules = {
     },
   },
   PV5: {
-    ...onAsked,
+    ...onPreVote,
     do: 'else: grant the pre-vote, without persisting anything or resetting the timer',
-    say: "{{node}} grants {{from}}'s PreVote for term {{asked}}. It writes nothing to disk and stays in term {{term}}.",
+    caption: "{{node}} grants {{from}}'s PreVote for term {{asked}}. It writes nothing to disk and stays in term {{term}}.",
   },
   PVR1: {
     ...onReply,
     source: ETCD,
     if: 'not pre-candidate, or the pre-vote was granted for a different term',
     do: 'ignore',
-    say: '{{node}} ignores the reply from {{from}} because it belongs to an earlier pre-vote round.',
+    caption: '{{node}} ignores the reply from {{from}} because it belongs to an earlier pre-vote round.',
   },
   PVR2: {
     ...onReply,
     do: 'count the first reply from each voter',
-    say: {
+    caption: {
       by: 'how',
       true: "{{node}} receives {{from}}'s pre-vote and now has {{yes}} of the {{majority}} pre-votes it needs.",
       false:
@@ -93,14 +93,14 @@ export const preVoteRules = {
       joint:
         "After {{from}}'s reply, {{node}} has pre-votes from {{oldYes}} of {{oldVoters}} old voters and {{newYes}} of {{newVoters}} new voters. It needs a majority of each group.",
     },
-    tell: tellCount,
+    getValues: describeVoteCount,
   },
   PVR3: {
     ...onReply,
     if: 'pre-votes granted >= majority',
     lines: ['if a majority of voters have granted their pre-vote: start an election (E1)'],
-    news: 1,
-    say: {
+    priority: 1,
+    caption: {
       by: 'isJoint',
       true: '{{node}} has pre-votes from majorities of both the old and the new voters, so it starts an election for term {{term}}.',
       other:
@@ -112,21 +112,21 @@ export const preVoteRules = {
     source: ETCD,
     if: 'voters that have not rejected < majority',
     lines: ['if rejections have made a majority impossible: become follower in the same term'],
-    say: {
+    caption: {
       by: 'isJoint',
       true: '{{node}} can no longer get pre-votes from majorities of both the old and the new voters. It reverts to follower in term {{term}}.',
       other:
         "{{no}} of {{voters}} voters have rejected {{node}}'s PreVote, so it reverts to follower in term {{term}}.",
     },
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const preVoteMessages: Face['messages'] = {
-  PreVote: () => ({ word: 'word.preVote', initial: 'PV', shape: 'request', colour: 'ask' }),
+export const preVoteMessageStyles: Presentation['messages'] = {
+  PreVote: () => ({ word: 'word.preVote', initial: 'PV', shape: 'request', color: 'ask' }),
   PreVoteReply: (m) =>
     (m as unknown as PreVoteReply).granted
-      ? { word: 'word.would', initial: 'PVR', shape: 'grant', colour: 'yes' }
-      : { word: 'word.wouldNot', initial: 'PVR', shape: 'refusal', colour: 'no' },
+      ? { word: 'word.would', initial: 'PVR', shape: 'grant', color: 'yes' }
+      : { word: 'word.wouldNot', initial: 'PVR', shape: 'refusal', color: 'no' },
 };
 
 export const preVoteTexts = {

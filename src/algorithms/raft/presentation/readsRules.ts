@@ -1,6 +1,6 @@
 /** Rules, captions and UI text for client reads (Raft §8; thesis §6.4). */
-import type { Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../../sdk/ruleTable';
+import type { ConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onRead = { group: 'On a read request', source: 'Raft thesis §6.4' };
@@ -9,24 +9,24 @@ const onRead = { group: 'On a read request', source: 'Raft thesis §6.4' };
  * Returns the key and value of the most recently served read. The value is null if the key was not
  * found.
  */
-function answer({ after }: Told<RaftState, RaftParams>): Values {
+function getLastReadValues({ after }: RuleContext<RaftState, RaftParams>): ConditionValues {
   const { key = '', value = null } = after.answered.at(-1) ?? {};
   return { key, value };
 }
 
-export const readsRules = {
+export const readRules = {
   RD1: {
     ...onRead,
     source: 'the stale reads that Raft §8 warns about',
     if: 'reads = local, or (reads = leader and this server is the leader)',
     do: 'reply from the local state machine',
-    say: {
+    caption: {
       by: 'value',
       null: '{{node}} serves the read of {{key}} from its local state, without contacting other nodes. The key has no value.',
       other:
         '{{node}} serves the read of {{key}} from its local state, without contacting other nodes. The value is “{{value}}”.',
     },
-    tell: answer,
+    getValues: getLastReadValues,
   },
   RD2: {
     ...onRead,
@@ -39,19 +39,19 @@ export const readsRules = {
       'if reads = lease, the lease is valid, no transfer has started',
       '  and the commit index from earlier terms is known: reply immediately',
     ],
-    say: {
+    caption: {
       by: 'value',
       null: '{{node}} holds a lease, so it serves the read of {{key}} immediately. The key has no value.',
       other:
         '{{node}} holds a lease, so it serves the read of {{key}} immediately. The value is “{{value}}”.',
     },
-    tell: answer,
+    getValues: getLastReadValues,
   },
   RD3: {
     ...onRead,
     do: 'else if reads = lease or readIndex: send a round of heartbeats and wait for the replies',
-    news: 1,
-    say: 'Before serving the read of {{key}}, {{node}} sends heartbeats to confirm that it is still the leader.',
+    priority: 1,
+    caption: 'Before serving the read of {{key}}, {{node}} sends heartbeats to confirm that it is still the leader.',
   },
   RD4: {
     ...onRead,
@@ -60,22 +60,22 @@ export const readsRules = {
       'reply once a majority has acknowledged the round and an entry from currentTerm is committed',
       "  (or all entries are); if reads = log, reply once the read's entry is applied",
     ],
-    news: 2,
-    say: {
+    priority: 2,
+    caption: {
       by: 'what',
       many: '{{node}} serves {{count}} pending reads.',
       nothing: '{{node}} serves the read of {{key}}. The key has no value.',
       value: '{{node}} serves the read of {{key}}. The value is “{{value}}”.',
     },
-    tell: (told) => {
-      const { key = '', value = null } = answer(told);
-      const count = told.after.answered.length;
+    getValues: (ruleStep) => {
+      const { key = '', value = null } = getLastReadValues(ruleStep);
+      const count = ruleStep.after.answered.length;
       return { count, key, value, what: count > 1 ? 'many' : value === null ? 'nothing' : 'value' };
     },
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const readsTexts = {
+export const readTexts = {
   'param.reads':
     'How reads are served: through the log (log), by any node (local), by any node that believes it is the leader (leader), or by a leader that has confirmed its leadership (lease, readIndex).',
   'var.machine':

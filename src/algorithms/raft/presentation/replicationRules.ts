@@ -1,17 +1,17 @@
 /** Rules, captions and message styles for log replication (Raft §5.3, §5.4.2, §8). */
-import type { AnyMessage, Face, Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../../sdk/ruleTable';
+import type { AnyMessage, Presentation, ConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
 import { getOwn } from '../../../lib/getOwn';
 import { mayPredateRemoval } from '../protocol/progress';
 import type { AppendEntries, AppendEntriesReply, RaftParams, RaftState } from '../protocol/types';
 
 const FIGURE_2 = 'Raft, Figure 2';
 
-const onBecoming = { group: 'On becoming leader' };
+const onBecomingLeader = { group: 'On becoming leader' };
 
-const leading = {
+const leaderRules = {
   L1: {
-    ...onBecoming,
+    ...onBecomingLeader,
     source: 'Raft §5.3',
     do: [
       'for each follower: nextIndex := last log index + 1; matchIndex := 0',
@@ -19,7 +19,7 @@ const leading = {
     ],
   },
   L2: {
-    ...onBecoming,
+    ...onBecomingLeader,
     source: 'Raft §8',
     if: 'noop',
     do: 'append a no-op entry in currentTerm',
@@ -28,25 +28,25 @@ const leading = {
     group: 'When the heartbeat timer fires',
     source: 'Raft §5.2',
     do: ['send an empty AppendEntries to all other servers', 'reset the heartbeat timer'],
-    say: {
+    caption: {
       by: 'isAlone',
       true: '{{node}} is the leader of a single-node cluster, so it has no heartbeats to send.',
       other:
         '{{node}}, the leader of term {{term}}, sends heartbeats to keep its followers from starting an election.',
     },
-    tell: ({ step, after: { members } }) => ({
+    getValues: ({ step, after: { members } }) => ({
       isAlone: [...members.voters, ...members.learners, ...(members.old ?? [])].every(
         (id) => id === step.node,
       ),
     }),
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
 // Follower
 
 const onEntries = { group: 'On AppendEntries', source: 'Raft §5.3' };
 
-const following = {
+const followerRules = {
   AE1: {
     ...onEntries,
     source: FIGURE_2,
@@ -55,15 +55,15 @@ const following = {
       'if message.term < currentTerm: reject; reply with currentTerm',
       '  (the stale leader adopts that term, which lets a server stuck in a higher term rejoin)',
     ],
-    say: '{{node}} rejects AppendEntries from {{from}}, the stale leader of term {{asked}}, because it is already in term {{term}}.',
+    caption: '{{node}} rejects AppendEntries from {{from}}, the stale leader of term {{asked}}, because it is already in term {{term}}.',
   },
   AE2: {
     ...onEntries,
     source: 'Raft §5.2',
     if: 'candidate or pre-candidate',
     do: 'become follower, since this term already has a leader',
-    news: 3,
-    say: {
+    priority: 3,
+    caption: {
       by: 'role',
       precandidate:
         '{{node}} learns that {{from}} is the leader of term {{term}}, so it abandons its pre-vote and becomes a follower.',
@@ -75,7 +75,7 @@ const following = {
     ...onEntries,
     source: 'Raft §5.2',
     do: ['leader := the sender', 'reset the election timer to a random timeout in [min, max]'],
-    say: {
+    caption: {
       by: 'isNews',
       true: '{{node}} recognizes {{from}} as the leader of term {{term}}.',
       false: '{{node}} hears from the leader, {{from}}, and resets its election timer.',
@@ -85,7 +85,7 @@ const following = {
     ...onEntries,
     if: 'the log has no entry at prevIndex with term prevTerm',
     do: ['reject with hint min(last log index, prevIndex - 1)'],
-    say: {
+    caption: {
       by: 'found',
       '-1': '{{node}} rejects AppendEntries because it has no entry at index {{prevIndex}}, so {{from}} must send earlier entries first.',
       other:
@@ -96,40 +96,40 @@ const following = {
     ...onEntries,
     if: 'an existing entry conflicts with a new one',
     do: 'delete the existing entry and all that follow it',
-    news: 2,
-    say: "{{node}} deletes its conflicting entries from index {{first}} onward and stores {{from}}'s entries up to index {{last}}.",
+    priority: 2,
+    caption: "{{node}} deletes its conflicting entries from index {{first}} onward and stores {{from}}'s entries up to index {{last}}.",
   },
   AE6: {
     ...onEntries,
     do: 'append any entries not already in the log; persist the log, then reply',
-    news: 1,
-    say: '{{node}} stores the entries from the leader, {{from}}, up to index {{last}}.',
+    priority: 1,
+    caption: '{{node}} stores the entries from the leader, {{from}}, up to index {{last}}.',
   },
   AE7: {
     ...onEntries,
     source: FIGURE_2,
     if: 'min(leaderCommit, index of the last new entry) > commitIndex',
     lines: ['commitIndex := min(leaderCommit, index of the last new entry), if that is higher'],
-    say: '{{node}} learns that the entries up to index {{index}} are committed.',
+    caption: '{{node}} learns that the entries up to index {{index}} are committed.',
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
 // Leader
 
 const onReply = { group: 'On AppendEntriesReply', source: 'Raft §5.3' };
 
-type Step = Told<RaftState, RaftParams>;
+type RaftRuleStep = RuleContext<RaftState, RaftParams>;
 
-function stored({ step, before, message }: Step): Values {
+function describeAcknowledgment({ step, before, message }: RaftRuleStep): ConditionValues {
   const index = Number(message['matchIndex']);
-  const sendsOn = step.effects.some((effect) => effect.do === 'send');
+  const sendsMore = step.effects.some((effect) => effect.do === 'send');
   const from = step.from ?? '';
   const isAhead = index > (getOwn(before.matchIndex, from) ?? 0);
   const isNews = isAhead && !mayPredateRemoval(before, from, index);
-  return { index, what: sendsOn ? 'rest' : isNews ? 'news' : 'nothing' };
+  return { index, what: sendsMore ? 'rest' : isNews ? 'news' : 'nothing' };
 }
 
-function refused({ step, before, after }: Step): Values {
+function describeRejection({ step, before, after }: RaftRuleStep): ConditionValues {
   const from = step.from ?? '';
   const next = getOwn(after.nextIndex, from) ?? 0;
   return { next, isLate: next === getOwn(before.nextIndex, from) };
@@ -137,19 +137,19 @@ function refused({ step, before, after }: Step): Values {
 
 const onCommit = { group: 'Commit' };
 
-const answers = {
+const replyRules = {
   AER1: {
     ...onReply,
     source: FIGURE_2,
     if: 'not leader, or message.term is stale, or the sender is not a member',
     do: 'ignore',
-    say: {
+    caption: {
       by: 'why',
       leader: '{{node}} ignores the reply from {{from}} because it belongs to an earlier term.',
       removed: '{{node}} ignores the reply from {{from}}, which is no longer a member.',
       other: '{{node}} is no longer the leader, so it ignores the reply from {{from}}.',
     },
-    tell: ({ values: { role = null, asked, currentTerm } }) => ({
+    getValues: ({ values: { role = null, asked, currentTerm } }) => ({
       why: role === 'leader' && asked === currentTerm ? 'removed' : role,
     }),
   },
@@ -161,26 +161,26 @@ const answers = {
       '  if the last message hit the size limit: send the next batch of entries',
       '  if the follower was already behind at the last heartbeat: resend the missing entries',
     ],
-    news: -1,
-    say: {
+    priority: -1,
+    caption: {
       by: 'what',
       rest: '{{from}} has acknowledged the entries up to index {{index}}, so {{node}} sends the ones that follow.',
       news: "{{from}} has acknowledged {{node}}'s entries up to index {{index}}.",
       nothing: '{{node}} receives an acknowledgment from its follower {{from}}.',
     },
-    tell: stored,
+    getValues: describeAcknowledgment,
   },
   AER3: {
     ...onReply,
     do: 'if rejected: lower nextIndex for the follower to hint + 1 and retry',
-    news: -1,
-    say: {
+    priority: -1,
+    caption: {
       by: 'isLate',
       true: 'The rejection from {{from}} is out of date, so {{node}} leaves nextIndex unchanged.',
       false:
         "{{from}}'s log fails the consistency check, so {{node}} backs up and retries from index {{next}}.",
     },
-    tell: refused,
+    getValues: describeRejection,
   },
   C1: {
     ...onCommit,
@@ -191,7 +191,7 @@ const answers = {
       'if N > commitIndex and log[N].term = currentTerm:',
       '  commitIndex := N; apply the entries; notify all followers immediately',
     ],
-    say: {
+    caption: {
       by: 'how',
       alone:
         '{{node}} is the only voter, so entry {{index}} is committed as soon as it is on disk.',
@@ -200,7 +200,7 @@ const answers = {
       other:
         'Entry {{index}} is stored on at least {{majority}} of {{voters}} voters, so {{node}} commits the log up to that entry.',
     },
-    tell: ({ before, after, step }) => {
+    getValues: ({ before, after, step }) => {
       // A commit can make the leader append the next configuration in the same step, so use the one
       // from before the step.
       const { voters, old } = (step.message === null ? after : before).members;
@@ -216,18 +216,18 @@ const answers = {
     ...onCommit,
     source: 'Raft §5.4.2, Figure 8',
     do: 'if log[N].term < currentTerm: do not commit yet; the entry could still be overwritten',
-    say: {
+    caption: {
       by: 'isJoint',
       true: 'Entries from earlier terms have reached both majorities, but {{node}} cannot commit them until it commits one from term {{term}}.',
       other:
         'Entries from earlier terms have reached {{majority}} nodes, but {{node}} cannot commit them until it commits one from term {{term}}.',
     },
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
 const onRequest = { group: 'On a client request', source: 'Raft §8' };
 
-const requests = {
+const clientRequestRules = {
   CR1: {
     ...onRequest,
     source: 'Raft §5.3',
@@ -235,14 +235,14 @@ const requests = {
       'if leader: append (currentTerm, request) to the log',
       '  send AppendEntries to all other servers immediately',
     ],
-    news: 1,
-    say: '{{node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
+    priority: 1,
+    caption: '{{node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
   },
   CR2: {
     ...onRequest,
     if: 'not leader',
     do: 'reject and redirect to the leader, if known',
-    say: {
+    caption: {
       by: 'leader',
       null: '{{node}} rejects the request because it is not the leader. It does not know where to redirect the client.',
       other:
@@ -254,16 +254,16 @@ const requests = {
     source: 'Raft thesis §3.10',
     if: 'a leadership transfer is in progress',
     do: 'reject',
-    say: '{{node}} rejects the request because it is transferring leadership to {{target}}.',
+    caption: '{{node}} rejects the request because it is transferring leadership to {{target}}.',
   },
   CR4: {
     ...onRequest,
     if: 'pending requests > 0',
     lines: ['on stepping down: fail all pending requests with “leadership lost”'],
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const replicationRules = { ...leading, ...following, ...answers, ...requests };
+export const replicationRules = { ...leaderRules, ...followerRules, ...replyRules, ...clientRequestRules };
 
 // Messages
 
@@ -272,17 +272,17 @@ export function isHeartbeat(message: AnyMessage): boolean {
   return (message as AnyMessage & AppendEntries).entries.length === 0;
 }
 
-export const replicationMessages: Face['messages'] = {
+export const replicationMessageStyles: Presentation['messages'] = {
   AppendEntries: (message) =>
     isHeartbeat(message)
-      ? { word: 'word.heartbeat', initial: 'AE', shape: 'routine', colour: 'lead' }
-      : { word: 'word.entries', initial: 'AE', shape: 'announce', colour: 'lead' },
+      ? { word: 'word.heartbeat', initial: 'AE', shape: 'routine', color: 'lead' }
+      : { word: 'word.entries', initial: 'AE', shape: 'announce', color: 'lead' },
   AppendEntriesReply: (message) => {
     const { success, hint } = message as AnyMessage & AppendEntriesReply;
-    if (success) return { word: 'word.ok', initial: 'AER', shape: 'answer', colour: 'quiet' };
+    if (success) return { word: 'word.ok', initial: 'AER', shape: 'answer', color: 'quiet' };
     return hint === null
-      ? { word: 'word.oldTerm', initial: 'AER', shape: 'refusal', colour: 'no' }
-      : { word: 'word.goBack', initial: 'AER', shape: 'refusal', colour: 'no' };
+      ? { word: 'word.oldTerm', initial: 'AER', shape: 'refusal', color: 'no' }
+      : { word: 'word.goBack', initial: 'AER', shape: 'refusal', color: 'no' };
   },
 };
 

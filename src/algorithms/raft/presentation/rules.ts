@@ -2,26 +2,26 @@
  * All Raft rules as numbered pseudocode, in display order: Figure 2 of the paper, then the features
  * that are optional or run on request.
  */
-import { pseudocodeOf } from '../../../sdk/ruleTable';
-import { changingRules } from './changingRules';
-import { contactRules } from './contactRules';
+import { buildPseudocode } from '../../../sdk/ruleTable';
+import { membershipRules } from './changingRules';
+import { checkQuorumAndLeaseRules } from './contactRules';
 import { electionRules } from './electionRules';
 import { preVoteRules } from './preVoteRules';
-import { readsRules } from './readsRules';
+import { readRules } from './readsRules';
 import { replicationRules } from './replicationRules';
 import { snapshotRules } from './snapshotRules';
 import { transferRules } from './transferRules';
 
-export const table = {
+export const ruleTable = {
   ...electionRules,
   ...replicationRules,
   ...preVoteRules,
-  ...contactRules,
-  ...readsRules,
+  ...checkQuorumAndLeaseRules,
+  ...readRules,
   ...transferRules,
-  ...changingRules,
+  ...membershipRules,
   ...snapshotRules,
 };
-export type RaftRule = keyof typeof table;
+export type RaftRule = keyof typeof ruleTable;
 
-export const rules = pseudocodeOf(table);
+export const pseudocodeRules = buildPseudocode(ruleTable);

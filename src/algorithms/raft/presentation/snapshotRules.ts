@@ -1,6 +1,6 @@
 /** Rules, captions, message styles and UI text for snapshots (Raft thesis §5.1). */
-import type { Face } from '../../../engine/protocol';
-import type { Rules } from '../../../sdk/ruleTable';
+import type { Presentation } from '../../../engine/protocol';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const THESIS = 'Raft thesis §5.1';
@@ -20,8 +20,8 @@ export const snapshotRules = {
     group: 'On AppendEntriesReply',
     source: THESIS,
     do: 'if the follower needs entries that have been compacted: send InstallSnapshot instead',
-    news: 2,
-    say: '{{from}} needs entries that {{node}} has already compacted, so {{node}} sends a snapshot up to index {{index}} instead.',
+    priority: 2,
+    caption: '{{from}} needs entries that {{node}} has already compacted, so {{node}} sends a snapshot up to index {{index}} instead.',
   },
   SN3: {
     ...onInstall,
@@ -30,17 +30,17 @@ export const snapshotRules = {
       'load the state machine and configuration from the snapshot; discard the entries it covers',
       "  if the log contains the snapshot's last entry: keep the entries after it",
     ],
-    news: 3,
-    say: "{{node}} installs {{from}}'s snapshot, which covers the log up to index {{index}}.",
+    priority: 3,
+    caption: "{{node}} installs {{from}}'s snapshot, which covers the log up to index {{index}}.",
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const snapshotMessages: Face['messages'] = {
+export const snapshotMessageStyles: Presentation['messages'] = {
   InstallSnapshot: () => ({
     word: 'word.snapshot',
     initial: 'IS',
     shape: 'announce',
-    colour: 'lead',
+    color: 'lead',
   }),
 };
 

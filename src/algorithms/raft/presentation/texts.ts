@@ -2,18 +2,18 @@
  * General English UI text for Raft. Text for a specific feature is defined with that feature's
  * rules.
  */
-import { textsOf } from '../../../sdk/ruleTable';
-import { changingTexts } from './changingRules';
-import { contactTexts } from './contactRules';
+import { buildCaptionTexts } from '../../../sdk/ruleTable';
+import { membershipTexts } from './changingRules';
+import { checkQuorumAndLeaseTexts } from './contactRules';
 import { electionTexts } from './electionRules';
 import { preVoteTexts } from './preVoteRules';
-import { readsTexts } from './readsRules';
+import { readTexts } from './readsRules';
 import { replicationTexts } from './replicationRules';
-import { table } from './rules';
+import { ruleTable } from './rules';
 import { snapshotTexts } from './snapshotRules';
 import { transferTexts } from './transferRules';
 
-const run = {
+const clusterViewTexts = {
   'role.follower': 'follower',
   'role.candidate': 'candidate',
   'role.leader': 'leader',
@@ -24,7 +24,7 @@ const run = {
   'until.election': 'election timeout',
 };
 
-const why = {
+const roleChangeReasons = {
   'why.start': 'it started',
   'why.restart': 'it restarted',
   'why.seated': 'the scenario specifies it',
@@ -36,7 +36,7 @@ const why = {
   'why.refused': 'too many voters rejected it',
 };
 
-const panel = {
+const helpTexts = {
   'param.electionTimeoutMs':
     'How long a follower waits to hear from a leader before starting an election. Each timeout is chosen at random from this range.',
   'param.heartbeatMs':
@@ -66,7 +66,7 @@ const panel = {
  * The assumptions of this implementation and its differences from the paper. The README has the
  * details.
  */
-const about = {
+const aboutTexts = {
   'about.assumes.1':
     'Safety does not depend on timing. Messages may be lost, duplicated, delayed or reordered, and nodes may crash, as long as data on disk survives.',
   'about.assumes.2':
@@ -83,18 +83,18 @@ const about = {
     'A node that is not the leader rejects client requests and names the leader, if it knows one. Client sessions are not modeled.',
 };
 
-export const en: { readonly [key: string]: string } = {
-  ...run,
-  ...why,
-  ...panel,
-  ...about,
+export const englishTexts: { readonly [key: string]: string } = {
+  ...clusterViewTexts,
+  ...roleChangeReasons,
+  ...helpTexts,
+  ...aboutTexts,
   ...electionTexts,
   ...replicationTexts,
   ...preVoteTexts,
-  ...contactTexts,
-  ...readsTexts,
+  ...checkQuorumAndLeaseTexts,
+  ...readTexts,
   ...transferTexts,
-  ...changingTexts,
+  ...membershipTexts,
   ...snapshotTexts,
-  ...textsOf(table),
+  ...buildCaptionTexts(ruleTable),
 };

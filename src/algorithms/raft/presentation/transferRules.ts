@@ -1,10 +1,10 @@
 /** Rules, captions, message styles and UI text for leadership transfer (Raft thesis §3.10). */
-import type { Face } from '../../../engine/protocol';
-import type { Rules } from '../../../sdk/ruleTable';
+import type { Presentation } from '../../../engine/protocol';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
 import type { RaftParams, RaftState } from '../protocol/types';
 
 const onTransfer = { group: 'Leadership transfer', source: 'Raft thesis §3.10' };
-const onTold = { group: 'On TimeoutNow' };
+const onTimeoutNow = { group: 'On TimeoutNow' };
 
 export const transferRules = {
   TL1: {
@@ -12,14 +12,14 @@ export const transferRules = {
     source: 'etcd-io/raft',
     if: 'not leader, or the target is not an eligible voter, or the same transfer is in progress',
     do: 'do nothing',
-    say: {
+    caption: {
       by: 'why',
       follows: '{{node}} is not the leader, so it cannot transfer leadership.',
       nobody:
         '{{node}} remains the leader. It can only transfer leadership to another voter that is not being removed or demoted.',
       same: '{{node}} is already transferring leadership to {{transferee}}.',
     },
-    tell: ({ before: { role, transferee } }) => ({
+    getValues: ({ before: { role, transferee } }) => ({
       why: role !== 'leader' ? 'follows' : transferee === null ? 'nobody' : 'same',
       transferee,
     }),
@@ -30,8 +30,8 @@ export const transferRules = {
       'else: reject requests and membership changes for up to the minimum election timeout',
       '  send the target any entries it is missing',
     ],
-    news: 4,
-    say: {
+    priority: 4,
+    caption: {
       by: 'hasAll',
       true: '{{node}} transfers leadership to {{target}}, whose log is up-to-date, by sending it TimeoutNow.',
       false:
@@ -41,20 +41,20 @@ export const transferRules = {
   TL3: {
     ...onTransfer,
     do: "when the target's log is up-to-date, including any accepted change: send it TimeoutNow",
-    news: 3,
-    say: "{{from}}'s log is now up-to-date, so {{node}} sends it TimeoutNow to make it start an election.",
+    priority: 3,
+    caption: "{{from}}'s log is now up-to-date, so {{node}} sends it TimeoutNow to make it start an election.",
   },
   TL4: {
     ...onTransfer,
     do: 'when the transfer times out: abort it and accept requests again',
-    say: '{{target}} has not taken over in time, so {{node}} aborts the transfer and accepts requests again.',
+    caption: '{{target}} has not taken over in time, so {{node}} aborts the transfer and accepts requests again.',
   },
   TN1: {
-    ...onTold,
+    ...onTimeoutNow,
     source: 'etcd-io/raft',
     if: 'message.term is stale, or already leader, or not a voter',
     do: 'ignore',
-    say: {
+    caption: {
       by: 'why',
       nonVoter: '{{node}} is not a voter, so it ignores TimeoutNow from {{from}}.',
       leader:
@@ -62,25 +62,25 @@ export const transferRules = {
       other:
         '{{node}} is already in term {{term}}, so it ignores the outdated TimeoutNow from {{from}}.',
     },
-    tell: ({ values: { role = null, asked, currentTerm } }) => ({
+    getValues: ({ values: { role = null, asked, currentTerm } }) => ({
       why: role !== 'leader' && asked === currentTerm ? 'nonVoter' : role,
     }),
   },
   TN2: {
-    ...onTold,
+    ...onTimeoutNow,
     source: 'Raft thesis §3.10',
     do: 'else: start an election (E1) immediately, skipping PreVote, and mark it as a transfer',
-    news: 1,
-    say: '{{node}} receives TimeoutNow from {{from}} and immediately starts an election for term {{term}}.',
+    priority: 1,
+    caption: '{{node}} receives TimeoutNow from {{from}} and immediately starts an election for term {{term}}.',
   },
-} satisfies Rules<RaftState, RaftParams>;
+} satisfies TypedRuleTable<RaftState, RaftParams>;
 
-export const transferMessages: Face['messages'] = {
+export const transferMessageStyles: Presentation['messages'] = {
   TimeoutNow: () => ({
     word: 'word.timeoutNow',
     initial: 'TN',
     shape: 'announce',
-    colour: 'lead',
+    color: 'lead',
   }),
 };
 

@@ -4,18 +4,18 @@
  */
 import type { NodeId, Phrase, WorldView } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { lastIndex, lastTerm } from '../protocol/log';
-import { belongs, isVoter } from '../protocol/members';
-import { knowsCommitted } from '../protocol/reads';
+import { getLastLogIndex, getLastLogTerm } from '../protocol/log';
+import { isClusterMember, isVoter } from '../protocol/members';
+import { knowsCommitIndex } from '../protocol/reads';
 import type { RaftState } from '../protocol/types';
 
 /**
  * A log counts as lagging when it is this many entries behind. A few entries are normally in
  * flight.
  */
-const BEHIND = 5;
+const LAG_THRESHOLD = 5;
 
-export const underLeaderTexts = {
+export const clusterStatusTexts = {
   'under.lost':
     '{{leader}} is the leader. Its log is missing an entry that {{node}} has committed, so committed data has been lost.',
   'under.joint':
@@ -35,37 +35,37 @@ export const underLeaderTexts = {
     '{{leader}} is the leader. {{node}} is not a member of the cluster, so it does not vote.',
 };
 
-export function underLeader(world: WorldView, leader: NodeId): Phrase | null {
-  const stateOf = (id: NodeId): RaftState => world.node(id).state as RaftState;
-  const state = stateOf(leader);
+export function describeClusterStatus(world: WorldView, leader: NodeId): Phrase | null {
+  const getState = (id: NodeId): RaftState => world.node(id).state as RaftState;
+  const state = getState(leader);
   const { members, stable, matchIndex } = state;
-  const tell = (key: string, values = {}): Phrase => ({
+  const createPhrase = (key: string, values = {}): Phrase => ({
     key: `under.${key}`,
     values: { leader, ...values },
   });
   const others = world.candidates.filter((id) => id !== leader);
-  const robbed = others.find((id) => {
-    const { commitIndex, stable: own } = stateOf(id);
-    return own.currentTerm <= stable.currentTerm && commitIndex > lastIndex(stable.log);
+  const nodeWithLostCommit = others.find((id) => {
+    const { commitIndex, stable: own } = getState(id);
+    return own.currentTerm <= stable.currentTerm && commitIndex > getLastLogIndex(stable.log);
   });
-  if (robbed !== undefined) return tell('lost', { node: robbed });
-  if (members.old !== null) return tell('joint');
-  if (!isVoter(members, leader)) return tell('leaving');
-  const hasOwnEntry = lastTerm(stable.log) === stable.currentTerm;
-  if (state.reading.length > 0 && !knowsCommitted(state) && !hasOwnEntry) return tell('reading');
-  for (const node of others.filter((id) => belongs(members, id))) {
-    const { log, currentTerm } = stateOf(node).stable;
-    const last = lastIndex(log);
+  if (nodeWithLostCommit !== undefined) return createPhrase('lost', { node: nodeWithLostCommit });
+  if (members.old !== null) return createPhrase('joint');
+  if (!isVoter(members, leader)) return createPhrase('leaving');
+  const hasOwnEntry = getLastLogTerm(stable.log) === stable.currentTerm;
+  if (state.reading.length > 0 && !knowsCommitIndex(state) && !hasOwnEntry) return createPhrase('reading');
+  for (const node of others.filter((id) => isClusterMember(members, id))) {
+    const { log, currentTerm } = getState(node).stable;
+    const last = getLastLogIndex(log);
     // In a later term, another leader may have overwritten the entries.
     const hasLostEntries =
       (getOwn(matchIndex, node) ?? 0) > last && currentTerm <= stable.currentTerm;
-    if (world.node(node).up && hasLostEntries) return tell('wiped', { node });
-    const count = lastIndex(stable.log) - last;
+    if (world.node(node).up && hasLostEntries) return createPhrase('wiped', { node });
+    const count = getLastLogIndex(stable.log) - last;
     const isCompacted = (stable.snapshot?.index ?? 0) > last;
-    if (count >= BEHIND) return tell(isCompacted ? 'snapshot' : 'behind', { node, count });
+    if (count >= LAG_THRESHOLD) return createPhrase(isCompacted ? 'snapshot' : 'behind', { node, count });
   }
   const [learner] = members.learners.filter((id) => id !== leader);
-  if (learner !== undefined) return tell('learner', { node: learner });
-  const outside = others.find((id) => world.node(id).up && !belongs(members, id));
-  return outside === undefined ? null : tell('outside', { node: outside });
+  if (learner !== undefined) return createPhrase('learner', { node: learner });
+  const outside = others.find((id) => world.node(id).up && !isClusterMember(members, id));
+  return outside === undefined ? null : createPhrase('outside', { node: outside });
 }

@@ -4,46 +4,46 @@
  */
 import type {
   AnyMessage,
-  Face,
+  Presentation,
   Json,
   NodeId,
-  Ornament,
-  PartState,
+  Decoration,
+  LayerState,
   Micros,
-  Values,
+  ConditionValues,
   WorldView,
 } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { at } from '../../../lib/list';
-import { majority } from '../../shared/quorum';
-import { sentencesOf } from '../../../sdk/ruleTable';
-import type { Told } from '../../../sdk/ruleTable';
+import { getItem } from '../../../lib/list';
+import { getMajoritySize } from '../../shared/quorum';
+import { buildCaptionFunctions } from '../../../sdk/ruleTable';
+import type { RuleContext } from '../../../sdk/ruleTable';
 import { wipesLog } from '../../shared/deviations';
-import { membersNow } from '../protocol/authority';
-import { lastIndex } from '../protocol/log';
+import { getCurrentMembers } from '../protocol/authority';
+import { getLastLogIndex } from '../protocol/log';
 import { isVoter } from '../protocol/members';
-import { electionMessages } from './electionRules';
-import { preVoteMessages } from './preVoteRules';
-import { isHeartbeat, replicationMessages } from './replicationRules';
-import { table } from './rules';
-import { snapshotMessages } from './snapshotRules';
-import { transferMessages } from './transferRules';
-import { en } from './texts';
-import { underLeader, underLeaderTexts } from './underLeader';
+import { electionMessageStyles } from './electionRules';
+import { preVoteMessageStyles } from './preVoteRules';
+import { isHeartbeat, replicationMessageStyles } from './replicationRules';
+import { ruleTable } from './rules';
+import { snapshotMessageStyles } from './snapshotRules';
+import { transferMessageStyles } from './transferRules';
+import { englishTexts } from './texts';
+import { describeClusterStatus, clusterStatusTexts } from './underLeader';
 import type {
-  Answer,
+  ServedRead,
   AppendEntriesReply,
-  Configuration,
-  Entry,
-  Log,
+  ClusterConfiguration,
+  LogEntry,
+  RaftLog,
   RaftParams,
   RaftState,
 } from '../protocol/types';
 
 /** The number of log cells that fit beside a node. */
-const CELLS = 8;
+const MAX_LOG_CELLS = 8;
 /** The number of log entries shown in the Node panel. */
-const LISTED = 12;
+const MAX_LISTED_ENTRIES = 12;
 
 function isRoutine(message: AnyMessage): boolean {
   if (message.type === 'AppendEntries') return isHeartbeat(message);
@@ -56,17 +56,17 @@ function isRoutine(message: AnyMessage): boolean {
  * configuration, the ring shows the group that needs more votes, and both counts appear beside the
  * node's name.
  */
-function votes({ members, votes: given, role }: RaftState): readonly Ornament[] {
+function getVoteDecorations({ members, votes: given, role }: RaftState): readonly Decoration[] {
   const { voters, old } = members;
   const isYes = (node: NodeId): boolean => getOwn(given, node) === true;
   const both = [voters, old ?? voters].map((group) => ({
     group,
     yes: group.filter(isYes).length,
-    notch: majority(group.length),
+    notch: getMajoritySize(group.length),
   }));
   const [now, before] = both as [(typeof both)[0], (typeof both)[0]];
   const { group, notch } = before.yes - before.notch < now.yes - now.notch ? before : now;
-  const ring: Ornament = {
+  const ring: Decoration = {
     kind: 'voters',
     notch,
     voters: group.map((node) => {
@@ -88,15 +88,15 @@ function votes({ members, votes: given, role }: RaftState): readonly Ornament[] 
  * configuration of the node's leader (two leaders may differ) or else the one in effect, unless the
  * node's own is newer.
  */
-function standing(
+function getMembershipDecorations(
   world: WorldView,
   node: NodeId,
   { members: own }: RaftState,
-): readonly Ornament[] {
+): readonly Decoration[] {
   const { leader } = world.node(node).belief;
-  const isLed = leader !== null && world.node(leader).belief.leader === leader;
-  const theirs = isLed ? (world.node(leader).state as RaftState).members : membersNow(world);
-  const members = theirs === null || own.index > theirs.index ? own : theirs;
+  const followsLeader = leader !== null && world.node(leader).belief.leader === leader;
+  const clusterMembers = followsLeader ? (world.node(leader).state as RaftState).members : getCurrentMembers(world);
+  const members = clusterMembers === null || own.index > clusterMembers.index ? own : clusterMembers;
   if (isVoter(members, node)) return [];
   if (!members.learners.includes(node))
     return [{ kind: 'token', value: 'out', label: 'mark.outside' }];
@@ -110,61 +110,61 @@ function standing(
  * Creates a predicate that tests a node's status in the current configuration, which decides the
  * membership actions offered for it.
  */
-const isNow =
-  (...standings: readonly ('voter' | 'learner' | 'outside')[]) =>
+const hasMemberStatus =
+  (...statuses: readonly ('voter' | 'learner' | 'outside')[]) =>
   (world: WorldView, node: NodeId): boolean => {
-    const members = membersNow(world);
+    const members = getCurrentMembers(world);
     if (members === null) return false;
     const now = isVoter(members, node)
       ? 'voter'
       : members.learners.includes(node)
         ? 'learner'
         : 'outside';
-    return standings.includes(now);
+    return statuses.includes(now);
   };
 
 /**
  * The lease arc runs on the leader's own clock. A full ring is the time that was left at the last
  * renewal.
  */
-function lease(s: RaftState, node: NodeId): Ornament {
+function getLeaseDecoration(s: RaftState, node: NodeId): Decoration {
   const until = { untilUs: s.leaseUntilUs, clock: node };
   return { kind: 'arc', until, wholeUs: s.leaseLengthUs, label: 'mark.lease' };
 }
 
 /** Shows the most recent log entries. */
-function cells(s: RaftState): Ornament {
+function getLogDecoration(s: RaftState): Decoration {
   const { log } = s.stable;
-  const from = Math.max(0, lastIndex(log) - CELLS, (s.stable.snapshot?.index ?? 0) - 1);
+  const from = Math.max(0, getLastLogIndex(log) - MAX_LOG_CELLS, (s.stable.snapshot?.index ?? 0) - 1);
   const shown: number[] = [];
-  for (let i = from; i < lastIndex(log); i++) shown.push(at(log, i)?.term ?? 0);
+  for (let i = from; i < getLastLogIndex(log); i++) shown.push(getItem(log, i)?.term ?? 0);
   return { kind: 'log', first: from + 1, cells: shown, committed: s.commitIndex };
 }
 
-function ornaments(state: PartState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
   const s = state as RaftState;
-  const worn: Ornament[] = [];
-  if (s.role === 'candidate' || s.role === 'precandidate') worn.push(...votes(s));
-  if (s.role === 'leader' && s.leaseUntilUs > 0) worn.push(lease(s, node));
+  const decorations: Decoration[] = [];
+  if (s.role === 'candidate' || s.role === 'precandidate') decorations.push(...getVoteDecorations(s));
+  if (s.role === 'leader' && s.leaseUntilUs > 0) decorations.push(getLeaseDecoration(s, node));
   const { votedFor, snapshot } = s.stable;
   if (s.role === 'follower' && s.leaderHint === null && votedFor !== null) {
-    worn.push({ kind: 'backs', node: votedFor });
+    decorations.push({ kind: 'backs', node: votedFor });
   }
-  worn.push(...standing(world, node, s));
+  decorations.push(...getMembershipDecorations(world, node, s));
   if (snapshot !== null) {
     // A token has room for four characters.
     const value = snapshot.index < 1000 ? `S${snapshot.index}` : 'S…';
-    worn.push({ kind: 'token', value, label: 'mark.snapshot' });
+    decorations.push({ kind: 'token', value, label: 'mark.snapshot' });
   }
-  if (lastIndex(s.stable.log) > 0) worn.push(cells(s));
-  return worn;
+  if (getLastLogIndex(s.stable.log) > 0) decorations.push(getLogDecoration(s));
+  return decorations;
 }
 
 /**
  * Formats a configuration as `n1, n2, n3; learner n4`. A joint configuration lists the old voters
  * first.
  */
-function membersText({ voters, old, learners }: Configuration): string {
+function formatMembers({ voters, old, learners }: ClusterConfiguration): string {
   const now = old === null ? voters.join(', ') : `${old.join(', ')} and ${voters.join(', ')}`;
   return learners.length === 0 ? now : `${now}; learner ${learners.join(', ')}`;
 }
@@ -173,87 +173,87 @@ function membersText({ voters, old, learners }: Configuration): string {
  * Formats an entry's command as `x = 1` or `read x`, or as `n2: create` for a service built on the
  * log.
  */
-function requestText(entry: Entry): string {
+function formatEntry(entry: LogEntry): string {
   if (entry.command === null) return '(no-op)';
   const op = JSON.parse(entry.command) as {
     put?: readonly [string, string];
     get?: string;
     op?: string;
     from?: string;
-    members?: Configuration;
+    members?: ClusterConfiguration;
   };
-  if (op.members !== undefined) return `members ${membersText(op.members)}`;
+  if (op.members !== undefined) return `members ${formatMembers(op.members)}`;
   if (op.put !== undefined) return `${op.put[0]} = ${op.put[1]}`;
   if (op.get !== undefined) return `read ${op.get}`;
   return op.op === undefined ? entry.command : [op.from, op.op].filter(Boolean).join(': ');
 }
 
-function listed(log: Log): Json {
-  const from = Math.max(0, lastIndex(log) - LISTED);
+function formatLog(log: RaftLog): Json {
+  const from = Math.max(0, getLastLogIndex(log) - MAX_LISTED_ENTRIES);
   const lines: string[] = from > 0 ? [`... ${from} more`] : [];
-  for (let i = from; i < lastIndex(log); i++) {
-    const entry = at(log, i);
-    if (entry !== undefined) lines.push(`${i + 1}: ${requestText(entry)} (term ${entry.term})`);
+  for (let i = from; i < getLastLogIndex(log); i++) {
+    const entry = getItem(log, i);
+    if (entry !== undefined) lines.push(`${i + 1}: ${formatEntry(entry)} (term ${entry.term})`);
   }
   return lines;
 }
 
-function inMs(us: Micros): number {
+function toMilliseconds(us: Micros): number {
   return Math.round(us / 1000);
 }
 
-function answerText({ key, value, index }: Answer): string {
+function formatReadResult({ key, value, index }: ServedRead): string {
   return `${key} = ${value ?? 'no value'} (as of index ${index})`;
 }
 
-function variables(state: PartState): ReturnType<Face['variables']> {
+function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as RaftState;
-  const one = (name: string, value: Json, durable = false) => {
+  const createVariable = (name: string, value: Json, durable = false) => {
     return { name, value, durable, help: `var.${name}` };
   };
   const all = [
-    one('currentTerm', s.stable.currentTerm, true),
-    one('votedFor', s.stable.votedFor, true),
-    one('log', listed(s.stable.log), true),
-    ...(s.stable.snapshot === null ? [] : [one('snapshot', s.stable.snapshot.index, true)]),
-    one('role', s.role),
-    one('leaderHint', s.leaderHint),
-    one('members', membersText(s.members)),
-    one('commitIndex', s.commitIndex),
-    one('lastApplied', s.lastApplied),
-    one('machine', s.machine),
+    createVariable('currentTerm', s.stable.currentTerm, true),
+    createVariable('votedFor', s.stable.votedFor, true),
+    createVariable('log', formatLog(s.stable.log), true),
+    ...(s.stable.snapshot === null ? [] : [createVariable('snapshot', s.stable.snapshot.index, true)]),
+    createVariable('role', s.role),
+    createVariable('leaderHint', s.leaderHint),
+    createVariable('members', formatMembers(s.members)),
+    createVariable('commitIndex', s.commitIndex),
+    createVariable('lastApplied', s.lastApplied),
+    createVariable('machine', s.machine),
   ];
-  if (s.role === 'candidate' || s.role === 'precandidate') all.push(one('votes', s.votes));
+  if (s.role === 'candidate' || s.role === 'precandidate') all.push(createVariable('votes', s.votes));
   if (s.role === 'leader') {
-    all.push(one('nextIndex', s.nextIndex), one('matchIndex', s.matchIndex));
-    if (Object.keys(s.active).length > 0) all.push(one('active', s.active));
-    if (s.round > 0) all.push(one('round', s.round), one('answeredRound', s.answeredRound));
-    if (s.leaseUntilUs > 0) all.push(one('leaseUntil', inMs(s.leaseUntilUs)));
-    if (s.transferee !== null) all.push(one('transferee', s.transferee));
+    all.push(createVariable('nextIndex', s.nextIndex), createVariable('matchIndex', s.matchIndex));
+    if (Object.keys(s.active).length > 0) all.push(createVariable('active', s.active));
+    if (s.round > 0) all.push(createVariable('round', s.round), createVariable('answeredRound', s.answeredRound));
+    if (s.leaseUntilUs > 0) all.push(createVariable('leaseUntil', toMilliseconds(s.leaseUntilUs)));
+    if (s.transferee !== null) all.push(createVariable('transferee', s.transferee));
   }
   if (s.reading.length > 0)
     all.push(
-      one(
+      createVariable(
         'reading',
         s.reading.map(({ key }) => key),
       ),
     );
-  if (s.answered.length > 0) all.push(one('answered', s.answered.map(answerText)));
+  if (s.answered.length > 0) all.push(createVariable('answered', s.answered.map(formatReadResult)));
   return all;
 }
 
 /** Placeholder values available to every caption. */
-function common({ after }: Told<RaftState, RaftParams>): Values {
+function getCommonCaptionValues({ after }: RuleContext<RaftState, RaftParams>): ConditionValues {
   const { voters, old } = after.members;
   return {
     term: after.stable.currentTerm,
     voters: voters.length,
-    majority: majority(voters.length),
+    majority: getMajoritySize(voters.length),
     isJoint: old !== null,
   };
 }
 
-export const face: Face = {
+export const presentation: Presentation = {
   roles: {
     follower: { glyph: 'plain', word: 'role.follower' },
     precandidate: { glyph: 'electing', word: 'role.precandidate', does: 'mark.precandidate' },
@@ -263,11 +263,11 @@ export const face: Face = {
     outside: { glyph: 'plain', word: 'role.outside', outside: true, passive: true },
   },
   messages: {
-    ...electionMessages,
-    ...replicationMessages,
-    ...preVoteMessages,
-    ...transferMessages,
-    ...snapshotMessages,
+    ...electionMessageStyles,
+    ...replicationMessageStyles,
+    ...preVoteMessageStyles,
+    ...transferMessageStyles,
+    ...snapshotMessageStyles,
   },
   routine: isRoutine,
   waits: {
@@ -282,21 +282,21 @@ export const face: Face = {
     return { routineUs: heartbeatUs, detectionUs: electionTimeoutUsMax };
   },
   electedBy: ({ began }) => (began ? null : 'why.elected'),
-  underLeader,
+  underLeader: describeClusterStatus,
   aboutNodes: {
-    add: isNow('outside'),
-    addLearner: isNow('outside'),
-    promote: isNow('learner'),
-    demote: isNow('voter'),
-    remove: isNow('voter', 'learner'),
+    add: hasMemberStatus('outside'),
+    addLearner: hasMemberStatus('outside'),
+    promote: hasMemberStatus('learner'),
+    demote: hasMemberStatus('voter'),
+    remove: hasMemberStatus('voter', 'learner'),
     // This action targets several nodes, so it is only available in scenarios and is not offered
     // for a single node.
     change: () => false,
   },
   badge: (state) => ({ word: 'badge.term', value: (state as RaftState).stable.currentTerm }),
-  sentences: sentencesOf(table, common),
-  variables,
-  ornaments,
+  sentences: buildCaptionFunctions(ruleTable, getCommonCaptionValues),
+  variables: getVariables,
+  decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: [
@@ -309,5 +309,5 @@ export const face: Face = {
   },
   deviations: [{ key: 'about.differs.wipe', appliesTo: wipesLog }],
   layout: 'circle',
-  texts: { en: { ...en, ...underLeaderTexts } },
+  texts: { en: { ...englishTexts, ...clusterStatusTexts } },
 };

@@ -1,13 +1,13 @@
 /** Raft's message complexity (R13), which is checked until the first fault of a run. */
 import type { Fact, NodeId, Step } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
-import { breach, history, remembering } from '../../../properties/history';
-import type { History } from '../../../properties/history';
-import type { Breach, Property } from '../../../properties/types';
-import { handled, sends, stepped } from './view';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { RewindableMap } from '../../../properties/history';
+import type { Violation, Property } from '../../../properties/types';
+import { getHandledMessage, getSentMessages, getRaftTransition } from './view';
 
 /** The candidate of one election and the number of requests and replies sent. */
-interface Ballot {
+interface ElectionTraffic {
   readonly candidate: NodeId;
   /** True if the term has a second candidate, in which case the property does not apply. */
   readonly disputed: boolean;
@@ -15,83 +15,83 @@ interface Ballot {
   readonly replies: number;
 }
 
-interface Memory {
+interface CheckerState {
   /** Keyed by term. */
-  readonly ballots: History<number, Ballot>;
+  readonly ballots: RewindableMap<number, ElectionTraffic>;
   /** Set permanently by the first complete election and the first round of heartbeats. */
-  readonly counted: History<'elections' | 'rounds', true>;
+  readonly counted: RewindableMap<'elections' | 'rounds', true>;
 }
 
-function count(
-  { ballots, counted }: Memory,
+function recordElectionMessages(
+  { ballots, counted }: CheckerState,
   step: Step,
   term: number,
   more: { readonly requests: number; readonly replies: number; readonly others: number },
-): Breach | null {
-  const was = ballots.get(term);
-  const candidate = more.requests > 0 ? (step.node ?? '') : (was?.candidate ?? '');
-  const now: Ballot = {
+): Violation | null {
+  const previous = ballots.get(term);
+  const candidate = more.requests > 0 ? (step.node ?? '') : (previous?.candidate ?? '');
+  const updated: ElectionTraffic = {
     candidate,
-    disputed: was?.disputed === true || (was !== undefined && was.candidate !== candidate),
-    requests: (was?.requests ?? 0) + more.requests,
-    replies: (was?.replies ?? 0) + more.replies,
+    disputed: previous?.disputed === true || (previous !== undefined && previous.candidate !== candidate),
+    requests: (previous?.requests ?? 0) + more.requests,
+    replies: (previous?.replies ?? 0) + more.replies,
   };
-  ballots.set(term, now);
-  if (now.disputed) return null;
-  if (now.requests > more.others || now.replies > more.others) {
-    const why = `the election for term ${term} took ${now.requests} requests and ${now.replies} replies among ${more.others + 1} servers`;
-    return breach(step, why, [now.candidate]);
+  ballots.set(term, updated);
+  if (updated.disputed) return null;
+  if (updated.requests > more.others || updated.replies > more.others) {
+    const why = `the election for term ${term} took ${updated.requests} requests and ${updated.replies} replies among ${more.others + 1} servers`;
+    return createViolation(step, why, [updated.candidate]);
   }
-  if (now.replies === more.others) counted.set('elections', true);
+  if (updated.replies === more.others) counted.set('elections', true);
   return null;
 }
 
 /** With CheckQuorum or a leader lease, a server that knows a leader may ignore vote requests. */
-function isProtected(step: Step): boolean {
+function mayIgnoreVoteRequests(step: Step): boolean {
   const { checkQuorum, leaderLease } = step.params as RaftParams;
-  const { before } = stepped(step) ?? {};
+  const { before } = getRaftTransition(step) ?? {};
   return (checkQuorum || leaderLease) && before !== undefined && before.leaderHint !== null;
 }
 
-function countElection(memory: Memory, step: Step, others: number): Breach | null {
-  const asked = sends(step, 'RequestVote');
-  const first = asked[0];
+function checkElectionMessages(checkerState: CheckerState, step: Step, others: number): Violation | null {
+  const voteRequests = getSentMessages(step, 'RequestVote');
+  const first = voteRequests[0];
   if (first !== undefined) {
-    if (asked.length !== others) {
-      return breach(
+    if (voteRequests.length !== others) {
+      return createViolation(
         step,
-        `${step.node} sent RequestVote to ${asked.length} of the ${others} other servers`,
+        `${step.node} sent RequestVote to ${voteRequests.length} of the ${others} other servers`,
         [],
       );
     }
-    return count(memory, step, first.message.term, { requests: others, replies: 0, others });
+    return recordElectionMessages(checkerState, step, first.message.term, { requests: others, replies: 0, others });
   }
-  const request = handled(step, 'RequestVote');
+  const request = getHandledMessage(step, 'RequestVote');
   if (request === null) return null;
   const isWriting = step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0);
-  const replies = sends(step, 'RequestVoteReply').length;
-  if (replies === 0 && isProtected(step)) return null;
+  const replies = getSentMessages(step, 'RequestVoteReply').length;
+  if (replies === 0 && mayIgnoreVoteRequests(step)) return null;
   if (replies !== 1 && !isWriting) {
-    return breach(step, `${step.node} replied ${replies} times to one RequestVote`, []);
+    return createViolation(step, `${step.node} replied ${replies} times to one RequestVote`, []);
   }
-  return count(memory, step, request.term, { requests: 0, replies: 1, others });
+  return recordElectionMessages(checkerState, step, request.term, { requests: 0, replies: 1, others });
 }
 
-function countRound({ counted }: Memory, step: Step, others: number): Breach | null {
+function checkHeartbeatRound({ counted }: CheckerState, step: Step, others: number): Violation | null {
   if (step.event.kind !== 'timer' || step.event.timer?.name !== 'heartbeat') return null;
-  const round = sends(step, 'AppendEntries').length;
+  const round = getSentMessages(step, 'AppendEntries').length;
   if (round === 0) return null; // The timer was fired manually on a server that is not the leader.
   counted.set('rounds', true);
   if (round === others) return null;
-  return breach(step, `${step.node} sent ${round} heartbeats to ${others} followers`, []);
+  return createViolation(step, `${step.node} sent ${round} heartbeats to ${others} followers`, []);
 }
 
-function countAnswers(step: Step): Breach | null {
-  if (handled(step, 'AppendEntries') === null) return null;
+function checkAppendEntriesReplies(step: Step): Violation | null {
+  if (getHandledMessage(step, 'AppendEntries') === null) return null;
   if (step.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0)) return null;
-  const replies = sends(step, 'AppendEntriesReply').length;
+  const replies = getSentMessages(step, 'AppendEntriesReply').length;
   if (replies === 1) return null;
-  return breach(step, `${step.node} replied ${replies} times to one AppendEntries`, []);
+  return createViolation(step, `${step.node} replied ${replies} times to one AppendEntries`, []);
 }
 
 function isFault(step: Step, facts: readonly Fact[]): boolean {
@@ -100,7 +100,7 @@ function isFault(step: Step, facts: readonly Fact[]): boolean {
   return facts.some((fact) => fact.fact === 'command' && fact.effect === 'done');
 }
 
-export const messageCounts: Property = {
+export const messageCountProperty: Property = {
   id: 'R13',
   kind: 'COUNT',
   claim:
@@ -111,25 +111,25 @@ export const messageCounts: Property = {
   start: (run) => {
     const { members } = run.params as RaftParams;
     const others = (members ?? run.candidates.length) - 1;
-    const memory: Memory = { ballots: history(), counted: history() };
-    const faulty = history<'since', number>();
-    return remembering([memory.ballots, memory.counted, faulty], {
+    const checkerState: CheckerState = { ballots: createRewindableMap(), counted: createRewindableMap() };
+    const faulty = createRewindableMap<'since', number>();
+    return createStatefulChecker([checkerState.ballots, checkerState.counted, faulty], {
       see: (step, facts) => {
         if (isFault(step, facts)) faulty.set('since', step.event.number);
         if (others === 0 || faulty.get('since') !== undefined) return null;
         return (
-          countElection(memory, step, others) ??
-          countRound(memory, step, others) ??
-          countAnswers(step)
+          checkElectionMessages(checkerState, step, others) ??
+          checkHeartbeatRound(checkerState, step, others) ??
+          checkAppendEntriesReplies(step)
         );
       },
-      assumed: (ledger) => {
-        const { lost, duplicated, cut, blocked, crashes, pauseUsMax } = ledger;
+      assumed: (faultStats) => {
+        const { lost, duplicated, cut, blocked, crashes, pauseUsMax } = faultStats;
         const held = lost + duplicated + cut + blocked + crashes + pauseUsMax === 0;
         return { held, why: held ? '' : 'faults occurred during the run' };
       },
       occurred: () =>
-        memory.counted.get('elections') === true && memory.counted.get('rounds') === true,
+        checkerState.counted.get('elections') === true && checkerState.counted.get('rounds') === true,
     });
   },
 };

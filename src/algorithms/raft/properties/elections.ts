@@ -1,106 +1,106 @@
 /** Raft properties about elections and votes: R1, R6 and R10. */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { breach, history, remembering } from '../../../properties/history';
-import type { Breach, Property } from '../../../properties/types';
-import { DURABLE, forgotten } from './durability';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { Violation, Property } from '../../../properties/types';
+import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './durability';
 import { isEventful } from './subscription';
-import { handled, isMajority, newLeader, onDisk, sends, shareOf, stepped } from './view';
-import type { Stepped } from './view';
+import { getHandledMessage, isMajority, getNewLeader, getDurableState, getSentMessages, countQuorum, getRaftTransition } from './view';
+import type { RaftTransition } from './view';
 
-export const electionSafety: Property = {
+export const electionSafetyProperty: Property = {
   id: 'R1',
   kind: 'MUST',
   claim: 'Election Safety: at most one leader is elected in each term.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: SAFETY_ASSUMPTIONS,
+  unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 3: Election Safety',
   subscribesTo: isEventful,
   start: () => {
-    const leaderOf = history<number, NodeId>();
-    return remembering([leaderOf], {
+    const leaderOf = createRewindableMap<number, NodeId>();
+    return createStatefulChecker([leaderOf], {
       see: (step) => {
-        const leader = newLeader(step);
+        const leader = getNewLeader(step);
         if (leader === null) return null;
         const term = leader.after.stable.currentTerm;
         const first = leaderOf.get(term);
         if (first === undefined) leaderOf.set(term, leader.node);
         if (first === undefined || first === leader.node) return null;
         const why = `${first} and ${leader.node} were both elected leader in term ${term}`;
-        return breach(step, why, [first, leader.node]);
+        return createViolation(step, why, [first, leader.node]);
       },
     });
   },
 };
 
-export const stableVotes: Property = {
+export const oneVotePerTermProperty: Property = {
   id: 'R6',
   kind: 'MUST',
   claim: 'A node votes for at most one candidate per term, even if it crashes.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: SAFETY_ASSUMPTIONS,
+  unless: explainBrokenSafetyAssumption,
   source: 'Raft §5.1, §5.2, Figure 2: persistent state',
   subscribesTo: isEventful,
   start: () => {
     /** For each server, the highest term that it has persisted or used in a vote reply. */
-    const reached = history<NodeId, number>();
+    const durableTerms = createRewindableMap<NodeId, number>();
     /** The candidate that received the vote, keyed by term and voter. */
-    const votes = history<string, NodeId>();
+    const votes = createRewindableMap<string, NodeId>();
     /** The contents of each disk at the last check. */
-    const disks = history<NodeId, object>();
+    const disks = createRewindableMap<NodeId, object>();
 
-    const checkTerm = (step: Step, { node, before, after }: Stepped): Breach | null => {
+    const checkTerm = (step: Step, { node, before, after }: RaftTransition): Violation | null => {
       const term = after.stable.currentTerm;
-      const proven = reached.get(node) ?? 0;
-      const least = Math.max(proven, before.stable.currentTerm);
-      if (term < least)
-        return breach(step, `${node}'s term decreased from ${least} to ${term}`, [node]);
+      const durableTerm = durableTerms.get(node) ?? 0;
+      const minTerm = Math.max(durableTerm, before.stable.currentTerm);
+      if (term < minTerm)
+        return createViolation(step, `${node}'s term decreased from ${minTerm} to ${term}`, [node]);
       // A crash may roll back a term that was neither persisted nor used in a reply.
-      let now = Math.max(proven, onDisk(step, node).currentTerm);
-      for (const reply of sends(step, 'RequestVoteReply')) now = Math.max(now, reply.message.term);
-      if (now > proven) reached.set(node, now);
+      let now = Math.max(durableTerm, getDurableState(step, node).currentTerm);
+      for (const reply of getSentMessages(step, 'RequestVoteReply')) now = Math.max(now, reply.message.term);
+      if (now > durableTerm) durableTerms.set(node, now);
       return null;
     };
 
-    const vote = (step: Step, voter: NodeId, term: number, candidate: NodeId): Breach | null => {
+    const recordVote = (step: Step, voter: NodeId, term: number, candidate: NodeId): Violation | null => {
       const key = `${term} ${voter}`;
       const first = votes.get(key);
       if (first === undefined) votes.set(key, candidate);
       if (first === undefined || first === candidate) return null;
       const why = `${voter} voted for both ${first} and ${candidate} in term ${term}`;
-      return breach(step, why, [voter, first, candidate]);
+      return createViolation(step, why, [voter, first, candidate]);
     };
 
-    return remembering([reached, votes, disks], {
+    return createStatefulChecker([durableTerms, votes, disks], {
       see: (step) => {
-        const seen = stepped(step);
-        if (seen === null) return null;
-        const wrongTerm = checkTerm(step, seen);
-        if (wrongTerm !== null) return wrongTerm;
-        for (const { to, message } of sends(step, 'RequestVoteReply')) {
-          const wrong = message.granted ? vote(step, seen.node, message.term, to) : null;
-          if (wrong !== null) return wrong;
+        const transition = getRaftTransition(step);
+        if (transition === null) return null;
+        const termViolation = checkTerm(step, transition);
+        if (termViolation !== null) return termViolation;
+        for (const { to, message } of getSentMessages(step, 'RequestVoteReply')) {
+          const violation = message.granted ? recordVote(step, transition.node, message.term, to) : null;
+          if (violation !== null) return violation;
         }
-        const disk = onDisk(step, seen.node);
-        if (disks.get(seen.node) === disk) return null;
-        disks.set(seen.node, disk);
+        const disk = getDurableState(step, transition.node);
+        if (disks.get(transition.node) === disk) return null;
+        disks.set(transition.node, disk);
         if (disk.votedFor === null) return null;
-        return vote(step, seen.node, disk.currentTerm, disk.votedFor);
+        return recordVote(step, transition.node, disk.currentTerm, disk.votedFor);
       },
     });
   },
 };
 
 /** True if the candidate's log is at least as up-to-date as the voter's. */
-function goesAsFar(
-  asked: { readonly lastLogTerm: number; readonly lastLogIndex: number },
+function isAtLeastAsUpToDate(
+  request: { readonly lastLogTerm: number; readonly lastLogIndex: number },
   ownTerm: number,
   ownIndex: number,
 ): boolean {
-  if (asked.lastLogTerm !== ownTerm) return asked.lastLogTerm > ownTerm;
-  return asked.lastLogIndex >= ownIndex;
+  if (request.lastLogTerm !== ownTerm) return request.lastLogTerm > ownTerm;
+  return request.lastLogIndex >= ownIndex;
 }
 
-export const earnedLeadership: Property = {
+export const electionRestrictionProperty: Property = {
   id: 'R10',
   kind: 'MUST',
   claim:
@@ -109,47 +109,47 @@ export const earnedLeadership: Property = {
   source: 'Raft §5.2, §5.4.1',
   subscribesTo: isEventful,
   start: (run) => {
-    const granted = history<string, boolean>();
+    const granted = createRewindableMap<string, boolean>();
 
-    const checkVote = (step: Step, { node, before, after }: Stepped): Breach | null => {
-      const asked = handled(step, 'RequestVote');
-      if (asked === null || after.stable.votedFor !== asked.candidate) return null;
+    const checkVote = (step: Step, { node, before, after }: RaftTransition): Violation | null => {
+      const request = getHandledMessage(step, 'RequestVote');
+      if (request === null || after.stable.votedFor !== request.candidate) return null;
       const isNew =
-        before.stable.votedFor !== asked.candidate ||
+        before.stable.votedFor !== request.candidate ||
         before.stable.currentTerm !== after.stable.currentTerm;
-      if (!isNew || asked.term !== after.stable.currentTerm) return null;
+      if (!isNew || request.term !== after.stable.currentTerm) return null;
       const { log } = after.stable;
       const last = log.chunks[log.chunks.length - 1];
       const ownTerm = last?.[last.length - 1]?.term ?? 0;
-      if (goesAsFar(asked, ownTerm, log.length)) return null;
-      const theirs = `term ${asked.lastLogTerm}, index ${asked.lastLogIndex}`;
-      const why = `${node} voted for ${asked.candidate} (${theirs}) although its own log is more up-to-date (term ${ownTerm}, index ${log.length})`;
-      return breach(step, why, [node, asked.candidate]);
+      if (isAtLeastAsUpToDate(request, ownTerm, log.length)) return null;
+      const candidateLog = `term ${request.lastLogTerm}, index ${request.lastLogIndex}`;
+      const why = `${node} voted for ${request.candidate} (${candidateLog}) although its own log is more up-to-date (term ${ownTerm}, index ${log.length})`;
+      return createViolation(step, why, [node, request.candidate]);
     };
 
-    const checkLeader = (step: Step): Breach | null => {
-      const leader = newLeader(step);
+    const checkLeader = (step: Step): Violation | null => {
+      const leader = getNewLeader(step);
       if (leader === null || step.event.kind === 'start') return null;
       const term = leader.after.stable.currentTerm;
-      const own = onDisk(step, leader.node);
+      const own = getDurableState(step, leader.node);
       const votedForSelf = own.votedFor === leader.node && own.currentTerm === term;
       const yes = run.candidates.filter((voter) =>
         voter === leader.node ? votedForSelf : granted.get(`${term} ${voter} ${leader.node}`),
       );
-      const share = shareOf(leader.after.members, yes);
-      if (isMajority(share)) return null;
-      const why = `${leader.node} became the leader of term ${term} with only ${share.have} of ${share.voters} votes`;
-      return breach(step, why, [leader.node]);
+      const quorum = countQuorum(leader.after.members, yes);
+      if (isMajority(quorum)) return null;
+      const why = `${leader.node} became the leader of term ${term} with only ${quorum.have} of ${quorum.voters} votes`;
+      return createViolation(step, why, [leader.node]);
     };
 
-    return remembering([granted], {
+    return createStatefulChecker([granted], {
       see: (step) => {
-        const seen = stepped(step);
-        if (seen === null) return null;
-        for (const { to, message } of sends(step, 'RequestVoteReply')) {
-          if (message.granted) granted.set(`${message.term} ${seen.node} ${to}`, true);
+        const transition = getRaftTransition(step);
+        if (transition === null) return null;
+        for (const { to, message } of getSentMessages(step, 'RequestVoteReply')) {
+          if (message.granted) granted.set(`${message.term} ${transition.node} ${to}`, true);
         }
-        return checkVote(step, seen) ?? checkLeader(step);
+        return checkVote(step, transition) ?? checkLeader(step);
       },
     });
   },

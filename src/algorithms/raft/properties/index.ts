@@ -3,39 +3,39 @@
  * messages and do not depend on the handlers.
  */
 import {
-  commitsOwnTerm,
-  durableCommits,
-  leaderCompleteness,
-  orderedIndices,
-  stateMachineSafety,
+  commitsOwnTermProperty,
+  durableCommitProperty,
+  leaderCompletenessProperty,
+  appliesOnlyCommittedProperty,
+  stateMachineSafetyProperty,
 } from './commits';
-import { messageCounts } from './counts';
-import { earnedLeadership, electionSafety, stableVotes } from './elections';
-import { liveness } from './liveness';
-import { leaderAppendOnly, logMatching } from './logs';
-import { carefulChanges, knownMembers } from './members';
-import { answeredLeaders, harmlessPreVotes } from './preVote';
-import { currentReads } from './reads';
-import { trueSnapshots } from './snapshots';
+import { messageCountProperty } from './counts';
+import { electionRestrictionProperty, electionSafetyProperty, oneVotePerTermProperty } from './elections';
+import { livenessProperty } from './liveness';
+import { leaderAppendOnlyProperty, logMatchingProperty } from './logs';
+import { safeMembershipChangeProperty, latestConfigurationProperty } from './members';
+import { checkQuorumProperty, preVoteProperty } from './preVote';
+import { noStaleReadsProperty } from './reads';
+import { snapshotConsistencyProperty } from './snapshots';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
-  electionSafety,
-  leaderAppendOnly,
-  logMatching,
-  leaderCompleteness,
-  stateMachineSafety,
-  stableVotes,
-  orderedIndices,
-  commitsOwnTerm,
-  durableCommits,
-  earnedLeadership,
-  liveness,
-  messageCounts,
-  currentReads,
-  harmlessPreVotes,
-  answeredLeaders,
-  knownMembers,
-  carefulChanges,
-  trueSnapshots,
+  electionSafetyProperty,
+  leaderAppendOnlyProperty,
+  logMatchingProperty,
+  leaderCompletenessProperty,
+  stateMachineSafetyProperty,
+  oneVotePerTermProperty,
+  appliesOnlyCommittedProperty,
+  commitsOwnTermProperty,
+  durableCommitProperty,
+  electionRestrictionProperty,
+  livenessProperty,
+  messageCountProperty,
+  noStaleReadsProperty,
+  preVoteProperty,
+  checkQuorumProperty,
+  latestConfigurationProperty,
+  safeMembershipChangeProperty,
+  snapshotConsistencyProperty,
 ];

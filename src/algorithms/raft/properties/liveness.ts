@@ -5,13 +5,13 @@
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { RaftParams, RaftState } from '../protocol/types';
-import { breach, cell, history, remembering } from '../../../properties/history';
-import type { History } from '../../../properties/history';
-import type { Assumed, Breach, Ledger, Property } from '../../../properties/types';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { RewindableMap } from '../../../properties/history';
+import type { AssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
 import { getOwn } from '../../../lib/getOwn';
 import { isEventful } from './subscription';
-import { newLeader, stepped } from './view';
-import { majorityOf } from '../../../properties/steps';
+import { getNewLeader, getRaftTransition } from './view';
+import { getMajoritySize } from '../../../properties/steps';
 
 /** A leader must be elected within this many maximum election timeouts. */
 const TIMEOUTS_TO_ELECT = 50;
@@ -19,10 +19,10 @@ const TIMEOUTS_TO_ELECT = 50;
  * The minimum election timeout must be at least this many times the longest message delay or disk
  * write.
  */
-const MARGIN = 10;
+const TIMEOUT_MARGIN = 10;
 
 /** A request that the leader has appended and not yet committed. */
-interface Pending {
+interface PendingRequest {
   readonly node: NodeId;
   readonly term: number;
   readonly index: number;
@@ -30,7 +30,7 @@ interface Pending {
 }
 
 /** Returns the largest connected group of servers that are up and not paused. */
-function largestCore(world: WorldView): readonly NodeId[] {
+function findLargestLiveGroup(world: WorldView): readonly NodeId[] {
   let largest: readonly NodeId[] = [];
   for (const group of world.groups) {
     const live = group.filter((id) => {
@@ -46,18 +46,18 @@ function largestCore(world: WorldView): readonly NodeId[] {
  * Returns the reason why this group cannot be expected to keep a leader, or an empty string if it
  * can.
  */
-function unfit(world: WorldView, core: readonly NodeId[], voters: readonly NodeId[]): string {
-  if (core.length < majorityOf(voters))
+function explainUnstableGroup(world: WorldView, core: readonly NodeId[], voters: readonly NodeId[]): string {
+  if (core.length < getMajoritySize(voters))
     return 'no majority of nodes is up and connected in both directions';
   for (const id of voters) {
     if (!world.node(id).up || world.node(id).paused) continue;
     const isInside = core.includes(id);
     for (const other of core) {
-      const there = world.linked(id, other);
-      const back = world.linked(other, id);
-      if (isInside && id !== other && !(there && back))
+      const hasOutboundLink = world.linked(id, other);
+      const hasInboundLink = world.linked(other, id);
+      if (isInside && id !== other && !(hasOutboundLink && hasInboundLink))
         return 'the nodes in the majority are not fully connected';
-      if (!isInside && (there || back)) return 'a server outside the majority can still disrupt it';
+      if (!isInside && (hasOutboundLink || hasInboundLink)) return 'a server outside the majority can still disrupt it';
     }
   }
   return '';
@@ -67,7 +67,7 @@ function unfit(world: WorldView, core: readonly NodeId[], voters: readonly NodeI
  * Returns the state whose configuration is in effect: that of the leader with the highest term or,
  * without a leader, that of the server with the most up-to-date log.
  */
-function newest(states: readonly RaftState[]): RaftState | undefined {
+function findAuthoritativeState(states: readonly RaftState[]): RaftState | undefined {
   const rank = ({ role, stable: { currentTerm, log } }: RaftState): readonly number[] =>
     role === 'leader' ? [1, currentTerm, 0] : [0, log.chunks.at(-1)?.at(-1)?.term ?? 0, log.length];
   const isHigher = (a: readonly number[], b: readonly number[]): boolean => {
@@ -83,39 +83,39 @@ function newest(states: readonly RaftState[]): RaftState | undefined {
  * Like `explainUnstableGroup`, for a cluster whose membership changed or that started with
  * non-members. Returns null for any other cluster.
  */
-function unfitMembers(world: WorldView, ids: readonly NodeId[]): string | null {
-  const stateOf = (id: NodeId): RaftState => world.node(id).state as RaftState;
-  const isStill = ids.every((id) => {
-    const { index, voters } = stateOf(id).members;
+function explainUnstableMembership(world: WorldView, ids: readonly NodeId[]): string | null {
+  const getState = (id: NodeId): RaftState => world.node(id).state as RaftState;
+  const isStaticMembership = ids.every((id) => {
+    const { index, voters } = getState(id).members;
     return index === 0 && voters.length === ids.length;
   });
-  if (isStill) return null;
-  const best = newest(ids.filter((id) => world.node(id).up).map(stateOf));
+  if (isStaticMembership) return null;
+  const best = findAuthoritativeState(ids.filter((id) => world.node(id).up).map(getState));
   if (best === undefined) return 'no node is up';
   const { members, commitIndex } = best;
   const { voters, old } = members;
   if (old !== null || members.index > commitIndex) return 'a membership change is in progress';
   /** True for a non-voter that may still request votes. */
-  const isRival = (id: NodeId): boolean => {
+  const mayDisrupt = (id: NodeId): boolean => {
     if (voters.includes(id) || !world.node(id).up) return false;
-    const { members: own, commitIndex: known } = stateOf(id);
+    const { members: own, commitIndex: known } = getState(id);
     return own.index > known || [...own.voters, ...(own.old ?? [])].includes(id);
   };
-  if (ids.some(isRival)) return 'a node does not know that it is no longer a voter';
-  const core = largestCore(world).filter((id) => voters.includes(id));
-  return unfit(world, core, voters);
+  if (ids.some(mayDisrupt)) return 'a node does not know that it is no longer a voter';
+  const core = findLargestLiveGroup(world).filter((id) => voters.includes(id));
+  return explainUnstableGroup(world, core, voters);
 }
 
 /** Why a leader cannot bring a wiped voter up to date; empty if there is no such voter. */
-function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: Ledger): string {
+function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: FaultStats): string {
   if (wiped === 0) return '';
-  const stateOf = (id: NodeId): RaftState => world.node(id).state as RaftState;
+  const getState = (id: NodeId): RaftState => world.node(id).state as RaftState;
   const live = ids.filter((id) => world.node(id).up);
-  for (const { members, matchIndex } of live.map(stateOf)) {
+  for (const { members, matchIndex } of live.map(getState)) {
     const voter = live.find(
       (id) =>
         members.voters.includes(id) &&
-        (getOwn(matchIndex, id) ?? 0) > stateOf(id).stable.log.length,
+        (getOwn(matchIndex, id) ?? 0) > getState(id).stable.log.length,
     );
     if (voter !== undefined) {
       return `${voter} lost entries that it had acknowledged, and was not removed and added again`;
@@ -128,22 +128,22 @@ function describeLostLog(world: WorldView, ids: readonly NodeId[], { wiped }: Le
  * Returns the reason why manual control affected the run's timing, or an empty string if it did
  * not.
  */
-function tampered(world: WorldView, ledger: Ledger): string {
+function explainManualControl(world: WorldView, faultStats: FaultStats): string {
   if (world.holding.length > 0) return 'events are being held for manual control';
-  return ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
+  return faultStats.byHand > 0 ? 'messages or timers were controlled manually' : '';
 }
 
 /**
  * Returns the timing assumption that failed, or an empty string. Clock jumps do not affect Raft's
  * timers, so they need no assumption.
  */
-function tooSlow(params: RaftParams, ledger: Ledger): string {
-  const { leastUs, mostUs, beatUs } = pace(params);
-  const delay = ledger.delayUsMax;
-  if (delay * MARGIN > leastUs) {
+function explainBrokenTimingAssumption(params: RaftParams, faultStats: FaultStats): string {
+  const { leastUs, mostUs, beatUs } = getEffectiveTimeouts(params);
+  const delay = faultStats.delayUsMax;
+  if (delay * TIMEOUT_MARGIN > leastUs) {
     return 'a message took longer than a tenth of the minimum election timeout';
   }
-  if (ledger.writeUsMax * MARGIN > leastUs) {
+  if (faultStats.writeUsMax * TIMEOUT_MARGIN > leastUs) {
     return 'a disk write took longer than a tenth of the minimum election timeout';
   }
   if (beatUs * 11 + delay * 20 > leastUs * 10) {
@@ -151,8 +151,8 @@ function tooSlow(params: RaftParams, ledger: Ledger): string {
   }
   // A lease is about a tenth shorter than the timeout, and the reply that renews it may wait for a
   // disk write.
-  const isWatched = params.leaderLease || params.checkQuorum;
-  if (isWatched && beatUs * 12 + (delay * 2 + ledger.writeUsMax) * 12 > leastUs * 10) {
+  const needsQuorumContact = params.leaderLease || params.checkQuorum;
+  if (needsQuorumContact && beatUs * 12 + (delay * 2 + faultStats.writeUsMax) * 12 > leastUs * 10) {
     return 'the heartbeat interval is too long for the lease or the quorum check';
   }
   if (mostUs - leastUs < 5 * delay) {
@@ -161,14 +161,14 @@ function tooSlow(params: RaftParams, ledger: Ledger): string {
   if (params.tickUs !== null && mostUs - leastUs < 3 * params.tickUs) {
     return 'the election timeout range spans too few ticks to prevent repeated split votes';
   }
-  if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks ran at different rates';
+  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11) return 'clocks ran at different rates';
   return '';
 }
 
 /**
  * Returns the effective timer durations. With ticks, the first of n ticks may occur immediately.
  */
-function pace(params: RaftParams): {
+function getEffectiveTimeouts(params: RaftParams): {
   readonly leastUs: Micros;
   readonly mostUs: Micros;
   readonly beatUs: Micros;
@@ -193,26 +193,26 @@ function losesMessage(step: Step): boolean {
   return step.world.node(step.node).up && step.world.linked(step.from, step.node);
 }
 
-interface Memory {
+interface CheckerState {
   /** The time of the last fault or manual action. */
-  readonly quietSince: History<'us', Micros>;
+  readonly quietSince: RewindableMap<'us', Micros>;
   /** The time at which each node last became the established leader. */
-  readonly seated: History<NodeId, Micros>;
-  readonly pending: History<'request', Pending>;
+  readonly establishedAt: RewindableMap<NodeId, Micros>;
+  readonly pending: RewindableMap<'request', PendingRequest>;
   /** The first leadership that ended without any fault. */
-  readonly deposed: History<'first', Breach>;
+  readonly deposed: RewindableMap<'first', Violation>;
 }
 
 /** Tracks the oldest request that a leader has appended but not yet committed. */
-function watchRequest({ pending }: Memory, step: Step): void {
-  const seen = stepped(step);
-  if (seen === null || seen.after.role !== 'leader') return;
-  const { node, after } = seen;
+function trackPendingRequest({ pending }: CheckerState, step: Step): void {
+  const transition = getRaftTransition(step);
+  if (transition === null || transition.after.role !== 'leader') return;
+  const { node, after } = transition;
   const { currentTerm, log } = after.stable;
   const open = pending.get('request');
   const isDone = open?.node === node && after.commitIndex >= open.index;
   // Terms are not compared here because, after a disk wipe, a new leadership can reuse an old term.
-  if (isDone || newLeader(step) !== null) pending.delete('request');
+  if (isDone || getNewLeader(step) !== null) pending.delete('request');
   if (pending.get('request') !== undefined || step.event.kind !== 'request') return;
   if (after.commitIndex >= log.length) return;
   pending.set('request', { node, term: currentTerm, index: log.length, us: step.event.us });
@@ -221,41 +221,41 @@ function watchRequest({ pending }: Memory, step: Step): void {
 /**
  * Returns a violation if an established leader should have committed the pending request by now.
  */
-function overdue({ pending }: Memory, world: WorldView, since: Micros): Breach | null {
+function findOverdueRequest({ pending }: CheckerState, world: WorldView, since: Micros): Violation | null {
   const open = pending.get('request');
   if (open === undefined) return null;
   const { node, term, index, us } = open;
-  const isSeated = world.seats.some((seat) => seat.node === node && seat.attempt === term);
+  const isEstablished = world.leaderships.some((leadership) => leadership.node === node && leadership.attempt === term);
   const isDone = (world.node(node).state as RaftState).commitIndex >= index;
   const waitedUs = world.us - Math.max(us, since);
   const { electionTimeoutUsMax } = world.params as RaftParams;
-  if (!isSeated || isDone || waitedUs <= electionTimeoutUsMax) return null;
+  if (!isEstablished || isDone || waitedUs <= electionTimeoutUsMax) return null;
   const why = `${node} has still not committed entry ${index} after ${waitedUs / 1000} ms`;
   return { event: world.events - 1, us: world.us, why, nodes: [node] };
 }
 
 /** Records the first leader that was deposed although no fault occurred during its leadership. */
-function watchReigns(
-  memory: Memory,
+function trackLeaderships(
+  checkerState: CheckerState,
   step: Step,
   facts: readonly Fact[],
-  isFit: (world: WorldView) => boolean,
+  canKeepLeader: (world: WorldView) => boolean,
 ): void {
-  const { quietSince, seated, deposed } = memory;
+  const { quietSince, establishedAt, deposed } = checkerState;
   const { us } = step.event;
   const { electionTimeoutUsMin } = step.params as RaftParams;
   for (const fact of facts) {
-    if (fact.fact === 'seated') seated.set(fact.node, us);
+    if (fact.fact === 'seated') establishedAt.set(fact.node, us);
     if (fact.fact !== 'unseated' || fact.why !== 'steppedDown') continue;
     // Until all servers have heard from the new leader, another candidate's requests may still be
     // in flight.
-    const from = seated.get(fact.node) ?? us;
+    const from = establishedAt.get(fact.node) ?? us;
     const isSettled = us - from > electionTimeoutUsMin;
     if (!isSettled || (quietSince.get('us') ?? 0) >= from) continue;
-    if (deposed.get('first') !== undefined || !isFit(step.world)) continue;
+    if (deposed.get('first') !== undefined || !canKeepLeader(step.world)) continue;
     const ms = (us - from) / 1000;
     const why = `${fact.node} was deposed after ${ms} ms as the leader of term ${fact.attempt}, although no fault occurred in that time`;
-    deposed.set('first', breach(step, why, [fact.node]));
+    deposed.set('first', createViolation(step, why, [fact.node]));
   }
 }
 
@@ -268,7 +268,7 @@ function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
   );
 }
 
-export const liveness: Property = {
+export const livenessProperty: Property = {
   id: 'R11',
   kind: 'IF',
   liveness: true,
@@ -279,55 +279,55 @@ export const liveness: Property = {
   subscribesTo: isEventful,
   start: (run) => {
     /** Every parameter set used so far, since parameters can change during a run. */
-    const versions = cell<readonly RaftParams[]>([run.params as RaftParams]);
+    const paramHistory = createRewindableValue<readonly RaftParams[]>([run.params as RaftParams]);
     const noteParams = (params: object): void => {
-      if (versions.now.at(-1) !== params) versions.now = [...versions.now, params as RaftParams];
+      if (paramHistory.now.at(-1) !== params) paramHistory.now = [...paramHistory.now, params as RaftParams];
     };
-    const memory: Memory = {
-      quietSince: history(),
-      seated: history(),
-      pending: history(),
-      deposed: history(),
+    const checkerState: CheckerState = {
+      quietSince: createRewindableMap(),
+      establishedAt: createRewindableMap(),
+      pending: createRewindableMap(),
+      deposed: createRewindableMap(),
     };
-    const unfitNow = (world: WorldView): string =>
-      unfitMembers(world, world.candidates) ?? unfit(world, largestCore(world), run.candidates);
-    const { quietSince, seated, pending, deposed } = memory;
-    return remembering([quietSince, seated, pending, deposed, versions], {
+    const explainUnstableCluster = (world: WorldView): string =>
+      explainUnstableMembership(world, world.candidates) ?? explainUnstableGroup(world, findLargestLiveGroup(world), run.candidates);
+    const { quietSince, establishedAt, pending, deposed } = checkerState;
+    return createStatefulChecker([quietSince, establishedAt, pending, deposed, paramHistory], {
       see: (step, facts) => {
         noteParams(step.params);
         if (isDisturbed(step, facts)) quietSince.set('us', step.event.us);
-        if (facts.length > 0) watchReigns(memory, step, facts, (world) => unfitNow(world) === '');
-        watchRequest(memory, step);
+        if (facts.length > 0) trackLeaderships(checkerState, step, facts, (world) => explainUnstableCluster(world) === '');
+        trackPendingRequest(checkerState, step);
         return null;
       },
-      judge: (world, ledger) => {
+      judge: (world, faultStats) => {
         const first = deposed.get('first');
         if (first !== undefined) return first;
-        if (unfitNow(world) !== '') return null;
-        const since = Math.max(ledger.lastFaultUs ?? 0, quietSince.get('us') ?? 0);
+        if (explainUnstableCluster(world) !== '') return null;
+        const since = Math.max(faultStats.lastFaultUs ?? 0, quietSince.get('us') ?? 0);
         const waitedUs = world.us - since;
         const longest = Math.max(
-          ...versions.now.map((one) => Math.max(one.electionTimeoutUsMax, pace(one).mostUs)),
+          ...paramHistory.now.map((one) => Math.max(one.electionTimeoutUsMax, getEffectiveTimeouts(one).mostUs)),
         );
-        const patienceUs = TIMEOUTS_TO_ELECT * longest;
-        if (world.seats.length === 0 && waitedUs > patienceUs) {
+        const timeLimitUs = TIMEOUTS_TO_ELECT * longest;
+        if (world.leaderships.length === 0 && waitedUs > timeLimitUs) {
           const why = `there has been no leader for ${waitedUs / 1000} ms, although a majority is up and connected`;
           return { event: world.events - 1, us: world.us, why, nodes: [] };
         }
-        return overdue(memory, world, since);
+        return findOverdueRequest(checkerState, world, since);
       },
-      assumed: (ledger, world): Assumed => {
-        const slow = versions.now
-          .map((params) => tooSlow(params, ledger))
+      assumed: (faultStats, world): AssumptionStatus => {
+        const slow = paramHistory.now
+          .map((params) => explainBrokenTimingAssumption(params, faultStats))
           .find((why) => why !== '');
         const why =
-          unfitNow(world) ||
-          describeLostLog(world, run.candidates, ledger) ||
-          tampered(world, ledger) ||
+          explainUnstableCluster(world) ||
+          describeLostLog(world, run.candidates, faultStats) ||
+          explainManualControl(world, faultStats) ||
           (slow ?? '');
         return { held: why === '', why };
       },
-      remark: unfitNow,
+      remark: explainUnstableCluster,
     });
   },
 };

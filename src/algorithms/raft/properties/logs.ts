@@ -2,14 +2,14 @@
  * Raft properties about logs: R2 and R3. Both check only the entries that a step changed in one
  * log.
  */
-import type { Log } from '../protocol/types';
-import { breach, history, remembering, stateless } from '../../../properties/history';
+import type { RaftLog } from '../protocol/types';
+import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
-import { DURABLE, forgotten } from './durability';
+import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './durability';
 import { isEventful } from './subscription';
-import { entryAt, isDropped, sharedLength, stepped } from './view';
+import { getLogEntry, isCompacted, getCommonPrefixLength, getRaftTransition } from './view';
 
-export const leaderAppendOnly: Property = {
+export const leaderAppendOnlyProperty: Property = {
   id: 'R2',
   kind: 'MUST',
   claim: 'Leader Append-Only: a leader never overwrites or deletes entries in its own log.',
@@ -17,16 +17,16 @@ export const leaderAppendOnly: Property = {
   source: 'Raft, Figure 3: Leader Append-Only',
   subscribesTo: isEventful,
   start: () =>
-    stateless((step) => {
-      const seen = stepped(step);
-      if (seen === null) return null;
-      const { node, before, after } = seen;
+    createStatelessChecker((step) => {
+      const transition = getRaftTransition(step);
+      if (transition === null) return null;
+      const { node, before, after } = transition;
       if (before.role !== 'leader' || after.role !== 'leader') return null;
       if (before.stable.currentTerm !== after.stable.currentTerm) return null;
-      const kept = sharedLength(before.stable.log, after.stable.log);
+      const kept = getCommonPrefixLength(before.stable.log, after.stable.log);
       if (kept === before.stable.log.length) return null;
       const term = after.stable.currentTerm;
-      return breach(
+      return createViolation(
         step,
         `${node} overwrote or deleted its entry ${kept + 1} while it was the leader of term ${term}`,
         [node],
@@ -38,7 +38,7 @@ export const leaderAppendOnly: Property = {
  * The command of an entry with a given index and term, the term of the entry before it, and the
  * node that first had it.
  */
-interface Known {
+interface SeenEntry {
   readonly command: string | null;
   readonly prevTerm: number | null;
   readonly node: string;
@@ -48,46 +48,46 @@ interface Known {
  * Records the command and the previous term for each (index, term). If every log agrees with these
  * records, then by induction logs that share an (index, term) are identical up to that entry.
  */
-export const logMatching: Property = {
+export const logMatchingProperty: Property = {
   id: 'R3',
   kind: 'MUST',
   claim:
     'Log Matching: if two logs contain an entry with the same index and term, they are identical up to that entry.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: SAFETY_ASSUMPTIONS,
+  unless: explainBrokenSafetyAssumption,
   source: 'Raft, Figure 3: Log Matching',
   subscribesTo: isEventful,
   start: () => {
-    const known = history<string, Known>();
-    const nothing: Log = { length: 0, chunks: [] };
-    return remembering([known], {
+    const known = createRewindableMap<string, SeenEntry>();
+    const emptyLog: RaftLog = { length: 0, chunks: [] };
+    return createStatefulChecker([known], {
       see: (step) => {
-        const seen = stepped(step);
-        if (seen === null) return null;
-        const { node, before, after } = seen;
+        const transition = getRaftTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
         const { log } = after.stable;
-        const isBirth = step.event.kind === 'start' || step.event.kind === 'restart';
-        const same = sharedLength(isBirth ? nothing : before.stable.log, log);
+        const isStartOrRestart = step.event.kind === 'start' || step.event.kind === 'restart';
+        const same = getCommonPrefixLength(isStartOrRestart ? emptyLog : before.stable.log, log);
         /** Null if the previous entry was compacted, so its term is unknown. */
-        let prevTerm: number | null = same === 0 ? 0 : (entryAt(log, same)?.term ?? null);
+        let prevTerm: number | null = same === 0 ? 0 : (getLogEntry(log, same)?.term ?? null);
         for (let index = same + 1; index <= log.length; index++) {
-          const entry = entryAt(log, index);
+          const entry = getLogEntry(log, index);
           if (entry === undefined) {
-            if (!isDropped(log, index))
-              return breach(step, `${node} has no entry at index ${index}`, [node]);
+            if (!isCompacted(log, index))
+              return createViolation(step, `${node} has no entry at index ${index}`, [node]);
             prevTerm = null;
             continue;
           }
           const key = `${index} ${entry.term}`;
           const first = known.get(key);
-          const isOther =
+          const isMismatch =
             first !== undefined &&
             (first.command !== entry.command ||
               (prevTerm !== null && first.prevTerm !== null && first.prevTerm !== prevTerm));
           if (first === undefined) known.set(key, { command: entry.command, prevTerm, node });
-          if (first !== undefined && isOther) {
+          if (first !== undefined && isMismatch) {
             const why = `${node} and ${first.node} both have entry ${index} from term ${entry.term}, but their logs are not identical up to that entry`;
-            return breach(step, why, [node, first.node]);
+            return createViolation(step, why, [node, first.node]);
           }
           prevTerm = entry.term;
         }

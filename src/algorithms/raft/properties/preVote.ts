@@ -1,13 +1,13 @@
 /** Raft properties of the optional election features: PreVote (R15) and CheckQuorum (R16). */
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
-import { breach, cell, history, remembering } from '../../../properties/history';
-import type { Assumed, Breach, Property } from '../../../properties/types';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { AssumptionStatus, Violation, Property } from '../../../properties/types';
 import { isEventful } from './subscription';
-import { handled, isMajority, listMembers, newLeader, sends, shareOf, stepped } from './view';
-import type { Stepped } from './view';
+import { getHandledMessage, isMajority, listMembers, getNewLeader, getSentMessages, countQuorum, getRaftTransition } from './view';
+import type { RaftTransition } from './view';
 
-export const harmlessPreVotes: Property = {
+export const preVoteProperty: Property = {
   id: 'R15',
   kind: 'MUST',
   claim: 'With PreVote, a node starts a new term only if a majority would vote for it.',
@@ -16,10 +16,10 @@ export const harmlessPreVotes: Property = {
   subscribesTo: isEventful,
   start: (run) => {
     /** Granted pre-votes, keyed by proposed term, voter and candidate. */
-    const would = history<string, true>();
+    const grantedPreVotes = createRewindableMap<string, true>();
 
-    const changed = (step: Step, { node, before, after }: Stepped): Breach | null => {
-      if (handled(step, 'PreVote') === null) return null;
+    const checkVoterUnchanged = (step: Step, { node, before, after }: RaftTransition): Violation | null => {
+      if (getHandledMessage(step, 'PreVote') === null) return null;
       const isSame =
         before.stable.currentTerm === after.stable.currentTerm &&
         before.stable.votedFor === after.stable.votedFor &&
@@ -27,31 +27,31 @@ export const harmlessPreVotes: Property = {
         before.electionTimeoutUs === after.electionTimeoutUs;
       return isSame
         ? null
-        : breach(step, `${node} changed its state in response to a PreVote`, [node]);
+        : createViolation(step, `${node} changed its state in response to a PreVote`, [node]);
     };
 
-    const unasked = (step: Step, { node, before }: Stepped): Breach | null => {
-      const [request] = sends(step, 'RequestVote');
+    const checkWonPreVote = (step: Step, { node, before }: RaftTransition): Violation | null => {
+      const [request] = getSentMessages(step, 'RequestVote');
       if (request === undefined || !(step.params as RaftParams).preVote) return null;
       if (request.message.transfer === true) return null;
       const { term } = request.message;
       const yes = run.candidates.filter(
-        (voter) => voter === node || would.get(`${term} ${voter} ${node}`),
+        (voter) => voter === node || grantedPreVotes.get(`${term} ${voter} ${node}`),
       );
-      const share = shareOf(before.members, yes);
-      if (isMajority(share)) return null;
-      const why = `${node} started term ${term} with only ${share.have} of ${share.voters} pre-votes`;
-      return breach(step, why, [node]);
+      const quorum = countQuorum(before.members, yes);
+      if (isMajority(quorum)) return null;
+      const why = `${node} started term ${term} with only ${quorum.have} of ${quorum.voters} pre-votes`;
+      return createViolation(step, why, [node]);
     };
 
-    return remembering([would], {
+    return createStatefulChecker([grantedPreVotes], {
       see: (step) => {
-        const seen = stepped(step);
-        if (seen === null) return null;
-        for (const { to, message } of sends(step, 'PreVoteReply')) {
-          if (message.granted) would.set(`${message.term} ${seen.node} ${to}`, true);
+        const transition = getRaftTransition(step);
+        if (transition === null) return null;
+        for (const { to, message } of getSentMessages(step, 'PreVoteReply')) {
+          if (message.granted) grantedPreVotes.set(`${message.term} ${transition.node} ${to}`, true);
         }
-        return changed(step, seen) ?? unasked(step, seen);
+        return checkVoterUnchanged(step, transition) ?? checkWonPreVote(step, transition);
       },
     });
   },
@@ -67,7 +67,7 @@ interface Contact {
   readonly answered: readonly NodeId[];
 }
 
-export const answeredLeaders: Property = {
+export const checkQuorumProperty: Property = {
   id: 'R16',
   kind: 'IF',
   claim:
@@ -75,15 +75,15 @@ export const answeredLeaders: Property = {
   assumes: 'No events are held manually, and the parameters do not change during the run.',
   source: 'etcd-io/raft, CheckQuorum',
   start: (run) => {
-    const contacts = history<NodeId, Contact>();
-    const changes = cell(0);
+    const contacts = createRewindableMap<NodeId, Contact>();
+    const changes = createRewindableValue(0);
     // Releasing a held write does not count as a manual event, but the node was still delayed while
     // it waited for its disk.
-    const writesHeld = cell(0);
-    const disksSet = cell(0);
+    const writesHeld = createRewindableValue(0);
+    const disksSet = createRewindableValue(0);
     const { electionTimeoutUsMin, tickUs } = run.params as RaftParams;
-    const patienceUs = 2 * (electionTimeoutUsMin + (tickUs ?? 0)) + run.writeUsMax;
-    return remembering([contacts, changes, writesHeld, disksSet], {
+    const timeLimitUs = 2 * (electionTimeoutUsMin + (tickUs ?? 0)) + run.writeUsMax;
+    return createStatefulChecker([contacts, changes, writesHeld, disksSet], {
       see: (step, facts) => {
         if (step.params !== run.params) changes.now = 1;
         for (const fact of facts) {
@@ -93,9 +93,9 @@ export const answeredLeaders: Property = {
           if (fact.fact === 'holding' && fact.kinds.includes('writes')) writesHeld.now = 1;
           if (fact.fact === 'disk') disksSet.now = 1;
         }
-        const seen = stepped(step);
-        if (seen === null || !(step.params as RaftParams).checkQuorum) return null;
-        const { node, before, after } = seen;
+        const transition = getRaftTransition(step);
+        if (transition === null || !(step.params as RaftParams).checkQuorum) return null;
+        const { node, before, after } = transition;
         if (after.role !== 'leader') {
           contacts.delete(node);
           return null;
@@ -105,11 +105,11 @@ export const answeredLeaders: Property = {
         const known = contacts.get(node);
         // A quorum check that was fired manually starts a new interval.
         const isForced = step.byHand && step.event.timer?.name === 'quorum';
-        if (known?.term !== term || newLeader(step) !== null || isForced) {
+        if (known?.term !== term || getNewLeader(step) !== null || isForced) {
           contacts.set(node, { term, sinceUs: nowUs, answered: [node] });
           return null;
         }
-        const reply = handled(step, 'AppendEntriesReply');
+        const reply = getHandledMessage(step, 'AppendEntriesReply');
         let answered = known.answered;
         if (reply?.term === term && step.from !== null && !answered.includes(step.from)) {
           answered = [...answered, step.from];
@@ -121,17 +121,17 @@ export const answeredLeaders: Property = {
           );
           answered = [...answered, ...joined];
         }
-        if (isMajority(shareOf(after.members, answered))) {
+        if (isMajority(countQuorum(after.members, answered))) {
           contacts.set(node, { term, sinceUs: nowUs, answered: [node] });
           return null;
         }
         if (answered !== known.answered) contacts.set(node, { ...known, answered });
-        if (nowUs - known.sinceUs <= patienceUs) return null;
+        if (nowUs - known.sinceUs <= timeLimitUs) return null;
         const why = `${node} is still the leader although it has not heard from a majority for ${Math.round((nowUs - known.sinceUs) / 1000)} ms`;
-        return breach(step, why, [node]);
+        return createViolation(step, why, [node]);
       },
-      assumed: (ledger): Assumed => {
-        if (ledger.byHand + writesHeld.now > 0) {
+      assumed: (faultStats): AssumptionStatus => {
+        if (faultStats.byHand + writesHeld.now > 0) {
           return { held: false, why: 'the timing of events was controlled manually' };
         }
         if (disksSet.now > 0) return { held: false, why: 'a disk was slow or stalled' };

@@ -4,39 +4,39 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
-import { breach, cell, history, remembering } from '../../../properties/history';
-import type { Assumed, Ledger, Property } from '../../../properties/types';
-import { forgotten } from './durability';
-import { stepped } from './view';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
+import { explainBrokenSafetyAssumption } from './durability';
+import { getRaftTransition } from './view';
 
 /** A lease is safe as long as no clock runs more than 10% faster than another. */
-const FASTEST_BY = { of: 11, to: 10 } as const;
+const MAX_CLOCK_RATIO = { of: 11, to: 10 } as const;
 /**
  * Message delays must stay below the minimum election timeout divided by this factor, or a delayed
  * vote request could predate the lease.
  */
-const MARGIN = 10;
+const TIMEOUT_MARGIN = 10;
 
 /** Returns the reason why reads may be stale in this run, or an empty string if they may not. */
-function mayBeStale(params: RaftParams, ledger: Ledger): string {
+function explainPossibleStaleRead(params: RaftParams, faultStats: FaultStats): string {
   const { reads, leaderLease, electionTimeoutUsMin } = params;
   if (reads === 'local' || reads === 'leader')
     return 'reads are served from local state without confirming leadership';
-  if (forgotten(ledger) !== '') return forgotten(ledger);
+  if (explainBrokenSafetyAssumption(faultStats) !== '') return explainBrokenSafetyAssumption(faultStats);
   if (reads !== 'lease' || !leaderLease) return '';
-  if (ledger.fastestPpm * FASTEST_BY.to > ledger.slowestPpm * FASTEST_BY.of) {
+  if (faultStats.fastestPpm * MAX_CLOCK_RATIO.to > faultStats.slowestPpm * MAX_CLOCK_RATIO.of) {
     return 'clock rates differed by more than 10%';
   }
-  if (ledger.restarts > 0) return 'a server restarted and forgot that it had heard from a leader';
-  if (ledger.timersForced + ledger.byHand > 0) return 'a timer or message was controlled manually';
-  if (ledger.pauseUsMax > 0) return 'a server was paused';
-  if (ledger.delayUsMax * MARGIN > electionTimeoutUsMin) {
+  if (faultStats.restarts > 0) return 'a server restarted and forgot that it had heard from a leader';
+  if (faultStats.timersForced + faultStats.byHand > 0) return 'a timer or message was controlled manually';
+  if (faultStats.pauseUsMax > 0) return 'a server was paused';
+  if (faultStats.delayUsMax * TIMEOUT_MARGIN > electionTimeoutUsMin) {
     return 'a message took longer than a tenth of the minimum election timeout';
   }
   return '';
 }
 
-export const currentReads: Property = {
+export const noStaleReadsProperty: Property = {
   id: 'R14',
   kind: 'IF',
   claim: 'A read never returns a stale value.',
@@ -45,35 +45,35 @@ export const currentReads: Property = {
   source: 'Raft §8; Raft thesis §6.4',
   start: (run) => {
     /** The highest index that any server knows to be committed. */
-    const committed = cell(0);
+    const committed = createRewindableValue(0);
     /** The highest committed index when each read was requested, keyed by server and read ID. */
-    const asked = history<string, number>();
-    const versions = cell<readonly RaftParams[]>([run.params as RaftParams]);
+    const commitIndexAtRequest = createRewindableMap<string, number>();
+    const paramHistory = createRewindableValue<readonly RaftParams[]>([run.params as RaftParams]);
     const keyOf = (node: NodeId, read: number): string => `${node} ${read}`;
-    return remembering([committed, asked, versions], {
+    return createStatefulChecker([committed, commitIndexAtRequest, paramHistory], {
       see: (step) => {
-        const seen = stepped(step);
-        if (seen === null) return null;
-        const { node, before, after } = seen;
-        if (versions.now.at(-1) !== step.params) {
-          versions.now = [...versions.now, step.params as RaftParams];
+        const transition = getRaftTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
+        if (paramHistory.now.at(-1) !== step.params) {
+          paramHistory.now = [...paramHistory.now, step.params as RaftParams];
         }
         for (let read = before.readsTaken + 1; read <= after.readsTaken; read++) {
-          asked.set(keyOf(node, read), committed.now);
+          commitIndexAtRequest.set(keyOf(node, read), committed.now);
         }
         if (after.commitIndex > committed.now) committed.now = after.commitIndex;
         if (after.answered === before.answered) return null;
         for (const { id, key, index } of after.answered) {
-          const least = asked.get(keyOf(node, id)) ?? 0;
-          asked.delete(keyOf(node, id));
-          if (index >= least) continue;
-          const why = `${node} served a stale read of ${key}: it had applied only ${index} of ${least} committed entries`;
-          return breach(step, why, [node]);
+          const minIndex = commitIndexAtRequest.get(keyOf(node, id)) ?? 0;
+          commitIndexAtRequest.delete(keyOf(node, id));
+          if (index >= minIndex) continue;
+          const why = `${node} served a stale read of ${key}: it had applied only ${index} of ${minIndex} committed entries`;
+          return createViolation(step, why, [node]);
         }
         return null;
       },
-      assumed: (ledger): Assumed => {
-        const why = versions.now.map((one) => mayBeStale(one, ledger)).find((one) => one !== '');
+      assumed: (faultStats): AssumptionStatus => {
+        const why = paramHistory.now.map((one) => explainPossibleStaleRead(one, faultStats)).find((one) => one !== '');
         return { held: why === undefined, why: why ?? '' };
       },
     });

@@ -1,14 +1,14 @@
 /** Lets Raft's checkers skip idle heartbeats, which are nearly all events of a long run. */
 import type { AnyMessage, Fact, Step } from '../../../engine/protocol';
-import { stepped } from './view';
-import type { Stepped } from './view';
+import { getRaftTransition } from './view';
+import type { RaftTransition } from './view';
 
 function isReplication({ type }: AnyMessage): boolean {
   return type === 'AppendEntries' || type === 'AppendEntriesReply';
 }
 
 /** Compares every field whose change a subscribed checker has to see. Nested values are immutable. */
-function hasStateChanged({ before, after }: Stepped): boolean {
+function hasStateChanged({ before, after }: RaftTransition): boolean {
   return (
     before.role !== after.role ||
     before.commitIndex !== after.commitIndex ||
@@ -25,7 +25,7 @@ function hasStateChanged({ before, after }: Stepped): boolean {
 export function isEventful(step: Step, facts: readonly Fact[]): boolean {
   const { kind } = step.event;
   if (facts.length > 0 || step.byHand || kind === 'drop') return true;
-  const seen = stepped(step);
+  const seen = getRaftTransition(step);
   if (seen === null) return false;
   if (kind !== 'deliver' && kind !== 'timer') return true;
   if (hasStateChanged(seen) || (step.message !== null && !isReplication(step.message))) return true;

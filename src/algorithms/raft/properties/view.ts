@@ -3,48 +3,48 @@
  * without depending on the handlers.
  */
 import type { AnyMessage, Step } from '../../../engine/protocol';
-import { at } from '../../../lib/list';
+import { getItem } from '../../../lib/list';
 import type {
-  Configuration,
-  Entry,
-  Log,
+  ClusterConfiguration,
+  LogEntry,
+  RaftLog,
   RaftMessages,
-  RaftStable,
+  RaftPersistentState,
   RaftState,
 } from '../protocol/types';
-import { findSends, majorityOf, readStep } from '../../../properties/steps';
-import type { SendFinder, Stepped as SteppedNode } from '../../../properties/steps';
+import { findSends, getMajoritySize, readStep } from '../../../properties/steps';
+import type { SendFinder, NodeTransition as SteppedNode } from '../../../properties/steps';
 
 /** A server's state before and after a step. */
-export type Stepped = SteppedNode<RaftState>;
+export type RaftTransition = SteppedNode<RaftState>;
 
 /** Caches the most recent step, because every checker asks for the same one. */
 let lastStep: Step | null = null;
-let lastSeen: Stepped | null = null;
+let lastTransition: RaftTransition | null = null;
 
 /** Returns null if the step did not run on a server. */
-export function stepped(step: Step): Stepped | null {
-  if (step === lastStep) return lastSeen;
+export function getRaftTransition(step: Step): RaftTransition | null {
+  if (step === lastStep) return lastTransition;
   lastStep = step;
-  lastSeen = readStep<RaftState>(step);
-  return lastSeen;
+  lastTransition = readStep<RaftState>(step);
+  return lastTransition;
 }
 
 /** Returns the server's transition if it becomes the leader in this step, otherwise null. */
-export function newLeader(step: Step): Stepped | null {
-  const seen = stepped(step);
-  if (seen === null || seen.after.role !== 'leader') return null;
-  const led = seen.before.role === 'leader';
-  const sameTerm = seen.before.stable.currentTerm === seen.after.stable.currentTerm;
-  return led && sameTerm ? null : seen;
+export function getNewLeader(step: Step): RaftTransition | null {
+  const transition = getRaftTransition(step);
+  if (transition === null || transition.after.role !== 'leader') return null;
+  const wasLeader = transition.before.role === 'leader';
+  const sameTerm = transition.before.stable.currentTerm === transition.after.stable.currentTerm;
+  return wasLeader && sameTerm ? null : transition;
 }
 
-export function onDisk(step: Step, node: string): RaftStable {
-  return step.world.node(node).durable as RaftStable;
+export function getDurableState(step: Step, node: string): RaftPersistentState {
+  return step.world.node(node).durable as RaftPersistentState;
 }
 
 /** Returns the message handled in this step if it has the given type, otherwise null. */
-export function handled<T extends keyof RaftMessages & string>(
+export function getHandledMessage<T extends keyof RaftMessages & string>(
   step: Step,
   type: T,
 ): RaftMessages[T] | null {
@@ -53,24 +53,24 @@ export function handled<T extends keyof RaftMessages & string>(
 }
 
 /** Returns the messages of the given type that the step sent, with their recipients. */
-export const sends: SendFinder<RaftMessages> = findSends;
+export const getSentMessages: SendFinder<RaftMessages> = findSends;
 
 /** `index` is 1-based, as in the paper. */
-export function entryAt(log: Log, index: number): Entry | undefined {
-  return at(log, index - 1);
+export function getLogEntry(log: RaftLog, index: number): LogEntry | undefined {
+  return getItem(log, index - 1);
 }
 
 /** True if the entry is within the log's length but has been replaced by a snapshot. */
-export function isDropped(log: Log, index: number): boolean {
-  return index >= 1 && index <= log.length && entryAt(log, index) === undefined;
+export function isCompacted(log: RaftLog, index: number): boolean {
+  return index >= 1 && index <= log.length && getLogEntry(log, index) === undefined;
 }
 
 /** True if the log has this entry at `index` or has compacted that index. */
-export function hasEntry(log: Log, index: number, entry: Entry | undefined): boolean {
-  return isDropped(log, index) || sameEntry(entryAt(log, index), entry);
+export function hasEntry(log: RaftLog, index: number, entry: LogEntry | undefined): boolean {
+  return isCompacted(log, index) || isSameEntry(getLogEntry(log, index), entry);
 }
 
-export function sameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
+export function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
   return a !== undefined && b !== undefined && a.term === b.term && a.command === b.command;
 }
 
@@ -78,7 +78,7 @@ export function sameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
  * Counts the leading entries that two logs share. Identical chunk objects are not compared entry by
  * entry, and an entry compacted in either log counts as shared.
  */
-export function sharedLength(a: Log, b: Log): number {
+export function getCommonPrefixLength(a: RaftLog, b: RaftLog): number {
   if (a === b) return a.length;
   let shared = 0;
   for (let c = 0; c < a.chunks.length; c++) {
@@ -92,7 +92,7 @@ export function sharedLength(a: Log, b: Log): number {
     for (let i = 0; i < left.length; i++) {
       const [a, b] = [left[i] ?? null, right[i] ?? null];
       const isGone = i < right.length && (a === null || b === null);
-      if (a !== b && !isGone && !sameEntry(left[i], right[i])) return shared;
+      if (a !== b && !isGone && !isSameEntry(left[i], right[i])) return shared;
       shared += 1;
     }
     if (left.length !== right.length) return shared;
@@ -101,7 +101,7 @@ export function sharedLength(a: Log, b: Log): number {
 }
 
 /** Voters and learners. In a joint configuration a voter may be listed twice. */
-export function listMembers({ voters, old, learners }: Configuration): readonly string[] {
+export function listMembers({ voters, old, learners }: ClusterConfiguration): readonly string[] {
   return [...voters, ...(old ?? []), ...learners];
 }
 
@@ -109,21 +109,21 @@ export function listMembers({ voters, old, learners }: Configuration): readonly 
  * Progress toward a majority. In a joint configuration, it describes the group that is further from
  * its majority.
  */
-export interface Share {
+export interface QuorumCount {
   readonly have: number;
   readonly needed: number;
   readonly voters: number;
 }
 
 /** Counts how many of the given nodes are voters in this configuration. */
-export function shareOf({ voters, old }: Configuration, some: readonly string[]): Share {
-  const [first, second] = [voters, old ?? voters].map((group): Share => {
-    const have = group.filter((id) => some.includes(id)).length;
-    return { have, needed: majorityOf(group), voters: group.length };
-  }) as [Share, Share];
+export function countQuorum({ voters, old }: ClusterConfiguration, nodes: readonly string[]): QuorumCount {
+  const [first, second] = [voters, old ?? voters].map((group): QuorumCount => {
+    const have = group.filter((id) => nodes.includes(id)).length;
+    return { have, needed: getMajoritySize(group), voters: group.length };
+  }) as [QuorumCount, QuorumCount];
   return second.have - second.needed < first.have - first.needed ? second : first;
 }
 
-export function isMajority({ have, needed }: Share): boolean {
+export function isMajority({ have, needed }: QuorumCount): boolean {
   return have >= needed;
 }

@@ -2,18 +2,18 @@
  * Membership changes on the leader: one voter at a time (Raft thesis 4.1), or several at once
  * through a joint configuration (Raft §6, thesis 4.3).
  */
-import type { Json, Missed, NodeId } from '../../../engine/protocol';
+import type { Json, SkipReason, NodeId } from '../../../engine/protocol';
 import { append } from '../../../lib/list';
-import { advanceCommit, hasCommittedOwn } from './committing';
+import { advanceCommit, hasCommittedInCurrentTerm } from './committing';
 import { stepDown } from './contact';
-import { lastIndex, lastTerm } from './log';
-import { entryOf, isVoter } from './members';
-import { hasLearnerCaughtUp, recordAppend, updateProgress } from './progress';
-import { MAX_ENTRIES, sendToAll } from './sending';
-import type { Configuration, RaftContext, RaftState } from './types';
+import { getLastLogIndex, getLastLogTerm } from './log';
+import { createConfigurationEntry, isVoter } from './members';
+import { hasLearnerCaughtUp, recordAppend, updatePeerProgress } from './progress';
+import { MAX_ENTRIES_PER_MESSAGE, broadcastAppendEntries } from './sending';
+import type { ClusterConfiguration, RaftContext, RaftState } from './types';
 
 /** The status that each action gives to the servers it names. */
-const BECOMES = {
+const STATUS_AFTER_ACTION = {
   add: 'voter',
   addLearner: 'learner',
   promote: 'voter',
@@ -21,13 +21,13 @@ const BECOMES = {
   remove: 'outside',
 } as const;
 
-type Verb = keyof typeof BECOMES;
-type Standing = (typeof BECOMES)[Verb];
+type MembershipAction = keyof typeof STATUS_AFTER_ACTION;
+type MemberStatus = (typeof STATUS_AFTER_ACTION)[MembershipAction];
 
-const VERBS: readonly Verb[] = ['add', 'addLearner', 'promote', 'demote', 'remove'];
+const MEMBERSHIP_ACTIONS: readonly MembershipAction[] = ['add', 'addLearner', 'promote', 'demote', 'remove'];
 
-interface Change {
-  readonly to: ReadonlyMap<NodeId, Standing>;
+interface MembershipChange {
+  readonly to: ReadonlyMap<NodeId, MemberStatus>;
   /**
    * Skips all waiting and changes several voters without a joint configuration, to reproduce
    * failures of real clusters.
@@ -38,7 +38,7 @@ interface Change {
 
 // Parsing a request
 
-function standing({ voters, learners }: Configuration, id: NodeId): Standing {
+function getMemberStatus({ voters, learners }: ClusterConfiguration, id: NodeId): MemberStatus {
   if (voters.includes(id)) return 'voter';
   return learners.includes(id) ? 'learner' : 'outside';
 }
@@ -47,50 +47,50 @@ function standing({ voters, learners }: Configuration, id: NodeId): Standing {
  * True if the action applies to a server with this status. For example, a non-member cannot be
  * promoted or demoted.
  */
-function fits(verb: Verb, now: Standing): boolean {
-  if (verb === 'promote') return now === 'learner';
-  if (verb === 'demote') return now === 'voter';
-  return verb !== 'addLearner' || now === 'outside';
+function isApplicable(action: MembershipAction, now: MemberStatus): boolean {
+  if (action === 'promote') return now === 'learner';
+  if (action === 'demote') return now === 'voter';
+  return action !== 'addLearner' || now === 'outside';
 }
 
-function idsIn(named: Json | undefined): readonly Json[] {
+function toIdList(named: Json | undefined): readonly Json[] {
   if (named === undefined || named === null) return [];
   return Array.isArray(named) ? (named as readonly Json[]) : [named as Json];
 }
 
 /** Parses arguments such as `{"add": ["n4", "n5"], "remove": "n1"}`. */
-function changeOf(args: Json, { members }: RaftState, all: readonly NodeId[]): Change {
-  const asked = (typeof args === 'object' && args !== null ? args : {}) as { [verb: string]: Json };
-  const to = new Map<NodeId, Standing>();
-  for (const verb of VERBS) {
-    const named = idsIn(asked[verb]);
+function parseChange(args: Json, { members }: RaftState, all: readonly NodeId[]): MembershipChange {
+  const requested = (typeof args === 'object' && args !== null ? args : {}) as { [action: string]: Json };
+  const to = new Map<NodeId, MemberStatus>();
+  for (const action of MEMBERSHIP_ACTIONS) {
+    const named = toIdList(requested[action]);
     for (const id of all) {
-      if (named.includes(id) && fits(verb, standing(members, id))) to.set(id, BECOMES[verb]);
+      if (named.includes(id) && isApplicable(action, getMemberStatus(members, id))) to.set(id, STATUS_AFTER_ACTION[action]);
     }
   }
-  const named = VERBS.flatMap((verb) => idsIn(asked[verb]));
+  const named = MEMBERSHIP_ACTIONS.flatMap((action) => toIdList(requested[action]));
   const hasUnknownNode = named.some((name) => !all.some((id) => id === name));
-  return { to, careless: asked['careless'] === true, hasUnknownNode };
+  return { to, careless: requested['careless'] === true, hasUnknownNode };
 }
 
 /** Returns the configuration after a change, with servers in node list order. */
-function changed(members: Configuration, { to }: Change, all: readonly NodeId[]): Configuration {
-  const are = (wanted: Standing): readonly NodeId[] =>
-    all.filter((id) => (to.get(id) ?? standing(members, id)) === wanted);
-  return { voters: are('voter'), old: null, learners: are('learner') };
+function applyChange(members: ClusterConfiguration, { to }: MembershipChange, all: readonly NodeId[]): ClusterConfiguration {
+  const nodesWithStatus = (wanted: MemberStatus): readonly NodeId[] =>
+    all.filter((id) => (to.get(id) ?? getMemberStatus(members, id)) === wanted);
+  return { voters: nodesWithStatus('voter'), old: null, learners: nodesWithStatus('learner') };
 }
 
 /** Counts the servers in the first list that are not in the second. */
-function less(one: readonly NodeId[], other: readonly NodeId[]): number {
+function countMissing(one: readonly NodeId[], other: readonly NodeId[]): number {
   return one.filter((id) => !other.includes(id)).length;
 }
 
 /** True if a majority of one configuration might not overlap a majority of the other. */
-function isFar(a: Configuration, b: Configuration): boolean {
-  return less(a.voters, b.voters) + less(b.voters, a.voters) > 1;
+function needsJointConsensus(a: ClusterConfiguration, b: ClusterConfiguration): boolean {
+  return countMissing(a.voters, b.voters) + countMissing(b.voters, a.voters) > 1;
 }
 
-function isSame(a: Configuration, b: Configuration): boolean {
+function isSameConfiguration(a: ClusterConfiguration, b: ClusterConfiguration): boolean {
   return `${a.voters.join()} ${a.learners.join()}` === `${b.voters.join()} ${b.learners.join()}`;
 }
 
@@ -100,26 +100,26 @@ function isSame(a: Configuration, b: Configuration): boolean {
  * True until the last change is complete, which means committed and no longer in a joint
  * configuration.
  */
-export function isChanging({ members, wanted, commitIndex }: RaftState): boolean {
+export function isMembershipChangePending({ members, wanted, commitIndex }: RaftState): boolean {
   return members.index > commitIndex || members.old !== null || wanted !== null;
 }
 
 /** Returns the reason why a change is invalid, or null if it is valid. */
-function findInvalid(s: RaftState, change: Change, next: Configuration): Missed | null {
+function validateChange(s: RaftState, change: MembershipChange, next: ClusterConfiguration): SkipReason | null {
   if (change.hasUnknownNode) return 'unknownNode';
   if (s.role !== 'leader') return 'notLeader';
   if (next.voters.length === 0) return 'noVotersLeft';
-  return isSame(s.members, next) ? 'noChange' : null;
+  return isSameConfiguration(s.members, next) ? 'noChange' : null;
 }
 
 function onChange(s: RaftState, args: Json, ctx: RaftContext): void {
   const { members, transferee } = s;
-  const change = changeOf(args, s, ctx.all);
-  const next = changed(members, change, ctx.all);
-  const invalid = findInvalid(s, change, next);
+  const change = parseChange(args, s, ctx.all);
+  const next = applyChange(members, change, ctx.all);
+  const invalid = validateChange(s, change, next);
   ctx.when('MC1', invalid !== null, { invalid });
   if (invalid !== null) return ctx.refuse(invalid);
-  const isBusy = transferee !== null || (!change.careless && isChanging(s));
+  const isBusy = transferee !== null || (!change.careless && isMembershipChangePending(s));
   if (ctx.when('MC2', isBusy, { transferee })) {
     return ctx.refuse(transferee === null ? 'changePending' : 'transferPending');
   }
@@ -129,44 +129,44 @@ function onChange(s: RaftState, args: Json, ctx: RaftContext): void {
     );
     if (ctx.when('MC3', behind !== undefined, { behind: behind ?? null }))
       return ctx.refuse('learnerBehind');
-    if (ctx.when('MC4', !hasCommittedOwn(s))) {
+    if (ctx.when('MC4', !hasCommittedInCurrentTerm(s))) {
       s.wanted = next;
-      if (lastTerm(s.stable.log) !== s.stable.currentTerm) appendEmpty(s, ctx);
+      if (getLastLogTerm(s.stable.log) !== s.stable.currentTerm) appendNoop(s, ctx);
       return;
     }
   }
-  begin(s, next, change.careless, ctx);
+  startChange(s, next, change.careless, ctx);
 }
 
 /** Without an entry from its own term, a leader could wait forever for one to be committed. */
-function appendEmpty(s: RaftState, ctx: RaftContext): void {
+function appendNoop(s: RaftState, ctx: RaftContext): void {
   s.stable.log = append(s.stable.log, { term: s.stable.currentTerm, command: null });
-  sendToAll(s, MAX_ENTRIES, ctx);
+  broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx);
   ctx.persist();
   advanceCommit(s, ctx);
 }
 
-function begin(s: RaftState, next: Configuration, isCareless: boolean, ctx: RaftContext): void {
+function startChange(s: RaftState, next: ClusterConfiguration, isCareless: boolean, ctx: RaftContext): void {
   s.wanted = null;
   const { voters } = s.members;
-  const isJoint = !isCareless && isFar(s.members, next);
-  ctx.rule('MC5', { isJoint, ...told(next) });
-  write(s, isJoint ? { ...next, old: voters } : next, ctx);
+  const isJoint = !isCareless && needsJointConsensus(s.members, next);
+  ctx.rule('MC5', { isJoint, ...getCaptionValues(next) });
+  appendConfiguration(s, isJoint ? { ...next, old: voters } : next, ctx);
 }
 
 /** A configuration takes effect as soon as it is appended to the log. */
-function write(s: RaftState, next: Configuration, ctx: RaftContext): void {
-  s.stable.log = append(s.stable.log, entryOf(next, s.stable.currentTerm));
-  const members = { index: lastIndex(s.stable.log), ...next };
+function appendConfiguration(s: RaftState, next: ClusterConfiguration, ctx: RaftContext): void {
+  s.stable.log = append(s.stable.log, createConfigurationEntry(next, s.stable.currentTerm));
+  const members = { index: getLastLogIndex(s.stable.log), ...next };
   recordAppend(s, ctx);
-  updateProgress(s, members, ctx);
+  updatePeerProgress(s, members, ctx);
   s.members = members;
-  sendToAll(s, MAX_ENTRIES, ctx);
+  broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx);
   ctx.persist();
   advanceCommit(s, ctx);
 }
 
-function told({ voters }: Configuration) {
+function getCaptionValues({ voters }: ClusterConfiguration) {
   return { count: voters.length, members: voters.join(', ') };
 }
 
@@ -174,26 +174,26 @@ function told({ voters }: Configuration) {
  * Takes the next step of a membership change after a commit. Call it only if the leader has not
  * written to disk in this step.
  */
-export function goOn(s: RaftState, ctx: RaftContext): void {
+export function continueMembershipChange(s: RaftState, ctx: RaftContext): void {
   const { members, wanted, commitIndex } = s;
   const isSettled = members.index === 0 && wanted === null;
   if (isSettled || s.role !== 'leader' || members.index > commitIndex) return;
   const { voters, old, learners } = members;
   if (old !== null) {
     // An entry appended during a transfer would leave the target behind, and it could lose its election.
-    if (s.transferee !== null || !hasCommittedOwn(s)) return;
-    ctx.rule('MC6', told(members));
-    write(s, { voters, old: null, learners }, ctx);
+    if (s.transferee !== null || !hasCommittedInCurrentTerm(s)) return;
+    ctx.rule('MC6', getCaptionValues(members));
+    appendConfiguration(s, { voters, old: null, learners }, ctx);
   } else if (!isVoter(members, ctx.self)) {
     ctx.rule('MC7');
     stepDown(s, 'removed', ctx);
-  } else if (wanted !== null && hasCommittedOwn(s)) {
-    begin(s, wanted, false, ctx);
+  } else if (wanted !== null && hasCommittedInCurrentTerm(s)) {
+    startChange(s, wanted, false, ctx);
   }
 }
 
 /** Each action takes a server or a list of servers. `change` combines several actions. */
-export const changes = {
+export const membershipActions = {
   add: (s: RaftState, args: Json, ctx: RaftContext) => onChange(s, { add: args }, ctx),
   addLearner: (s: RaftState, args: Json, ctx: RaftContext) =>
     onChange(s, { addLearner: args }, ctx),

@@ -1,9 +1,9 @@
 /** The commit rule. Raft §5.3 and §5.4.2. */
 import { getOwn } from '../../../lib/getOwn';
-import { lastIndex, termAt } from './log';
+import { getLastLogIndex, getTermAt } from './log';
 import { commitUpTo } from './machine';
-import { reachedByMajority } from './members';
-import { compact } from './snapshots';
+import { getMajorityValue } from './members';
+import { compactLog } from './snapshots';
 import type { RaftContext, RaftState } from './types';
 
 /**
@@ -13,17 +13,17 @@ import type { RaftContext, RaftState } from './types';
 export function advanceCommit(s: RaftState, ctx: RaftContext): boolean {
   const { commitIndex, matchIndex, members } = s;
   const { currentTerm, log } = s.stable;
-  const index = reachedByMajority(members, (voter) =>
-    voter === ctx.self ? lastIndex(log) : (getOwn(matchIndex, voter) ?? 0),
+  const index = getMajorityValue(members, (voter) =>
+    voter === ctx.self ? getLastLogIndex(log) : (getOwn(matchIndex, voter) ?? 0),
   );
   if (!ctx.given('C1', index > commitIndex, { index, commitIndex })) return false;
-  const entryTerm = termAt(log, index);
+  const entryTerm = getTermAt(log, index);
   if (!ctx.when('C1', entryTerm === currentTerm, { entryTerm, currentTerm })) {
     ctx.rule('C2');
     return false;
   }
   commitUpTo(s, index);
-  compact(s, ctx);
+  compactLog(s, ctx);
   return true;
 }
 
@@ -31,6 +31,6 @@ export function advanceCommit(s: RaftState, ctx: RaftContext): boolean {
  * True if an entry from the leader's own term is committed. Only then does the leader know every
  * earlier commit, and that no server lacking that entry can be elected.
  */
-export function hasCommittedOwn({ commitIndex, stable }: RaftState): boolean {
-  return termAt(stable.log, commitIndex) === stable.currentTerm;
+export function hasCommittedInCurrentTerm({ commitIndex, stable }: RaftState): boolean {
+  return getTermAt(stable.log, commitIndex) === stable.currentTerm;
 }

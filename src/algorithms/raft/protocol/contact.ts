@@ -5,39 +5,39 @@
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { countVoters, reachedByMajority } from './members';
+import { countVoters, getMajorityValue } from './members';
 import { NO_FLAGS } from './state';
-import { becomeFollower, believe } from './terms';
-import { hasLeader, keepsLease, leaseUs, setTimer } from './timing';
+import { becomeFollower, setKnownLeader } from './terms';
+import { hasActiveLeader, usesLeaderLease, getLeaseDurationUs, setRaftTimer } from './timing';
 import type { RaftContext, RaftMessageContext, RaftParams, RaftState } from './types';
 
 /**
  * True if heartbeat rounds are numbered, so that a leader knows which round a majority has
  * acknowledged.
  */
-export function countsRounds({ leaderLease, reads }: RaftParams): boolean {
+export function usesHeartbeatRounds({ leaderLease, reads }: RaftParams): boolean {
   return leaderLease || reads === 'lease' || reads === 'readIndex';
 }
 
 /** A new leader starts with no acknowledged rounds and no lease. */
-export function beginContact(s: RaftState, ctx: RaftContext): void {
+export function startQuorumTracking(s: RaftState, ctx: RaftContext): void {
   const { checkQuorum } = ctx.params;
   s.round = 0;
   s.leaseUntilUs = 0;
   s.handedOver = false;
-  if (checkQuorum) setTimer(s, 'quorum', quorumUs(ctx.params), ctx);
-  if (keepsLease(ctx.params)) ctx.setTimer('lease', leaseUs(ctx.params));
+  if (checkQuorum) setRaftTimer(s, 'quorum', getQuorumIntervalUs(ctx.params), ctx);
+  if (usesLeaderLease(ctx.params)) ctx.setTimer('lease', getLeaseDurationUs(ctx.params));
 }
 
 /** Steps down without changing the term. The server does not know of another leader. */
 export function stepDown(s: RaftState, why: string, ctx: RaftContext): void {
   becomeFollower(s, s.stable.currentTerm, why, ctx);
-  believe(s, null, ctx);
+  setKnownLeader(s, null, ctx);
 }
 
 // CheckQuorum
 
-function quorumUs({ quorumUs: us, electionTimeoutUsMin }: RaftParams): Micros {
+function getQuorumIntervalUs({ quorumUs: us, electionTimeoutUsMin }: RaftParams): Micros {
   return us ?? electionTimeoutUsMin;
 }
 
@@ -54,14 +54,14 @@ export function onQuorumTimer(s: RaftState, ctx: RaftContext): void {
     return;
   }
   s.active = NO_FLAGS;
-  setTimer(s, 'quorum', quorumUs(ctx.params), ctx);
+  setRaftTimer(s, 'quorum', getQuorumIntervalUs(ctx.params), ctx);
 }
 
 /**
  * True if this server ignores a vote request for `term` because it has a leader. A request that is
  * part of a leadership transfer is never ignored.
  */
-export function ignores(
+export function shouldIgnoreVoteRequest(
   s: RaftState,
   term: number,
   transfer: boolean,
@@ -70,13 +70,13 @@ export function ignores(
   const { checkQuorum, leaderLease } = ctx.params;
   if (!(checkQuorum || leaderLease) || transfer || term <= s.stable.currentTerm) return false;
   const { role, leaderHint: leader } = s;
-  return ctx.when('CQ3', hasLeader(s, ctx.now, ctx.params), { role, leader });
+  return ctx.when('CQ3', hasActiveLeader(s, ctx.now, ctx.params), { role, leader });
 }
 
 // Leader lease
 
 /** A reply shows that the follower still accepts this server as the leader of its term. */
-export function noteContact(s: RaftState, from: NodeId, round: number, ctx: RaftContext): void {
+export function recordFollowerReply(s: RaftState, from: NodeId, round: number, ctx: RaftContext): void {
   if (ctx.params.checkQuorum && getOwn(s.active, from) !== true)
     s.active = { ...s.active, [from]: true };
   if (round === 0 || round <= (getOwn(s.answeredRound, from) ?? 0)) return;
@@ -87,20 +87,20 @@ export function noteContact(s: RaftState, from: NodeId, round: number, ctx: Raft
 /**
  * Returns the last round acknowledged by a majority, counting this server, or 0 if there is none.
  */
-export function confirmedRound(s: RaftState, self: NodeId): number {
-  return reachedByMajority(s.members, (voter) =>
+export function getConfirmedRound(s: RaftState, self: NodeId): number {
+  return getMajorityValue(s.members, (voter) =>
     voter === self ? s.round : (getOwn(s.answeredRound, voter) ?? 0),
   );
 }
 
 /** The lease runs from the send time of the last round that a majority has acknowledged. */
 export function renewLease(s: RaftState, ctx: RaftContext): void {
-  if (!keepsLease(ctx.params)) return;
-  const confirmed = confirmedRound(s, ctx.self);
+  if (!usesLeaderLease(ctx.params)) return;
+  const confirmed = getConfirmedRound(s, ctx.self);
   const last = s.openRounds.findLast(({ round }) => round <= confirmed);
   if (!ctx.when('LL1', last !== undefined, { confirmed }) || last === undefined) return;
   s.openRounds = s.openRounds.filter(({ round }) => round > confirmed);
-  s.leaseLengthUs = leaseUs(ctx.params);
+  s.leaseLengthUs = getLeaseDurationUs(ctx.params);
   s.leaseUntilUs = last.sentUs + s.leaseLengthUs;
   ctx.setTimer('lease', Math.max(0, s.leaseUntilUs - ctx.now));
 }

@@ -1,10 +1,10 @@
 /** Leader election: RequestVote and its replies (Raft §5.2 and §5.4.1). */
-import { ignores } from './contact';
-import { isUpToDate, lastIndex, lastTerm } from './log';
-import { otherVoters } from './members';
+import { shouldIgnoreVoteRequest } from './contact';
+import { isLogUpToDate, getLastLogIndex, getLastLogTerm } from './log';
+import { getOtherVoters } from './members';
 import { becomeLeader } from './replication';
-import { becomeFollower, believe, resetElectionTimer, updateTerm } from './terms';
-import { countAnswer, tallied } from './voting';
+import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
+import { recordVoteReply, getTallyValues } from './voting';
 import type {
   RaftContext,
   RaftMessageContext,
@@ -30,18 +30,18 @@ export function startElection(
   s.votes = { [ctx.self]: true };
   ctx.becomes('candidate', why);
   ctx.attempt(s.stable.currentTerm);
-  if (s.leaderHint !== null) believe(s, null, ctx);
+  if (s.leaderHint !== null) setKnownLeader(s, null, ctx);
   resetElectionTimer(s, ctx);
 
   ctx.rule('E2');
   const { currentTerm, log } = s.stable;
-  const voters = otherVoters(s, ctx);
+  const voters = getOtherVoters(s, ctx);
   const request = {
     type: 'RequestVote',
     term: currentTerm,
     candidate: ctx.self,
-    lastLogIndex: lastIndex(log),
-    lastLogTerm: lastTerm(log),
+    lastLogIndex: getLastLogIndex(log),
+    lastLogTerm: getLastLogTerm(log),
     ...(transfer && { transfer }),
   } as const;
   for (const voter of voters) ctx.send(voter, request);
@@ -55,7 +55,7 @@ export function startElection(
 }
 
 export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageContext): void {
-  if (ignores(s, m.term, m.transfer === true, ctx)) return;
+  if (shouldIgnoreVoteRequest(s, m.term, m.transfer === true, ctx)) return;
   const termIsNew = updateTerm(s, m.term, null, ctx);
   const { currentTerm, votedFor } = s.stable;
   if (ctx.when('RV1', m.term < currentTerm, { asked: m.term, currentTerm })) {
@@ -63,8 +63,8 @@ export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageCont
     return;
   }
 
-  const isTaken = votedFor !== null && votedFor !== m.candidate;
-  const granted = !ctx.when('RV3', isTaken, { votedFor }) && !refusesLog('RV2', s, m, ctx);
+  const hasVotedForOther = votedFor !== null && votedFor !== m.candidate;
+  const granted = !ctx.when('RV3', hasVotedForOther, { votedFor }) && !shouldRejectStaleLog('RV2', s, m, ctx);
   if (granted) {
     ctx.rule('RV4');
     s.stable.votedFor = m.candidate;
@@ -78,17 +78,17 @@ export function onRequestVote(s: RaftState, m: RequestVote, ctx: RaftMessageCont
  * Evaluates and records the rule that rejects a candidate whose log is less up-to-date than the
  * voter's (§5.4.1).
  */
-export function refusesLog(
+export function shouldRejectStaleLog(
   rule: 'RV2' | 'PV3',
   { stable: { log } }: RaftState,
   { lastLogTerm, lastLogIndex }: Pick<RequestVote, 'lastLogTerm' | 'lastLogIndex'>,
   ctx: RaftContext,
 ): boolean {
-  return ctx.when(rule, !isUpToDate(lastLogIndex, lastLogTerm, log), {
+  return ctx.when(rule, !isLogUpToDate(lastLogIndex, lastLogTerm, log), {
     askedTerm: lastLogTerm,
     askedIndex: lastLogIndex,
-    ownTerm: lastTerm(log),
-    ownIndex: lastIndex(log),
+    ownTerm: getLastLogTerm(log),
+    ownIndex: getLastLogIndex(log),
   });
 }
 
@@ -106,10 +106,10 @@ export function onRequestVoteReply(
   const isLate = role !== 'candidate' || m.term < currentTerm;
   if (ctx.when('RVR1', isLate, { role, asked: m.term, currentTerm })) return;
 
-  const ballot = countAnswer(s, m.granted, ctx);
-  ctx.rule('RVR2', tallied(m.granted, ballot));
-  const { have: yes, needed } = ballot.granted;
-  const { have: left, needed: least } = ballot.possible;
+  const tally = recordVoteReply(s, m.granted, ctx);
+  ctx.rule('RVR2', getTallyValues(m.granted, tally));
+  const { have: yes, needed } = tally.granted;
+  const { have: left, needed: least } = tally.possible;
   if (ctx.when('RVR3', yes >= needed, { yes, needed })) {
     becomeLeader(s, 'majority', ctx);
   } else if (ctx.when('RVR4', left < least, { left, least })) {

@@ -1,17 +1,17 @@
 /** The follower's side of log replication: the AppendEntries handler (Raft §5.3, Figure 2). */
-import { compare, lastIndex, repaired, termAt } from './log';
+import { compareEntries, getLastLogIndex, repairLog, getTermAt } from './log';
 import { commitUpTo } from './machine';
-import { readMembers } from './members';
-import { compact, withoutKnown } from './snapshots';
-import { becomeFollower, believe, resetElectionTimer, updateTerm } from './terms';
+import { updateMembersFromLog } from './members';
+import { compactLog, dropCompactedEntries } from './snapshots';
+import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
 import type { AppendEntries, AppendEntriesReply, RaftMessageContext, RaftState } from './types';
 
-export function onAppendEntries(s: RaftState, given: AppendEntries, ctx: RaftMessageContext): void {
-  const m = withoutKnown(s, given);
+export function onAppendEntries(s: RaftState, received: AppendEntries, ctx: RaftMessageContext): void {
+  const m = dropCompactedEntries(s, received);
   const termIsNew = updateTerm(s, m.term, m.leader, ctx);
   const { currentTerm, log } = s.stable;
   if (ctx.when('AE1', m.term < currentTerm, { asked: m.term, currentTerm })) {
-    refuse(null, s, m, ctx);
+    sendRejection(null, s, m, ctx);
     return;
   }
   if (s.role === 'leader') {
@@ -23,15 +23,15 @@ export function onAppendEntries(s: RaftState, given: AppendEntries, ctx: RaftMes
   }
 
   ctx.rule('AE3', { isNews: termIsNew || s.leaderHint !== m.leader });
-  if (s.leaderHint !== m.leader) believe(s, m.leader, ctx);
+  if (s.leaderHint !== m.leader) setKnownLeader(s, m.leader, ctx);
   s.heardLeaderUs = ctx.now;
   resetElectionTimer(s, ctx);
 
   const { prevIndex, prevTerm } = m;
-  const found = termAt(log, prevIndex);
+  const found = getTermAt(log, prevIndex);
   if (ctx.when('AE4', found !== prevTerm, { prevIndex, prevTerm, found })) {
     if (termIsNew) ctx.persist();
-    refuse(Math.min(lastIndex(log), prevIndex - 1), s, m, ctx);
+    sendRejection(Math.min(getLastLogIndex(log), prevIndex - 1), s, m, ctx);
     return;
   }
 
@@ -42,26 +42,26 @@ export function onAppendEntries(s: RaftState, given: AppendEntries, ctx: RaftMes
   const { commitIndex } = s;
   if (ctx.when('AE7', committed > commitIndex, { index: committed, commitIndex })) {
     commitUpTo(s, committed);
-    compact(s, ctx);
+    compactLog(s, ctx);
   }
-  answer(m, { term: currentTerm, success: true, matchIndex: lastNew, hint: null }, ctx);
+  sendReply(m, { term: currentTerm, success: true, matchIndex: lastNew, hint: null }, ctx);
 }
 
 /** Deletes conflicting entries and appends missing ones. Returns true if the log changed. */
 function storeEntries(s: RaftState, m: AppendEntries, ctx: RaftMessageContext): boolean {
-  const found = compare(s.stable.log, m.prevIndex, m.entries);
+  const found = compareEntries(s.stable.log, m.prevIndex, m.entries);
   if (found.missingFrom === m.entries.length) return false; // The message is old or a duplicate.
   const { conflictIndex: first } = found;
   const last = m.prevIndex + m.entries.length;
   ctx.when('AE5', first !== 0, { first, last });
   ctx.rule('AE6', { last });
-  s.stable.log = repaired(s.stable.log, m.entries, found);
-  readMembers(s, first, m.entries, ctx);
+  s.stable.log = repairLog(s.stable.log, m.entries, found);
+  updateMembersFromLog(s, first, m.entries, ctx);
   return true;
 }
 
 /** Echoes the heartbeat round if the leader included one. */
-function answer(
+function sendReply(
   { round }: AppendEntries,
   { term, success, matchIndex, hint }: Omit<AppendEntriesReply, 'type'>,
   ctx: RaftMessageContext,
@@ -71,11 +71,11 @@ function answer(
   else ctx.reply({ type, term, success, matchIndex, hint, round });
 }
 
-function refuse(
+function sendRejection(
   hint: number | null,
   s: RaftState,
   m: AppendEntries,
   ctx: RaftMessageContext,
 ): void {
-  answer(m, { term: s.stable.currentTerm, success: false, matchIndex: 0, hint }, ctx);
+  sendReply(m, { term: s.stable.currentTerm, success: false, matchIndex: 0, hint }, ctx);
 }

@@ -3,39 +3,39 @@
  * the normal start of every server, so the resulting state must be one that Raft could have
  * reached.
  */
-import type { Seating } from '../../../engine/protocol';
+import type { InitialState } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { append, empty } from '../../../lib/list';
-import { belongs, followerRole } from './members';
-import { takeOffice } from './replication';
-import { sendToAll } from './sending';
-import { believe, resetElectionTimer } from './terms';
-import { drawPhase, setTimer } from './timing';
+import { append, emptyList } from '../../../lib/list';
+import { isClusterMember, getFollowerRole } from './members';
+import { initLeaderState } from './replication';
+import { broadcastAppendEntries } from './sending';
+import { setKnownLeader, resetElectionTimer } from './terms';
+import { randomizeTickPhase, setRaftTimer } from './timing';
 import type { RaftContext, RaftState } from './types';
 
-export function onSeat(s: RaftState, seating: Seating, ctx: RaftContext): void {
+export function onInitialState(s: RaftState, initialState: InitialState, ctx: RaftContext): void {
   ctx.rule('ST2');
-  drawPhase(s, ctx);
-  const terms = getOwn(seating.logs, ctx.self) ?? [];
-  s.stable.log = append(empty(), ...terms.map((term) => ({ term, command: null })));
+  randomizeTickPhase(s, ctx);
+  const terms = getOwn(initialState.logs, ctx.self) ?? [];
+  s.stable.log = append(emptyList(), ...terms.map((term) => ({ term, command: null })));
   // A non-member knows only what is in its own log.
-  const isMember = belongs(s.members, ctx.self);
-  const leader = isMember ? seating.leader : null;
-  s.stable.currentTerm = isMember ? termOf(seating, ctx) : (terms.at(-1) ?? 0);
+  const isMember = isClusterMember(s.members, ctx.self);
+  const leader = isMember ? initialState.leader : null;
+  s.stable.currentTerm = isMember ? computeInitialTerm(initialState, ctx) : (terms.at(-1) ?? 0);
   s.stable.votedFor = leader;
 
   if (leader === ctx.self) {
     s.role = 'leader';
     ctx.becomes('leader', 'seated');
-    takeOffice(s, ctx);
-    setTimer(s, 'heartbeat', ctx.params.heartbeatUs, ctx);
-    sendToAll(s, 0, ctx);
+    initLeaderState(s, ctx);
+    setRaftTimer(s, 'heartbeat', ctx.params.heartbeatUs, ctx);
+    broadcastAppendEntries(s, 0, ctx);
   } else {
-    ctx.becomes(followerRole(s.members, ctx.self), 'seated');
+    ctx.becomes(getFollowerRole(s.members, ctx.self), 'seated');
     if (leader !== null) s.heardLeaderUs = ctx.now;
     resetElectionTimer(s, ctx);
   }
-  if (leader !== null) believe(s, leader, ctx);
+  if (leader !== null) setKnownLeader(s, leader, ctx);
   ctx.persist();
 }
 
@@ -44,15 +44,15 @@ export function onSeat(s: RaftState, seating: Seating, ctx: RaftContext): void {
  * it. With a leader, the term is at least 1. If the leader lacks entries from the highest term,
  * another leader created them, so it leads the next term.
  */
-function termOf(seating: Seating, ctx: RaftContext): number {
+function computeInitialTerm(initialState: InitialState, ctx: RaftContext): number {
   let highest = 0;
   for (const node of ctx.all) {
-    for (const term of getOwn(seating.logs, node) ?? []) highest = Math.max(highest, term);
+    for (const term of getOwn(initialState.logs, node) ?? []) highest = Math.max(highest, term);
   }
-  if (seating.leader === null) return highest;
-  const own = getOwn(seating.logs, seating.leader) ?? [];
-  const madeAll = ctx.all.every((node) =>
-    (getOwn(seating.logs, node) ?? []).every((term, i) => term !== highest || own[i] === highest),
+  if (initialState.leader === null) return highest;
+  const own = getOwn(initialState.logs, initialState.leader) ?? [];
+  const hasAllLatestEntries = ctx.all.every((node) =>
+    (getOwn(initialState.logs, node) ?? []).every((term, i) => term !== highest || own[i] === highest),
   );
-  return Math.max(1, madeAll ? highest : highest + 1);
+  return Math.max(1, hasAllLatestEntries ? highest : highest + 1);
 }

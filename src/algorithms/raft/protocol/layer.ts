@@ -2,51 +2,51 @@
  * The Raft protocol layer, which maps messages, timers and actions to handlers, and starts and
  * restarts a server.
  */
-import type { Part } from '../../../engine/protocol';
-import { changes } from './changing';
+import type { ProtocolLayer } from '../../../engine/protocol';
+import { membershipActions } from './changing';
 import { onLeaseTimer, onQuorumTimer } from './contact';
 import { onRequestVote, onRequestVoteReply } from './election';
 import { onAppendEntries } from './following';
-import { followerRole, membersIn } from './members';
-import { MESSAGES } from './messages';
+import { getFollowerRole, findLatestConfiguration } from './members';
+import { RAFT_MESSAGES } from './messages';
 import { onPreVote, onPreVoteReply } from './preVote';
 import { onAppendEntriesReply, onHeartbeat, onRequest } from './replication';
-import { onSeat } from './initialState';
-import { onInstallSnapshot, restore } from './snapshots';
-import { copyState, init } from './state';
+import { onInitialState } from './initialState';
+import { onInstallSnapshot, restoreFromSnapshot } from './snapshots';
+import { copyRaftState, createRaftState } from './state';
 import { onElectionTimeout, onTimeoutNow } from './suspicion';
 import { resetElectionTimer } from './terms';
-import { drawPhase } from './timing';
+import { randomizeTickPhase } from './timing';
 import { onTransfer, onTransferTimer } from './transfer';
 import type { RaftContext, RaftMessages, RaftParams, RaftState, RaftTimer } from './types';
 
 function onStart(s: RaftState, ctx: RaftContext): void {
   ctx.rule('ST1');
-  ctx.becomes(followerRole(s.members, ctx.self), 'start');
-  drawPhase(s, ctx);
+  ctx.becomes(getFollowerRole(s.members, ctx.self), 'start');
+  randomizeTickPhase(s, ctx);
   resetElectionTimer(s, ctx);
 }
 
 /** `s.stable` has been loaded from disk. All other state has its initial value. */
 function onRestart(s: RaftState, ctx: RaftContext): void {
   ctx.rule('RS1');
-  s.members = membersIn(s.stable, s.stable.log.length, ctx);
-  restore(s);
-  ctx.becomes(followerRole(s.members, ctx.self), 'restart');
-  drawPhase(s, ctx);
+  s.members = findLatestConfiguration(s.stable, s.stable.log.length, ctx);
+  restoreFromSnapshot(s);
+  ctx.becomes(getFollowerRole(s.members, ctx.self), 'restart');
+  randomizeTickPhase(s, ctx);
   resetElectionTimer(s, ctx);
 }
 
 /** Raft as specified in Figure 2, plus the optional features. */
-export const raft: Part<RaftState, RaftMessages, RaftTimer, RaftParams> = {
-  messages: MESSAGES,
+export const raftLayer: ProtocolLayer<RaftState, RaftMessages, RaftTimer, RaftParams> = {
+  messages: RAFT_MESSAGES,
   timers: ['election', 'heartbeat', 'quorum', 'lease', 'transfer'],
   suspect: 'election',
-  init,
-  copyState,
+  init: createRaftState,
+  copyState: copyRaftState,
   onStart,
   onRestart,
-  onSeat,
+  onInitialState,
   on: {
     RequestVote: onRequestVote,
     RequestVoteReply: onRequestVoteReply,
@@ -65,5 +65,5 @@ export const raft: Part<RaftState, RaftMessages, RaftTimer, RaftParams> = {
     transfer: onTransferTimer,
   },
   onRequest,
-  actions: { transfer: onTransfer, ...changes },
+  actions: { transfer: onTransfer, ...membershipActions },
 };

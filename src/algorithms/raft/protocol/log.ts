@@ -2,31 +2,31 @@
  * Helpers for reading a log with the paper's 1-based indexes and for storing a leader's entries.
  * Index 0 is the empty prefix that all logs share, and its term is 0.
  */
-import { append, at, truncate } from '../../../lib/list';
-import type { Entry, Log, RaftState } from './types';
+import { append, getItem, truncate } from '../../../lib/list';
+import type { LogEntry, RaftLog, RaftState } from './types';
 
-export function lastIndex(log: Log): number {
+export function getLastLogIndex(log: RaftLog): number {
   return log.length;
 }
 
 /** Returns the term of the entry at `index`: 0 for index 0, and -1 if there is no such entry. */
-export function termAt(log: Log, index: number): number {
+export function getTermAt(log: RaftLog, index: number): number {
   if (index === 0) return 0;
-  return at(log, index - 1)?.term ?? -1;
+  return getItem(log, index - 1)?.term ?? -1;
 }
 
-export function lastTerm(log: Log): number {
-  return termAt(log, log.length);
+export function getLastLogTerm(log: RaftLog): number {
+  return getTermAt(log, log.length);
 }
 
 /** Whether a log ending in (index, term) is at least as up-to-date as `log` (Raft §5.4.1). */
-export function isUpToDate(index: number, term: number, log: Log): boolean {
-  const ownTerm = lastTerm(log);
+export function isLogUpToDate(index: number, term: number, log: RaftLog): boolean {
+  const ownTerm = getLastLogTerm(log);
   return term > ownTerm || (term === ownTerm && index >= log.length);
 }
 
 /** The point at which a leader's entries diverge from a follower's log. */
-export interface Difference {
+export interface LogDifference {
   /** Index of the first conflicting entry in the log, or 0 if there is no conflict. */
   readonly conflictIndex: number;
   /**
@@ -37,10 +37,10 @@ export interface Difference {
 }
 
 /** Compares the entries that follow `prevIndex` with the log, up to the first that differs. */
-export function compare(log: Log, prevIndex: number, entries: readonly Entry[]): Difference {
+export function compareEntries(log: RaftLog, prevIndex: number, entries: readonly LogEntry[]): LogDifference {
   for (let i = 0; i < entries.length; i++) {
     const index = prevIndex + 1 + i;
-    const term = termAt(log, index);
+    const term = getTermAt(log, index);
     if (term === -1) return { conflictIndex: 0, missingFrom: i };
     if (term !== entries[i]?.term) return { conflictIndex: index, missingFrom: i };
   }
@@ -48,20 +48,20 @@ export function compare(log: Log, prevIndex: number, entries: readonly Entry[]):
 }
 
 /** Returns the log with conflicting entries removed and missing entries appended. */
-export function repaired(log: Log, entries: readonly Entry[], found: Difference): Log {
-  const kept = found.conflictIndex === 0 ? log : truncate(log, found.conflictIndex - 1);
-  return append(kept, ...entries.slice(found.missingFrom));
+export function repairLog(log: RaftLog, entries: readonly LogEntry[], difference: LogDifference): RaftLog {
+  const kept = difference.conflictIndex === 0 ? log : truncate(log, difference.conflictIndex - 1);
+  return append(kept, ...entries.slice(difference.missingFrom));
 }
 
 /**
  * Counts the requests accepted by the leader of `term` whose outcome is unknown: its uncommitted
  * entries, and unserved reads that have no entry.
  */
-export function unanswered(s: RaftState, term: number): number {
+export function countPendingRequests(s: RaftState, term: number): number {
   const { log } = s.stable;
   let count = s.reading.filter((read) => read.index === null).length;
-  for (let index = log.length; index > s.commitIndex && termAt(log, index) === term; index--) {
-    if (at(log, index - 1)?.command !== null) count += 1;
+  for (let index = log.length; index > s.commitIndex && getTermAt(log, index) === term; index--) {
+    if (getItem(log, index - 1)?.command !== null) count += 1;
   }
   return count;
 }

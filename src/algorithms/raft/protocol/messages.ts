@@ -3,14 +3,14 @@ import type { ElectionMessages } from '../../../engine/protocol';
 import { intOrNull, textOrNull } from '../../../lib/orNull';
 
 /** A candidate and the index and term of its last log entry. Both are 0 for an empty log. */
-const STANDING = { term: 'int', candidate: 'id', lastLogIndex: 'int', lastLogTerm: 'int' } as const;
+const CANDIDATE_FIELDS = { term: 'int', candidate: 'id', lastLogIndex: 'int', lastLogTerm: 'int' } as const;
 
-export const MESSAGES = {
+export const RAFT_MESSAGES = {
   /**
    * `transfer` is set only when the leader requested this election, in which case voters must not
    * ignore it.
    */
-  RequestVote: { ...STANDING, transfer: { maybe: 'bool' } },
+  RequestVote: { ...CANDIDATE_FIELDS, transfer: { maybe: 'bool' } },
   RequestVoteReply: { term: 'int', granted: 'bool' },
   /** An AppendEntries without entries is a heartbeat. */
   AppendEntries: {
@@ -40,7 +40,7 @@ export const MESSAGES = {
    * Asks whether the receiver would vote for the sender. `term` is the proposed term, one higher
    * than the sender's current term.
    */
-  PreVote: STANDING,
+  PreVote: CANDIDATE_FIELDS,
   /**
    * `term` is the proposed term if the pre-vote is granted, and the voter's current term if it is
    * rejected.
@@ -63,7 +63,7 @@ export const MESSAGES = {
 } as const;
 
 /** Raft has no announcement message: followers learn of the leader from its heartbeats. */
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGES> = {
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof RAFT_MESSAGES> = {
   PreVote: 'always',
   PreVoteReply: 'always',
   RequestVote: 'always',

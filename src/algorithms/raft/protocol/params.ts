@@ -3,21 +3,21 @@
  * use.
  */
 import type { Json, ParamSpec } from '../../../engine/protocol';
-import type { RaftParams, Reads } from './types';
+import type { RaftParams, ReadMode } from './types';
 
 /** Four hours, the longest time a scenario may ask for. */
-const LONGEST_MS = 14_400_000;
+const MAX_DURATION_MS = 14_400_000;
 
-const READS: readonly Reads[] = ['log', 'local', 'leader', 'lease', 'readIndex'];
+const READ_MODES: readonly ReadMode[] = ['log', 'local', 'leader', 'lease', 'readIndex'];
 
-export const params: readonly ParamSpec[] = [
+export const paramSpecs: readonly ParamSpec[] = [
   {
     name: 'electionTimeoutMs',
     unit: 'ms',
     shape: 'range',
     default: [150, 300],
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     live: true,
     source: 'Raft (USENIX ATC 2014), section 9.3: timeouts of 150 to 300 ms are recommended',
     help: 'param.electionTimeoutMs',
@@ -28,7 +28,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'number',
     default: 50,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     live: true,
     source:
       'Raft section 5.2 requires less than the election timeout; the default is a third of the minimum',
@@ -82,7 +82,7 @@ export const params: readonly ParamSpec[] = [
     name: 'reads',
     unit: 'choice',
     shape: 'choice',
-    choices: READS,
+    choices: READ_MODES,
     default: 'log',
     source: 'Raft section 8; Raft thesis, section 6.4',
     help: 'param.reads',
@@ -93,7 +93,7 @@ export const params: readonly ParamSpec[] = [
     shape: 'numberOrNull',
     default: null,
     min: 1,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     typical: 25,
     source: 'etcd-io/raft counts ticks, and etcd ticks every 100 ms; null means continuous timers',
     help: 'param.tickMs',
@@ -124,28 +124,28 @@ export const params: readonly ParamSpec[] = [
 
 /** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
 export function resolveParams(given: { readonly [name: string]: Json }): RaftParams {
-  const [shortest, longest] = asRange(given['electionTimeoutMs'] ?? [150, 300]);
+  const [shortest, longest] = toRange(given['electionTimeoutMs'] ?? [150, 300]);
   return {
-    electionTimeoutUsMin: us(shortest),
-    electionTimeoutUsMax: us(longest),
-    heartbeatUs: us(Number(given['heartbeatMs'] ?? 50)),
+    electionTimeoutUsMin: toMicroseconds(shortest),
+    electionTimeoutUsMax: toMicroseconds(longest),
+    heartbeatUs: toMicroseconds(Number(given['heartbeatMs'] ?? 50)),
     noop: given['noop'] === true,
     preVote: given['preVote'] === true,
     preVoteReading: given['preVoteReading'] === 'etcd' ? 'etcd' : 'thesis',
     checkQuorum: given['checkQuorum'] === true,
     leaderLease: given['leaderLease'] === true,
-    reads: READS.find((one) => one === given['reads']) ?? 'log',
+    reads: READ_MODES.find((mode) => mode === given['reads']) ?? 'log',
     members: typeof given['members'] === 'number' ? given['members'] : null,
     snapshotAfter: typeof given['snapshotAfter'] === 'number' ? given['snapshotAfter'] : null,
-    tickUs: typeof given['tickMs'] === 'number' ? us(given['tickMs']) : null,
+    tickUs: typeof given['tickMs'] === 'number' ? toMicroseconds(given['tickMs']) : null,
   };
 }
 
-function us(ms: number): number {
+function toMicroseconds(ms: number): number {
   return Math.round(ms * 1000);
 }
 
-function asRange(value: Json): readonly [number, number] {
+function toRange(value: Json): readonly [number, number] {
   if (Array.isArray(value)) return [Number(value[0]), Number(value[1])];
   return [Number(value), Number(value)];
 }

@@ -4,13 +4,13 @@
  * not reset their timers. etcd-io/raft splits the voter's two checks: PreVote checks the log, and
  * CheckQuorum checks for a current leader.
  */
-import { refusesLog, startElection } from './election';
-import { lastIndex, lastTerm } from './log';
-import { ignores } from './contact';
-import { otherVoters } from './members';
-import { becomeFollower, believe, resetElectionTimer, updateTerm } from './terms';
-import { hasLeader } from './timing';
-import { countAnswer, tallied } from './voting';
+import { shouldRejectStaleLog, startElection } from './election';
+import { getLastLogIndex, getLastLogTerm } from './log';
+import { shouldIgnoreVoteRequest } from './contact';
+import { getOtherVoters } from './members';
+import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
+import { hasActiveLeader } from './timing';
+import { recordVoteReply, getTallyValues } from './voting';
 import type { PreVote, PreVoteReply, RaftContext, RaftMessageContext, RaftState } from './types';
 
 /** Starts a pre-vote after an election timeout. */
@@ -18,18 +18,18 @@ export function startPreVote(s: RaftState, ctx: RaftContext): void {
   s.role = 'precandidate';
   s.votes = { [ctx.self]: true };
   ctx.becomes('precandidate', 'timeout');
-  if (s.leaderHint !== null) believe(s, null, ctx);
+  if (s.leaderHint !== null) setKnownLeader(s, null, ctx);
   resetElectionTimer(s, ctx);
   const { currentTerm, log } = s.stable;
-  const voters = otherVoters(s, ctx);
-  const question = {
+  const voters = getOtherVoters(s, ctx);
+  const request = {
     type: 'PreVote',
     term: currentTerm + 1,
     candidate: ctx.self,
-    lastLogIndex: lastIndex(log),
-    lastLogTerm: lastTerm(log),
+    lastLogIndex: getLastLogIndex(log),
+    lastLogTerm: getLastLogTerm(log),
   } as const;
-  for (const voter of voters) ctx.send(voter, question);
+  for (const voter of voters) ctx.send(voter, request);
   // A sole voter gets no replies, so it sends itself one.
   if (voters.length === 0) {
     ctx.send(ctx.self, { type: 'PreVoteReply', term: currentTerm + 1, granted: true });
@@ -37,20 +37,20 @@ export function startPreVote(s: RaftState, ctx: RaftContext): void {
 }
 
 export function onPreVote(s: RaftState, m: PreVote, ctx: RaftMessageContext): void {
-  if (ignores(s, m.term, false, ctx)) return;
+  if (shouldIgnoreVoteRequest(s, m.term, false, ctx)) return;
   const { currentTerm, votedFor } = s.stable;
   const { leaderHint: leader } = s;
-  const isTaken = votedFor === null ? leader !== null : votedFor !== m.candidate;
-  const isRefused =
+  const backsOther = votedFor === null ? leader !== null : votedFor !== m.candidate;
+  const isRejected =
     ctx.when('PV2', m.term < currentTerm, { asked: m.term, currentTerm }) ||
     (ctx.given('PV6', m.term === currentTerm, { asked: m.term, currentTerm }) &&
-      ctx.when('PV6', isTaken, { votedFor, leader })) ||
-    refusesLog('PV3', s, m, ctx) ||
+      ctx.when('PV6', backsOther, { votedFor, leader })) ||
+    shouldRejectStaleLog('PV3', s, m, ctx) ||
     (ctx.given('PV4', ctx.params.preVoteReading === 'thesis') &&
-      ctx.when('PV4', hasLeader(s, ctx.now, ctx.params), { role: s.role, leader: s.leaderHint }));
-  if (!isRefused) ctx.rule('PV5');
-  const term = isRefused ? currentTerm : m.term;
-  ctx.reply({ type: 'PreVoteReply', term, granted: !isRefused });
+      ctx.when('PV4', hasActiveLeader(s, ctx.now, ctx.params), { role: s.role, leader: s.leaderHint }));
+  if (!isRejected) ctx.rule('PV5');
+  const term = isRejected ? currentTerm : m.term;
+  ctx.reply({ type: 'PreVoteReply', term, granted: !isRejected });
 }
 
 export function onPreVoteReply(s: RaftState, m: PreVoteReply, ctx: RaftMessageContext): void {
@@ -64,10 +64,10 @@ export function onPreVoteReply(s: RaftState, m: PreVoteReply, ctx: RaftMessageCo
   const isLate = role !== 'precandidate' || (m.granted && m.term !== next);
   if (ctx.when('PVR1', isLate, { role, answered: m.term, next })) return;
 
-  const ballot = countAnswer(s, m.granted, ctx);
-  ctx.rule('PVR2', tallied(m.granted, ballot));
-  const { have: yes, needed } = ballot.granted;
-  const { have: left, needed: least } = ballot.possible;
+  const tally = recordVoteReply(s, m.granted, ctx);
+  ctx.rule('PVR2', getTallyValues(m.granted, tally));
+  const { have: yes, needed } = tally.granted;
+  const { have: left, needed: least } = tally.possible;
   if (ctx.when('PVR3', yes >= needed, { yes, needed })) {
     startElection(s, 'preVoted', false, ctx);
   } else if (ctx.when('PVR4', left < least, { left, least })) {

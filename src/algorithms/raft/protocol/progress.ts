@@ -4,16 +4,16 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { lastIndex } from './log';
-import { belongs } from './members';
-import { isRecent } from './timing';
-import type { Append, Members, RaftContext, RaftState } from './types';
+import { getLastLogIndex } from './log';
+import { isClusterMember } from './members';
+import { isWithinElectionTimeout } from './timing';
+import type { AppendRecord, ActiveConfiguration, RaftContext, RaftState } from './types';
 
 /** Updates the leader's per-peer state for the servers that join or leave with the configuration `next`. */
-export function updateProgress(s: RaftState, next: Members, ctx: RaftContext): void {
+export function updatePeerProgress(s: RaftState, next: ActiveConfiguration, ctx: RaftContext): void {
   for (const peer of ctx.peers) {
-    const wasMember = belongs(s.members, peer);
-    if (wasMember === belongs(next, peer)) continue;
+    const wasMember = isClusterMember(s.members, peer);
+    if (wasMember === isClusterMember(next, peer)) continue;
     if (wasMember) {
       s.removedAt = { ...s.removedAt, [peer]: next.index };
       continue;
@@ -36,14 +36,14 @@ export function mayPredateRemoval(s: RaftState, peer: NodeId, stored: number): b
   return stored < (getOwn(s.removedAt, peer) ?? 0);
 }
 
-function findRecentAppends(s: RaftState, ctx: RaftContext): readonly Append[] {
-  return s.recentAppends.filter(({ us }) => isRecent(s, us, ctx.now, ctx.params));
+function findRecentAppends(s: RaftState, ctx: RaftContext): readonly AppendRecord[] {
+  return s.recentAppends.filter(({ us }) => isWithinElectionTimeout(s, us, ctx.now, ctx.params));
 }
 
 /** Records when the last entry of the log was appended. Only promoting a learner needs this. */
 export function recordAppend(s: RaftState, ctx: RaftContext): void {
   if (s.members.learners.length === 0) return;
-  s.recentAppends = [...findRecentAppends(s, ctx), { index: lastIndex(s.stable.log), us: ctx.now }];
+  s.recentAppends = [...findRecentAppends(s, ctx), { index: getLastLogIndex(s.stable.log), us: ctx.now }];
 }
 
 /**

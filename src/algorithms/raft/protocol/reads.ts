@@ -2,14 +2,14 @@
  * Client reads and when they can be served: Raft §8, thesis 6.4 (ReadIndex) and 6.4.1 (leases). The
  * `local` and `leader` modes reply immediately with no guarantee, to demonstrate stale reads.
  */
-import { confirmedRound } from './contact';
-import { lastIndex, termAt } from './log';
-import { lookUp } from './machine';
-import { sendToAll } from './sending';
+import { getConfirmedRound } from './contact';
+import { getLastLogIndex, getTermAt } from './log';
+import { getStoredValue } from './machine';
+import { broadcastAppendEntries } from './sending';
 import type { PendingRead, RaftContext, RaftState } from './types';
 
 /** True if reads are served or rejected without appending a log entry. */
-export function readsAside({ reads }: RaftContext['params']): boolean {
+export function canReadBypassLog({ reads }: RaftContext['params']): boolean {
   return reads !== 'log';
 }
 
@@ -19,41 +19,41 @@ export function readsAside({ reads }: RaftContext['params']): boolean {
 export function onRead(s: RaftState, key: string, ctx: RaftContext): void {
   const { reads } = ctx.params;
   if (ctx.when('RD1', reads === 'local' || reads === 'leader', { reads })) {
-    take(s, key, { round: null, index: null });
-    answer(s, s.reading, ctx);
+    enqueueRead(s, key, { round: null, index: null });
+    serveReads(s, s.reading, ctx);
     return;
   }
   const isLease = ctx.given('RD2', reads === 'lease', { reads });
-  if (isLease && ctx.when('RD2', holdsLease(s, ctx.now))) {
-    take(s, key, { round: null, index: null });
-    answer(s, s.reading.slice(-1), ctx);
+  if (isLease && ctx.when('RD2', hasValidLease(s, ctx.now))) {
+    enqueueRead(s, key, { round: null, index: null });
+    serveReads(s, s.reading.slice(-1), ctx);
     return;
   }
   ctx.rule('RD3', { key });
-  sendToAll(s, 0, ctx);
-  take(s, key, { round: s.round, index: null });
-  answerReads(s, ctx); // A single server is its own majority.
+  broadcastAppendEntries(s, 0, ctx);
+  enqueueRead(s, key, { round: s.round, index: null });
+  serveReadyReads(s, ctx); // A single server is its own majority.
 }
 
 /**
  * True if the lease has not expired, no leadership transfer has undermined it, and the leader knows
  * the commit index.
  */
-export function holdsLease(s: RaftState, now: number): boolean {
-  const isHandingOver = s.transferee !== null || s.handedOver;
-  return now < s.leaseUntilUs && !isHandingOver && knowsCommitted(s);
+export function hasValidLease(s: RaftState, now: number): boolean {
+  const isTransferring = s.transferee !== null || s.handedOver;
+  return now < s.leaseUntilUs && !isTransferring && knowsCommitIndex(s);
 }
 
 /**
  * A leader knows the commit index once an entry from its own term, or its whole log, is committed.
  */
-export function knowsCommitted(s: RaftState): boolean {
+export function knowsCommitIndex(s: RaftState): boolean {
   const { currentTerm, log } = s.stable;
-  return s.commitIndex === lastIndex(log) || termAt(log, s.commitIndex) === currentTerm;
+  return s.commitIndex === getLastLogIndex(log) || getTermAt(log, s.commitIndex) === currentTerm;
 }
 
 /** Queues a read that waits for a heartbeat round, for a log entry, or for nothing. */
-export function take(
+export function enqueueRead(
   s: RaftState,
   key: string,
   awaited: Pick<PendingRead, 'round' | 'index'>,
@@ -63,24 +63,24 @@ export function take(
 }
 
 /** Returns the pending reads whose round is confirmed or whose entry is applied. */
-export function answerable(s: RaftState, self: RaftContext['self']): readonly PendingRead[] {
-  const confirmed = confirmedRound(s, self);
-  const isKnown = knowsCommitted(s);
+export function getReadyReads(s: RaftState, self: RaftContext['self']): readonly PendingRead[] {
+  const confirmed = getConfirmedRound(s, self);
+  const isKnown = knowsCommitIndex(s);
   return s.reading.filter(({ round, index }) =>
     index === null ? round === null || (isKnown && confirmed >= round) : s.lastApplied >= index,
   );
 }
 
-export function answerReads(s: RaftState, ctx: RaftContext): void {
+export function serveReadyReads(s: RaftState, ctx: RaftContext): void {
   if (s.reading.length === 0) return;
-  const ready = answerable(s, ctx.self);
-  if (ctx.when('RD4', ready.length > 0, { ready: ready.length })) answer(s, ready, ctx);
+  const ready = getReadyReads(s, ctx.self);
+  if (ctx.when('RD4', ready.length > 0, { ready: ready.length })) serveReads(s, ready, ctx);
 }
 
-function answer(s: RaftState, ready: readonly PendingRead[], ctx: RaftContext): void {
+function serveReads(s: RaftState, ready: readonly PendingRead[], ctx: RaftContext): void {
   s.reading = s.reading.filter((read) => !ready.includes(read));
   s.answered = ready.map(({ id, key }) => {
-    const value = lookUp(s.machine, key);
+    const value = getStoredValue(s.machine, key);
     ctx.note(
       value === null ? `read served: ${key} has no value` : `read served: ${key} = ${value}`,
     );

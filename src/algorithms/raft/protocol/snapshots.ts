@@ -4,28 +4,28 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { append, at, empty, forget } from '../../../lib/list';
-import { termAt } from './log';
-import { followerRole, membersIn } from './members';
-import { becomeFollower, believe, resetElectionTimer, updateTerm } from './terms';
+import { append, getItem, emptyList, discardPrefix } from '../../../lib/list';
+import { getTermAt } from './log';
+import { getFollowerRole, findLatestConfiguration } from './members';
+import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
 import type {
   AppendEntries,
-  Entry,
+  LogEntry,
   InstallSnapshot,
-  Log,
-  Machine,
-  Members,
+  RaftLog,
+  KeyValueStore,
+  ActiveConfiguration,
   RaftContext,
   RaftMessageContext,
   RaftState,
-  Snapshot,
+  RaftSnapshot,
 } from './types';
 
 /**
  * Takes a snapshot and discards the applied entries once there are enough of them. The snapshot is
  * persisted with the next log write; a crash before then restores the entries.
  */
-export function compact(s: RaftState, ctx: RaftContext): void {
+export function compactLog(s: RaftState, ctx: RaftContext): void {
   const { snapshotAfter } = ctx.params;
   if (snapshotAfter === null) return;
   const { lastApplied: index, machine, members, stable } = s;
@@ -34,14 +34,14 @@ export function compact(s: RaftState, ctx: RaftContext): void {
   const isEnough = index - first >= snapshotAfter && members.index <= index;
   if (!ctx.when('SN1', isEnough, { count: index - first, snapshotAfter })) return;
   stable.snapshot = { index, machine, members };
-  stable.log = forget(stable.log, index - 1);
+  stable.log = discardPrefix(stable.log, index - 1);
 }
 
 /**
  * Loads the state machine from the snapshot. Later entries are applied once they are known to be
  * committed.
  */
-export function restore(s: RaftState): void {
+export function restoreFromSnapshot(s: RaftState): void {
   const { snapshot } = s.stable;
   if (snapshot === null) return;
   s.machine = snapshot.machine;
@@ -55,7 +55,7 @@ export function restore(s: RaftState): void {
  * True if a follower whose log matches at most up to `hint` needs entries that this server has
  * compacted.
  */
-export function lacksSnapshot(
+export function needsSnapshot(
   { stable, matchIndex }: RaftState,
   from: NodeId,
   hint: number,
@@ -74,8 +74,8 @@ export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftContext): void {
     term: currentTerm,
     leader: ctx.self,
     lastIndex: index,
-    lastTerm: termAt(log, index),
-    lastCommand: at(log, index - 1)?.command ?? null,
+    lastTerm: getTermAt(log, index),
+    lastCommand: getItem(log, index - 1)?.command ?? null,
     machine: JSON.stringify(machine),
     members: JSON.stringify(members),
   });
@@ -87,23 +87,23 @@ export function sendSnapshot(s: RaftState, to: NodeId, ctx: RaftContext): void {
  * A late message may contain entries that this server's snapshot already covers. They are known to
  * match, so they are removed.
  */
-export function withoutKnown({ stable }: RaftState, m: AppendEntries): AppendEntries {
+export function dropCompactedEntries({ stable }: RaftState, m: AppendEntries): AppendEntries {
   const { snapshot, log } = stable;
   if (snapshot === null || m.prevIndex >= snapshot.index) return m;
   const { index } = snapshot;
   const last = m.prevIndex + m.entries.length;
   const entries = last <= index ? [] : m.entries.slice(index - m.prevIndex);
-  return { ...m, prevIndex: index, prevTerm: termAt(log, index), entries };
+  return { ...m, prevIndex: index, prevTerm: getTermAt(log, index), entries };
 }
 
 /**
  * Keeps the entries after the snapshot if the log contains the snapshot's last entry. Otherwise
  * discards the whole log.
  */
-function logAfter(log: Log, index: number, last: Entry): Log {
-  if (termAt(log, index) === last.term) return forget(log, index - 1);
-  const gone: Log = append(empty<Entry>(), ...Array.from({ length: index }, () => last));
-  return forget(gone, index - 1);
+function getLogAfterSnapshot(log: RaftLog, index: number, last: LogEntry): RaftLog {
+  if (getTermAt(log, index) === last.term) return discardPrefix(log, index - 1);
+  const placeholderLog: RaftLog = append(emptyList<LogEntry>(), ...Array.from({ length: index }, () => last));
+  return discardPrefix(placeholderLog, index - 1);
 }
 
 export function onInstallSnapshot(s: RaftState, m: InstallSnapshot, ctx: RaftMessageContext): void {
@@ -122,7 +122,7 @@ export function onInstallSnapshot(s: RaftState, m: InstallSnapshot, ctx: RaftMes
     becomeFollower(s, currentTerm, 'concedes', ctx);
   }
   ctx.rule('AE3', { isNews: termIsNew || s.leaderHint !== m.leader });
-  if (s.leaderHint !== m.leader) believe(s, m.leader, ctx);
+  if (s.leaderHint !== m.leader) setKnownLeader(s, m.leader, ctx);
   s.heardLeaderUs = ctx.now;
   resetElectionTimer(s, ctx);
 
@@ -130,21 +130,21 @@ export function onInstallSnapshot(s: RaftState, m: InstallSnapshot, ctx: RaftMes
   const { commitIndex } = s;
   const isNews = ctx.when('SN3', index > commitIndex, { index, commitIndex });
   if (isNews) {
-    const machine = JSON.parse(m.machine) as Machine;
-    const members = JSON.parse(m.members) as Members;
-    install(s, { index, machine, members }, { term: lastTerm, command: lastCommand }, ctx);
+    const machine = JSON.parse(m.machine) as KeyValueStore;
+    const members = JSON.parse(m.members) as ActiveConfiguration;
+    installSnapshot(s, { index, machine, members }, { term: lastTerm, command: lastCommand }, ctx);
   }
   if (isNews || termIsNew) ctx.persist();
   ctx.reply({ ...reply, success: true, matchIndex: index });
 }
 
-function install(s: RaftState, snapshot: Snapshot, last: Entry, ctx: RaftContext): void {
-  s.stable.log = logAfter(s.stable.log, snapshot.index, last);
+function installSnapshot(s: RaftState, snapshot: RaftSnapshot, last: LogEntry, ctx: RaftContext): void {
+  s.stable.log = getLogAfterSnapshot(s.stable.log, snapshot.index, last);
   s.stable.snapshot = snapshot;
-  restore(s);
-  const role = followerRole(s.members, ctx.self);
-  s.members = membersIn(s.stable, s.stable.log.length, ctx);
-  if (role !== followerRole(s.members, ctx.self)) {
-    ctx.becomes(followerRole(s.members, ctx.self), 'members');
+  restoreFromSnapshot(s);
+  const role = getFollowerRole(s.members, ctx.self);
+  s.members = findLatestConfiguration(s.stable, s.stable.log.length, ctx);
+  if (role !== getFollowerRole(s.members, ctx.self)) {
+    ctx.becomes(getFollowerRole(s.members, ctx.self), 'members');
   }
 }

@@ -2,40 +2,40 @@
  * Creates and copies a server's state. Copies share nested values, so those must be replaced rather
  * than mutated.
  */
-import type { Env } from '../../../engine/protocol';
-import { empty } from '../../../lib/list';
-import { firstMembers } from './members';
+import type { NodeEnv } from '../../../engine/protocol';
+import { emptyList } from '../../../lib/list';
+import { getInitialMembers } from './members';
 import type {
-  Answer,
-  Append,
-  ByPeer,
-  Flags,
-  Machine,
+  ServedRead,
+  AppendRecord,
+  NumberByPeer,
+  FlagByPeer,
+  KeyValueStore,
   PendingRead,
   RaftParams,
   RaftState,
-  Round,
-  Votes,
+  HeartbeatRound,
+  VotesByNode,
 } from './types';
 
-export const NO_VOTES: Votes = {};
-export const NO_PEERS: ByPeer = {};
-export const NO_FLAGS: Flags = {};
-export const NO_ROUNDS: readonly Round[] = [];
+export const NO_VOTES: VotesByNode = {};
+export const NO_PEERS: NumberByPeer = {};
+export const NO_FLAGS: FlagByPeer = {};
+export const NO_ROUNDS: readonly HeartbeatRound[] = [];
 export const NO_READS: readonly PendingRead[] = [];
-export const NO_APPENDS: readonly Append[] = [];
-const NO_ANSWERS: readonly Answer[] = [];
-const EMPTY: Machine = {};
+export const NO_APPENDS: readonly AppendRecord[] = [];
+const NO_ANSWERS: readonly ServedRead[] = [];
+const EMPTY_MACHINE: KeyValueStore = {};
 
 /** Returns the state of a server that has never run: term 0, no vote and an empty log. */
-export function init(env: Env<RaftParams>): RaftState {
+export function createRaftState(env: NodeEnv<RaftParams>): RaftState {
   return {
-    stable: { currentTerm: 0, votedFor: null, log: empty(), snapshot: null },
+    stable: { currentTerm: 0, votedFor: null, log: emptyList(), snapshot: null },
     role: 'follower',
     commitIndex: 0,
     lastApplied: 0,
     leaderHint: null,
-    members: firstMembers(env),
+    members: getInitialMembers(env),
     wanted: null,
     electionTimeoutUs: 0,
     waitingSinceUs: 0,
@@ -45,7 +45,7 @@ export function init(env: Env<RaftParams>): RaftState {
     overdue: NO_FLAGS,
     removedAt: NO_PEERS,
     recentAppends: NO_APPENDS,
-    machine: EMPTY,
+    machine: EMPTY_MACHINE,
     tickedUs: 0,
     heardLeaderUs: null,
     active: NO_FLAGS,
@@ -62,7 +62,7 @@ export function init(env: Env<RaftParams>): RaftState {
   };
 }
 
-export function copyState(s: RaftState): RaftState {
+export function copyRaftState(s: RaftState): RaftState {
   const { currentTerm, votedFor, log, snapshot } = s.stable;
   return {
     stable: { currentTerm, votedFor, log, snapshot },

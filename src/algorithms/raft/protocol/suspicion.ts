@@ -3,14 +3,14 @@
  * TimeoutNow (Raft §5.2; thesis 3.10 and 9.6).
  */
 import { startElection } from './election';
-import { isVoter, mayStand } from './members';
+import { isVoter, canStartElection } from './members';
 import { startPreVote } from './preVote';
 import { updateTerm } from './terms';
 import type { RaftContext, RaftMessageContext, RaftState, TimeoutNow } from './types';
 
 export function onElectionTimeout(s: RaftState, ctx: RaftContext): void {
   if (ctx.when('E3', s.role === 'leader')) return;
-  if (ctx.when('MC9', !mayStand(s, ctx))) {
+  if (ctx.when('MC9', !canStartElection(s, ctx))) {
     s.electionTimeoutUs = 0;
     return;
   }
@@ -23,8 +23,8 @@ export function onTimeoutNow(s: RaftState, m: TimeoutNow, ctx: RaftMessageContex
   const termIsNew = updateTerm(s, m.term, m.leader, ctx);
   const { role } = s;
   const { currentTerm } = s.stable;
-  const isOff = m.term < currentTerm || role === 'leader' || !isVoter(s.members, ctx.self);
-  if (ctx.when('TN1', isOff, { asked: m.term, currentTerm, role })) {
+  const isIgnored = m.term < currentTerm || role === 'leader' || !isVoter(s.members, ctx.self);
+  if (ctx.when('TN1', isIgnored, { asked: m.term, currentTerm, role })) {
     if (termIsNew) ctx.persist();
     return;
   }

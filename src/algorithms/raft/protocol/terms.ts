@@ -3,21 +3,21 @@
  * Servers").
  */
 import type { NodeId } from '../../../engine/protocol';
-import { unanswered } from './log';
-import { followerRole } from './members';
+import { countPendingRequests } from './log';
+import { getFollowerRole } from './members';
 import { NO_APPENDS, NO_FLAGS, NO_PEERS, NO_READS, NO_ROUNDS, NO_VOTES } from './state';
-import { drawElectionTimeout } from './timing';
+import { pickRandomElectionTimeout } from './timing';
 import type { RaftContext, RaftState } from './types';
 
 /** Arms the election timer with a new random timeout (Raft §5.2). */
 export function resetElectionTimer(s: RaftState, ctx: RaftContext): void {
-  s.electionTimeoutUs = drawElectionTimeout(s, ctx);
+  s.electionTimeoutUs = pickRandomElectionTimeout(s, ctx);
   s.waitingSinceUs = ctx.now;
   ctx.setTimer('election', s.electionTimeoutUs);
 }
 
 /** Records `leader` as the leader of the current term. Null means that no leader is known. */
-export function believe(s: RaftState, leader: NodeId | null, ctx: RaftContext): void {
+export function setKnownLeader(s: RaftState, leader: NodeId | null, ctx: RaftContext): void {
   s.leaderHint = leader;
   ctx.believes(leader, leader === null ? null : s.stable.currentTerm);
 }
@@ -28,20 +28,20 @@ export function becomeFollower(s: RaftState, term: number, why: string, ctx: Raf
   const wasLeader = s.role === 'leader';
   s.role = 'follower';
   s.votes = NO_VOTES;
-  ctx.becomes(followerRole(s.members, ctx.self), why);
+  ctx.becomes(getFollowerRole(s.members, ctx.self), why);
   if (!wasLeader) return; // A candidate's election timer is already running and is not reset.
-  const left = unanswered(s, term);
-  if (ctx.when('CR4', left > 0, { unanswered: left, none: 0 })) {
+  const pendingCount = countPendingRequests(s, term);
+  if (ctx.when('CR4', pendingCount > 0, { unanswered: pendingCount, none: 0 })) {
     ctx.note(
-      `leadership lost: outcome unknown for ${left} pending ${left === 1 ? 'request' : 'requests'}`,
+      `leadership lost: outcome unknown for ${pendingCount} pending ${pendingCount === 1 ? 'request' : 'requests'}`,
     );
   }
-  leaveOffice(s, ctx);
+  clearLeaderState(s, ctx);
   resetElectionTimer(s, ctx);
 }
 
 /** Resets the state that only a leader keeps, and cancels the leader's timers. */
-function leaveOffice(s: RaftState, ctx: RaftContext): void {
+function clearLeaderState(s: RaftState, ctx: RaftContext): void {
   s.nextIndex = NO_PEERS;
   s.matchIndex = NO_PEERS;
   s.overdue = NO_FLAGS;
@@ -75,14 +75,14 @@ export function updateTerm(
 ): boolean {
   const { currentTerm } = s.stable;
   if (!ctx.when('T1', term > currentTerm, { asked: term, currentTerm })) return false;
-  adopt(s, term, leader, ctx);
+  adoptTerm(s, term, leader, ctx);
   return true;
 }
 
-function adopt(s: RaftState, term: number, leader: NodeId | null, ctx: RaftContext): void {
+function adoptTerm(s: RaftState, term: number, leader: NodeId | null, ctx: RaftContext): void {
   const { currentTerm } = s.stable;
   s.stable.currentTerm = term;
   s.stable.votedFor = null;
   becomeFollower(s, currentTerm, 'newerTerm', ctx);
-  if (leader !== null || s.leaderHint !== null) believe(s, leader, ctx);
+  if (leader !== null || s.leaderHint !== null) setKnownLeader(s, leader, ctx);
 }

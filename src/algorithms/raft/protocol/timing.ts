@@ -9,12 +9,12 @@ import type { RaftContext, RaftMessages, RaftParams, RaftState, RaftTimer } from
 /**
  * The highest ratio between two clock rates at which leases are safe (thesis 6.4.1, driftBound).
  */
-export const DRIFT_BOUND = { of: 11, to: 10 } as const;
+export const CLOCK_DRIFT_BOUND = { of: 11, to: 10 } as const;
 
 type Timing = Pick<RaftParams, 'electionTimeoutUsMin' | 'electionTimeoutUsMax' | 'tickUs'>;
 
 /** Converts microseconds to the nearest number of ticks, with a minimum of one. */
-export function ticksIn(us: Micros, tickUs: Micros): number {
+export function toTickCount(us: Micros, tickUs: Micros): number {
   return Math.max(1, Math.round(us / tickUs));
 }
 
@@ -22,64 +22,64 @@ export function ticksIn(us: Micros, tickUs: Micros): number {
  * Returns the election timeout range in ticks. A configured range of [E, 2E] becomes E to 2E - 1
  * ticks.
  */
-export function electionTicks(
+export function getElectionTickRange(
   { electionTimeoutUsMin, electionTimeoutUsMax }: Timing,
   tickUs: Micros,
 ) {
-  const least = ticksIn(electionTimeoutUsMin, tickUs);
-  return { least, most: Math.max(least, ticksIn(electionTimeoutUsMax, tickUs) - 1) };
+  const least = toTickCount(electionTimeoutUsMin, tickUs);
+  return { least, most: Math.max(least, toTickCount(electionTimeoutUsMax, tickUs) - 1) };
 }
 
 /**
  * With ticks, picks a random time for this server's last tick, so the phase does not depend on the
  * clock's value.
  */
-export function drawPhase(s: RaftState, ctx: RaftContext): void {
+export function randomizeTickPhase(s: RaftState, ctx: RaftContext): void {
   const { tickUs } = ctx.params;
   if (tickUs !== null) s.tickedUs = ctx.now - ctx.random.between(0, tickUs - 1);
 }
 
 /** Returns the local microseconds until this server's nth next tick. */
-function untilTick(s: RaftState, count: number, tickUs: Micros, now: Micros): Micros {
-  const gone = (((now - s.tickedUs) % tickUs) + tickUs) % tickUs;
-  return count * tickUs - gone;
+function getTimeUntilTick(s: RaftState, count: number, tickUs: Micros, now: Micros): Micros {
+  const sinceLastTickUs = (((now - s.tickedUs) % tickUs) + tickUs) % tickUs;
+  return count * tickUs - sinceLastTickUs;
 }
 
 /** Returns a duration in microseconds from now. */
-export function drawElectionTimeout(s: RaftState, ctx: RaftContext): Micros {
+export function pickRandomElectionTimeout(s: RaftState, ctx: RaftContext): Micros {
   const { electionTimeoutUsMin, electionTimeoutUsMax, tickUs } = ctx.params;
   if (tickUs === null) return ctx.random.between(electionTimeoutUsMin, electionTimeoutUsMax);
-  const { least, most } = electionTicks(ctx.params, tickUs);
-  return untilTick(s, ctx.random.between(least, most), tickUs, ctx.now);
+  const { least, most } = getElectionTickRange(ctx.params, tickUs);
+  return getTimeUntilTick(s, ctx.random.between(least, most), tickUs, ctx.now);
 }
 
 /** Sets a timer for a fixed duration, rounded to whole ticks if ticks are enabled. */
-export function setTimer(
+export function setRaftTimer(
   s: RaftState,
   name: RaftTimer,
   us: Micros,
   ctx: Context<RaftMessages, RaftTimer, RaftParams>,
 ): void {
   const { tickUs } = ctx.params;
-  ctx.setTimer(name, tickUs === null ? us : untilTick(s, ticksIn(us, tickUs), tickUs, ctx.now));
+  ctx.setTimer(name, tickUs === null ? us : getTimeUntilTick(s, toTickCount(us, tickUs), tickUs, ctx.now));
 }
 
 /** True if less than the minimum election timeout has passed since the local time `sinceUs`. */
-export function isRecent(s: RaftState, sinceUs: Micros, now: Micros, params: RaftParams): boolean {
+export function isWithinElectionTimeout(s: RaftState, sinceUs: Micros, now: Micros, params: RaftParams): boolean {
   const { electionTimeoutUsMin, tickUs } = params;
   if (tickUs === null) return now - sinceUs < electionTimeoutUsMin;
   const tickAt = (us: Micros): number => Math.floor((us - s.tickedUs) / tickUs);
-  return tickAt(now) - tickAt(sinceUs) < ticksIn(electionTimeoutUsMin, tickUs);
+  return tickAt(now) - tickAt(sinceUs) < toTickCount(electionTimeoutUsMin, tickUs);
 }
 
 /**
  * True if this server is the leader or has heard from the leader within the minimum election
  * timeout.
  */
-export function hasLeader(s: RaftState, now: Micros, params: RaftParams): boolean {
+export function hasActiveLeader(s: RaftState, now: Micros, params: RaftParams): boolean {
   if (s.role === 'leader') return true;
   const { leaderHint, heardLeaderUs } = s;
-  return leaderHint !== null && heardLeaderUs !== null && isRecent(s, heardLeaderUs, now, params);
+  return leaderHint !== null && heardLeaderUs !== null && isWithinElectionTimeout(s, heardLeaderUs, now, params);
 }
 
 /**
@@ -87,17 +87,17 @@ export function hasLeader(s: RaftState, now: Micros, params: RaftParams): boolea
  * minimum election timeout passes on its own clock, and clock rates differ by at most
  * `CLOCK_DRIFT_BOUND`.
  */
-export function leaseUs({ electionTimeoutUsMin, tickUs }: RaftParams): Micros {
+export function getLeaseDurationUs({ electionTimeoutUsMin, tickUs }: RaftParams): Micros {
   // The first tick of a timeout may occur immediately, so it does not count.
-  const guardedUs =
-    tickUs === null ? electionTimeoutUsMin : (ticksIn(electionTimeoutUsMin, tickUs) - 1) * tickUs;
-  return Math.floor((guardedUs * DRIFT_BOUND.to) / DRIFT_BOUND.of);
+  const guaranteedUs =
+    tickUs === null ? electionTimeoutUsMin : (toTickCount(electionTimeoutUsMin, tickUs) - 1) * tickUs;
+  return Math.floor((guaranteedUs * CLOCK_DRIFT_BOUND.to) / CLOCK_DRIFT_BOUND.of);
 }
 
 /**
  * False if the lease would have zero length, which happens when the election timeout is a single
  * tick.
  */
-export function keepsLease(params: RaftParams): boolean {
-  return params.leaderLease && leaseUs(params) > 0;
+export function usesLeaderLease(params: RaftParams): boolean {
+  return params.leaderLease && getLeaseDurationUs(params) > 0;
 }

@@ -2,12 +2,12 @@
  * The leader's side of leadership transfer (thesis 3.10): it stops accepting requests, brings one
  * follower up to date and sends it TimeoutNow.
  */
-import type { Json, Missed, NodeId } from '../../../engine/protocol';
+import type { Json, SkipReason, NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { lastIndex } from './log';
-import { otherVoters } from './members';
+import { getLastLogIndex } from './log';
+import { getOtherVoters } from './members';
 import { sendEntries } from './sending';
-import { setTimer } from './timing';
+import { setRaftTimer } from './timing';
 import type { RaftContext, RaftState } from './types';
 
 function readTarget(args: Json): Json | undefined {
@@ -15,31 +15,31 @@ function readTarget(args: Json): Json | undefined {
 }
 
 /** Returns the reason why rule TL1 rejected the transfer. */
-function explainRefusal(s: RaftState, args: Json, ctx: RaftContext): Missed {
-  const named = readTarget(args);
-  if (named !== null && !ctx.all.some((id) => id === named)) return 'unknownNode';
+function explainRefusal(s: RaftState, args: Json, ctx: RaftContext): SkipReason {
+  const requested = readTarget(args);
+  if (requested !== null && !ctx.all.some((id) => id === requested)) return 'unknownNode';
   if (s.role !== 'leader') return 'notLeader';
-  return targetOf(s, args, findEligible(s, ctx)) === null ? 'noTransferee' : 'transferPending';
+  return chooseTransferTarget(s, args, findEligibleTargets(s, ctx)) === null ? 'noTransferee' : 'transferPending';
 }
 
 /**
  * Returns the requested follower or, if none is named, the one with the highest `matchIndex` (the
  * first on a tie).
  */
-export function targetOf(s: RaftState, args: Json, peers: readonly NodeId[]): NodeId | null {
-  const named = readTarget(args);
-  if (named !== null) return peers.find((peer) => peer === named) ?? null;
+export function chooseTransferTarget(s: RaftState, args: Json, peers: readonly NodeId[]): NodeId | null {
+  const requested = readTarget(args);
+  if (requested !== null) return peers.find((peer) => peer === requested) ?? null;
   let best: NodeId | null = null;
   for (const peer of peers) {
-    const reached = getOwn(s.matchIndex, peer) ?? 0;
-    if (best === null || reached > (getOwn(s.matchIndex, best) ?? 0)) best = peer;
+    const peerMatchIndex = getOwn(s.matchIndex, peer) ?? 0;
+    if (best === null || peerMatchIndex > (getOwn(s.matchIndex, best) ?? 0)) best = peer;
   }
   return best;
 }
 
 /** The other voters, except those that a pending change removes or demotes: they would have to step down again. */
-function findEligible(s: RaftState, ctx: RaftContext): readonly NodeId[] {
-  return otherVoters(s, ctx).filter((peer) => (s.wanted ?? s.members).voters.includes(peer));
+function findEligibleTargets(s: RaftState, ctx: RaftContext): readonly NodeId[] {
+  return getOtherVoters(s, ctx).filter((peer) => (s.wanted ?? s.members).voters.includes(peer));
 }
 
 /**
@@ -47,29 +47,29 @@ function findEligible(s: RaftState, ctx: RaftContext): readonly NodeId[] {
  * up-to-date follower.
  */
 export function onTransfer(s: RaftState, args: Json, ctx: RaftContext): void {
-  const target = targetOf(s, args, findEligible(s, ctx));
+  const target = chooseTransferTarget(s, args, findEligibleTargets(s, ctx));
   const { role } = s;
-  const isNothing = role !== 'leader' || target === null || target === s.transferee;
-  if (ctx.when('TL1', isNothing, { role, target }) || target === null)
+  const isRejected = role !== 'leader' || target === null || target === s.transferee;
+  if (ctx.when('TL1', isRejected, { role, target }) || target === null)
     return ctx.refuse(explainRefusal(s, args, ctx));
   const hasAll = isCaughtUp(s, target);
   ctx.rule('TL2', { target, hasAll });
   s.transferee = target;
-  setTimer(s, 'transfer', ctx.params.electionTimeoutUsMin, ctx);
-  if (hasAll) handOver(s, target, ctx);
+  setRaftTimer(s, 'transfer', ctx.params.electionTimeoutUsMin, ctx);
+  if (hasAll) sendTimeoutNow(s, target, ctx);
   else sendEntries(s, target, ctx);
 }
 
 /** True if the target has the whole log, and no accepted change is still waiting to be appended. */
 export function isCaughtUp(s: RaftState, target: NodeId): boolean {
-  return s.wanted === null && (getOwn(s.matchIndex, target) ?? 0) === lastIndex(s.stable.log);
+  return s.wanted === null && (getOwn(s.matchIndex, target) ?? 0) === getLastLogIndex(s.stable.log);
 }
 
 /**
  * The target has the whole log. From now on it can win an election at any time, regardless of the
  * lease.
  */
-export function handOver(s: RaftState, target: NodeId, ctx: RaftContext): void {
+export function sendTimeoutNow(s: RaftState, target: NodeId, ctx: RaftContext): void {
   ctx.rule('TL3');
   s.handedOver = true;
   ctx.send(target, { type: 'TimeoutNow', term: s.stable.currentTerm, leader: ctx.self });

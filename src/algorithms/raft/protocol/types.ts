@@ -4,14 +4,14 @@
  * Algorithm", USENIX ATC 2014, Figure 2.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { MESSAGES } from './messages';
-import type { List } from '../../../lib/list';
+import type { RAFT_MESSAGES } from './messages';
+import type { PersistentList } from '../../../lib/list';
 import type { RaftRule } from '../presentation/rules';
 
-export type Role = 'follower' | 'precandidate' | 'candidate' | 'leader';
+export type RaftRole = 'follower' | 'precandidate' | 'candidate' | 'leader';
 
 /** An entry's index is its 1-based position in the log. */
-export interface Entry {
+export interface LogEntry {
   /** Term of the leader that created the entry. */
   readonly term: number;
   /**
@@ -21,34 +21,34 @@ export interface Entry {
   readonly command: string | null;
 }
 
-export type Log = List<Entry>;
+export type RaftLog = PersistentList<LogEntry>;
 
 /**
  * Replaces a compacted prefix of the log. The last covered entry stays in the log so that the
  * consistency check works for the next one.
  */
-export interface Snapshot {
+export interface RaftSnapshot {
   /** Index of the last entry that the snapshot covers. */
   readonly index: number;
-  readonly machine: Machine;
-  readonly members: Members;
+  readonly machine: KeyValueStore;
+  readonly members: ActiveConfiguration;
 }
 
 /** State that must be on disk before the server replies to a message. It survives crashes. */
-export interface RaftStable {
+export interface RaftPersistentState {
   /** The latest term this server has seen. Starts at 0 and never decreases. */
   currentTerm: number;
   /**
    * The candidate that received this server's vote in `currentTerm`, or null if it has not voted.
    */
   votedFor: NodeId | null;
-  log: Log;
+  log: RaftLog;
   /** Null if the log has never been compacted. */
-  snapshot: Snapshot | null;
+  snapshot: RaftSnapshot | null;
 }
 
 /** The members of the cluster. Stored as a log entry. */
-export interface Configuration {
+export interface ClusterConfiguration {
   /** The servers whose votes and log copies count toward a majority. */
   readonly voters: readonly NodeId[];
   /**
@@ -63,26 +63,26 @@ export interface Configuration {
 /**
  * The configuration that a server uses: the last one in its log, whether or not it is committed.
  */
-export interface Members extends Configuration {
+export interface ActiveConfiguration extends ClusterConfiguration {
   /** Log index of the configuration entry, or 0 for the initial configuration. */
   readonly index: number;
 }
 
-export interface ByPeer {
+export interface NumberByPeer {
   readonly [node: NodeId]: number;
 }
 
 /** Whether each voter granted its vote. Only a voter's first reply is recorded. */
-export interface Votes {
+export interface VotesByNode {
   readonly [node: NodeId]: boolean;
 }
 
-export interface Flags {
+export interface FlagByPeer {
   readonly [node: NodeId]: boolean;
 }
 
 /** The state machine, which maps each key to its most recently written value. */
-export interface Machine {
+export interface KeyValueStore {
   readonly [key: string]: string;
 }
 
@@ -99,7 +99,7 @@ export interface PendingRead {
   readonly index: number | null;
 }
 
-export interface Answer {
+export interface ServedRead {
   readonly id: number;
   readonly key: string;
   /** The value read, or null if the key was never written. */
@@ -109,14 +109,14 @@ export interface Answer {
 }
 
 /** A round of heartbeats that a majority has not acknowledged yet. */
-export interface Round {
+export interface HeartbeatRound {
   readonly round: number;
   /** Send time on the leader's clock. */
   readonly sentUs: Micros;
 }
 
 /** Records when the leader appended an entry. */
-export interface Append {
+export interface AppendRecord {
   readonly index: number;
   /** Append time on the leader's clock. */
   readonly us: Micros;
@@ -124,8 +124,8 @@ export interface Append {
 
 /** A server's complete state. Everything outside `stable` is lost in a crash. */
 export interface RaftState {
-  stable: RaftStable;
-  role: Role;
+  stable: RaftPersistentState;
+  role: RaftRole;
   /** Index of the highest entry known to be committed, or 0 if there is none. */
   commitIndex: number;
   /** Index of the highest applied entry. It catches up with `commitIndex` immediately. */
@@ -136,41 +136,41 @@ export interface RaftState {
    * The membership as far as this server knows. It is derived from the log, so it can be restored
    * after a crash.
    */
-  members: Members;
+  members: ActiveConfiguration;
   /**
    * Leader only: a configuration to append once an entry from this term is committed, or null if
    * none is waiting.
    */
-  wanted: Configuration | null;
+  wanted: ClusterConfiguration | null;
   /** Duration of the current election timer on the local clock, or 0 if none is set. */
   electionTimeoutUs: Micros;
   /** Local time at which the election timer was set. Used only in captions. */
   waitingSinceUs: Micros;
   /** Candidate only: the votes received in this term, including its own. Empty otherwise. */
-  votes: Votes;
+  votes: VotesByNode;
   /** Leader only: index of the next entry to send to each peer. Empty otherwise. */
-  nextIndex: ByPeer;
+  nextIndex: NumberByPeer;
   /**
    * Leader only: index of the highest entry known to be replicated on each peer. Empty otherwise.
    */
-  matchIndex: ByPeer;
+  matchIndex: NumberByPeer;
   /**
    * Leader only: peers that had not acknowledged all sent entries at the last heartbeat. If such a
    * peer replies and still lacks them, the entries were lost and are resent.
    */
-  overdue: Flags;
+  overdue: FlagByPeer;
   /**
    * Leader only: for each peer removed in this term, the index of the configuration that removed
    * it.
    */
-  removedAt: ByPeer;
+  removedAt: NumberByPeer;
   /**
    * Leader with learners only: the entries appended within about one election timeout, oldest
    * first.
    */
-  recentAppends: readonly Append[];
+  recentAppends: readonly AppendRecord[];
   /** The state machine after applying the log in order up to `lastApplied`. */
-  machine: Machine;
+  machine: KeyValueStore;
   /** The local time of one of this server's ticks, which sets its tick phase. 0 without ticks. */
   tickedUs: Micros;
   /**
@@ -181,7 +181,7 @@ export interface RaftState {
    * Leader with CheckQuorum only: the peers that have replied since the last check. Empty
    * otherwise.
    */
-  active: Flags;
+  active: FlagByPeer;
   /**
    * Leader with a lease or ReadIndex only: the number of the latest heartbeat round, or 0 before
    * the first.
@@ -191,11 +191,11 @@ export interface RaftState {
    * Leader with a lease or ReadIndex only: the highest round that each peer has acknowledged. Empty
    * otherwise.
    */
-  answeredRound: ByPeer;
+  answeredRound: NumberByPeer;
   /**
    * Leader with a lease only: the rounds that a majority has not acknowledged yet, oldest first.
    */
-  openRounds: readonly Round[];
+  openRounds: readonly HeartbeatRound[];
   /** Local time at which the leader's lease expires, or 0 if there is no lease. */
   leaseUntilUs: Micros;
   /** The lease's full duration, used to scale its arc in the UI. 0 if there is no lease. */
@@ -212,10 +212,10 @@ export interface RaftState {
   /** Leader only: reads accepted but not yet served, oldest first. Empty otherwise. */
   reading: readonly PendingRead[];
   /** The most recent batch of served reads. */
-  answered: readonly Answer[];
+  answered: readonly ServedRead[];
 }
 
-export type RaftMessages = MessagesOf<typeof MESSAGES>;
+export type RaftMessages = MessagesOf<typeof RAFT_MESSAGES>;
 export type RequestVote = RaftMessages['RequestVote'];
 export type RequestVoteReply = RaftMessages['RequestVoteReply'];
 export type PreVote = RaftMessages['PreVote'];
@@ -228,7 +228,7 @@ export type InstallSnapshot = RaftMessages['InstallSnapshot'];
 export type RaftTimer = 'election' | 'heartbeat' | 'quorum' | 'lease' | 'transfer';
 
 /** Determines which servers can serve a read and what they must confirm first. */
-export type Reads = 'log' | 'local' | 'leader' | 'lease' | 'readIndex';
+export type ReadMode = 'log' | 'local' | 'leader' | 'lease' | 'readIndex';
 
 /** Resolved parameters. Durations are in microseconds on the local clock. */
 export interface RaftParams {
@@ -267,7 +267,7 @@ export interface RaftParams {
    * steps down when it expires.
    */
   readonly leaderLease: boolean;
-  readonly reads: Reads;
+  readonly reads: ReadMode;
   /** The tick length for tick-based timers, or null for continuous timers. */
   readonly tickUs: Micros | null;
 }

@@ -4,21 +4,21 @@
  */
 import { getOwn } from '../../../lib/getOwn';
 import { countVoters } from './members';
-import type { Count } from './members';
+import type { VoterCount } from './members';
 import type { RaftMessageContext, RaftState } from './types';
 
 /** The vote count after the latest reply. */
-export interface Ballot {
-  readonly granted: Count;
+export interface VoteTally {
+  readonly granted: VoterCount;
   /**
    * The voters that have not rejected the request, which is the most votes the candidate can still
    * get.
    */
-  readonly possible: Count;
+  readonly possible: VoterCount;
 }
 
 /** Records the sender's reply and returns the updated tally. */
-export function countAnswer(s: RaftState, granted: boolean, ctx: RaftMessageContext): Ballot {
+export function recordVoteReply(s: RaftState, granted: boolean, ctx: RaftMessageContext): VoteTally {
   if (getOwn(s.votes, ctx.from) === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
   const { members, votes } = s;
   return {
@@ -28,7 +28,7 @@ export function countAnswer(s: RaftState, granted: boolean, ctx: RaftMessageCont
 }
 
 /** Returns the values that the vote-counting rules record for their captions. */
-export function tallied(isGranted: boolean, { granted, possible }: Ballot) {
+export function getTallyValues(isGranted: boolean, { granted, possible }: VoteTally) {
   const { have: yes, needed: majority, voters } = granted;
   return { granted: isGranted, yes, no: possible.voters - possible.have, majority, voters };
 }

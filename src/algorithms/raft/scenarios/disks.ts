@@ -1,10 +1,10 @@
 /** A scenario in which disks keep the log but lose the term and vote. */
-import type { Examples } from '../../../sdk/presetTable';
+import type { PresetTable } from '../../../sdk/presetTable';
 
 /** Three entries, the last of which has a high term. */
-const LOG = [1, 3, 5];
+const INITIAL_LOG = [1, 3, 5];
 
-export const disksExamples: Examples = {
+export const diskFaultScenarios: PresetTable = {
   'forgotten-terms': {
     title: 'Term lost on restart',
     watch:
@@ -13,7 +13,7 @@ export const disksExamples: Examples = {
       algorithm: 'raft',
       nodes: 3,
       seed: '1',
-      initial: { leader: 'n1', logs: { n1: LOG, n2: LOG, n3: LOG } },
+      initial: { leader: 'n1', logs: { n1: INITIAL_LOG, n2: INITIAL_LOG, n3: INITIAL_LOG } },
       commands: [
         { atMs: 300, do: 'wipe', node: ['n1', 'n2', 'n3'], keep: ['log'] },
         { atMs: 600, do: 'restart', node: ['n1', 'n2', 'n3'] },

@@ -1,7 +1,7 @@
 /** Scenarios with tick-based timers. */
-import type { Examples } from '../../../sdk/presetTable';
+import type { PresetTable } from '../../../sdk/presetTable';
 
-export const ticksExamples: Examples = {
+export const tickTimerScenarios: PresetTable = {
   ticks: {
     title: 'Tick-based timers',
     watch:

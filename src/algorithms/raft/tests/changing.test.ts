@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Command, Scenario } from '../../../scenario/types';
-import { CHANGE_IN_TRANSFER, LATE_TIMEOUT_NOW, asked, changing } from './members';
-import { playScenario } from './runs';
-import type { Played } from './runs';
-import { underLeader } from '../presentation/underLeader';
+import { CHANGE_IN_TRANSFER, LATE_TIMEOUT_NOW, createActionCommand, createMembershipTestScenario } from './members';
+import { runRaftScenario } from './runs';
+import type { RaftTestRun } from './runs';
+import { describeClusterStatus } from '../presentation/underLeader';
 
 function put(atMs: number): Command {
   return { atMs, do: 'request', node: 'n1', op: { put: ['x', `${atMs}`] } };
@@ -17,14 +17,14 @@ function put(atMs: number): Command {
  * Runs a scenario and checks that it violates no property, except that a wiped server loses its
  * term (R6).
  */
-function play(scenario: Scenario, untilMs = 1500): Played {
-  const run = playScenario(scenario).to(untilMs);
+function runAndCheck(scenario: Scenario, untilMs = 1500): RaftTestRun {
+  const run = runRaftScenario(scenario).to(untilMs);
   const isWiped = run.facts.some(({ fact }) => fact === 'wiped');
   expect(run.found.filter(({ id }) => !(isWiped && id === 'R6'))).toEqual([]);
   return run;
 }
 
-function findNodesApplying({ steps }: Played, rule: string): readonly (string | null)[] {
+function findNodesApplying({ steps }: RaftTestRun, rule: string): readonly (string | null)[] {
   return steps
     .filter(({ effects }) => effects.some((effect) => effect.do === 'rule' && effect.id === rule))
     .map(({ node }) => node);
@@ -35,15 +35,15 @@ function delayLinksTo(node: string, delayMs: number): Partial<Scenario> {
   return { network: { delayMs: 5, links } };
 }
 
-function findCaption(run: Played, leader = 'n1'): string | undefined {
-  return underLeader(run.kernel.view, leader)?.key;
+function findCaption(run: RaftTestRun, leader = 'n1'): string | undefined {
+  return describeClusterStatus(run.kernel.view, leader)?.key;
 }
 
 describe('a server that is wiped, removed and added again', () => {
   const replace = (action: string): readonly Command[] => [
     { atMs: 220, do: 'wipe', node: 'n3' },
-    asked(221, 'remove', 'n3'),
-    asked(245, action, 'n3'),
+    createActionCommand(221, 'remove', 'n3'),
+    createActionCommand(245, action, 'n3'),
     { atMs: 245, do: 'restart', node: 'n3' },
   ];
 
@@ -52,23 +52,23 @@ describe('a server that is wiped, removed and added again', () => {
     ['as a learner', 'addLearner', {}],
     ['from a snapshot', 'add', { params: { snapshotAfter: 1 } }],
     ['while its old replies are still in flight', 'add', delayLinksTo('n3', 60)],
-  ])('catches up %s', (_, action, more) => {
-    const run = play(changing(3, 3, replace(action), more));
+  ])('catches up %s', (_, action, extra) => {
+    const run = runAndCheck(createMembershipTestScenario(3, 3, replace(action), extra));
     expect(run.state('n3').stable.currentTerm).toBe(1);
     expect(run.state('n3').commitIndex).toBe(3);
     expect(run.state('n3').machine).toEqual({ x: '1' });
   });
 
   it("is not promoted based on acknowledgments from before the wipe", () => {
-    const commands = [...replace('addLearner').slice(0, 3), asked(300, 'promote', 'n3')];
-    const run = play(changing(3, 3, commands));
+    const commands = [...replace('addLearner').slice(0, 3), createActionCommand(300, 'promote', 'n3')];
+    const run = runAndCheck(createMembershipTestScenario(3, 3, commands));
     expect(run.state('n1').matchIndex['n3']).toBe(0);
     expect(run.state('n1').members.learners).toEqual(['n3']);
   });
 
   it("is the remedy that the status caption recommends for a wiped server", () => {
     const commands = replace('add').filter((command) => command.do !== 'act');
-    expect(findCaption(play(changing(3, 3, commands)))).toBe('under.wiped');
+    expect(findCaption(runAndCheck(createMembershipTestScenario(3, 3, commands)))).toBe('under.wiped');
   });
 });
 
@@ -79,14 +79,14 @@ describe('CheckQuorum', () => {
     ['one voter', 'n2'],
     ['several voters', ['n2', 'n3']],
   ])("keeps a leader that adds %s just before the quorum check", (_, added) => {
-    const run = play(changing(3, 1, [asked(295, 'add', added)], { params }));
+    const run = runAndCheck(createMembershipTestScenario(3, 1, [createActionCommand(295, 'add', added)], { params }));
     expect(findNodesApplying(run, 'CQ2')).toEqual([]);
     expect(run.state('n2').commitIndex).toBe(run.state('n1').stable.log.length);
   });
 
   it('counts an unreachable new voter as active for one check only', () => {
-    const commands: Command[] = [{ atMs: 1, do: 'crash', node: 'n2' }, asked(160, 'add', 'n2')];
-    const run = play(changing(2, 1, commands, { params }), 449);
+    const commands: Command[] = [{ atMs: 1, do: 'crash', node: 'n2' }, createActionCommand(160, 'add', 'n2')];
+    const run = runAndCheck(createMembershipTestScenario(2, 1, commands, { params }), 449);
     expect(run.in('leader')).toEqual(['n1']);
     expect(run.to(451).in('leader')).toEqual([]);
     expect(run.found).toEqual([]);
@@ -95,10 +95,10 @@ describe('CheckQuorum', () => {
 
 describe('promoting a learner under steady writes', () => {
   const writes = Array.from({ length: 50 }, (_, i) => put(100 + 20 * i));
-  const promote = (delayMs: number, ...more: readonly Command[]): readonly string[] => {
-    const commands = [asked(50, 'addLearner', 'n4'), ...writes, ...more];
-    commands.push(asked(1015, 'promote', 'n4'));
-    return play(changing(4, 3, commands, delayLinksTo('n4', delayMs))).state('n1').members.voters;
+  const promote = (delayMs: number, ...extra: readonly Command[]): readonly string[] => {
+    const commands = [createActionCommand(50, 'addLearner', 'n4'), ...writes, ...extra];
+    commands.push(createActionCommand(1015, 'promote', 'n4'));
+    return runAndCheck(createMembershipTestScenario(4, 3, commands, delayLinksTo('n4', delayMs))).state('n1').members.voters;
   };
 
   it.each([35, 70])('succeeds for a learner %i ms away', (delayMs) => {
@@ -118,7 +118,7 @@ describe('leadership transfer', () => {
   const JOINT = { add: ['n4', 'n5'], demote: 'n3' };
 
   it("rejects a membership change while the transfer is in progress", () => {
-    const run = play(CHANGE_IN_TRANSFER);
+    const run = runAndCheck(CHANGE_IN_TRANSFER);
     expect(findNodesApplying(run, 'MC2')).toEqual(['n1']);
     expect(run.facts).toContainEqual(expect.objectContaining({ why: 'transferPending' }));
     expect(run.in('leader')).toEqual(['n2']);
@@ -126,19 +126,19 @@ describe('leadership transfer', () => {
   });
 
   it("does not start an election on a server that is no longer a voter", () => {
-    const run = play(LATE_TIMEOUT_NOW);
+    const run = runAndCheck(LATE_TIMEOUT_NOW);
     expect(findNodesApplying(run, 'TN1')).toEqual(['n2']);
     expect(findNodesApplying(run, 'E1')).toEqual([]);
   });
 
   it("is rejected if a joint change demotes the target", () => {
-    const run = play(changing(5, 3, [asked(100, 'change', JOINT), asked(101, 'transfer', 'n3')]));
+    const run = runAndCheck(createMembershipTestScenario(5, 3, [createActionCommand(100, 'change', JOINT), createActionCommand(101, 'transfer', 'n3')]));
     expect(findNodesApplying(run, 'TL1')).toEqual(['n1']);
     expect(run.in('leader')).toEqual(['n1']);
   });
 
   it.each([101, 115, 125, 135, 145])("lets a joint change complete when requested at %i ms", (atMs) => {
-    const run = play(changing(5, 3, [asked(100, 'change', JOINT), asked(atMs, 'transfer', 'n2')]));
+    const run = runAndCheck(createMembershipTestScenario(5, 3, [createActionCommand(100, 'change', JOINT), createActionCommand(atMs, 'transfer', 'n2')]));
     expect(findNodesApplying(run, 'E1')).toEqual(['n2']);
     const { role, members, commitIndex } = run.state('n2');
     expect(role).toBe('leader');
@@ -148,19 +148,19 @@ describe('leadership transfer', () => {
 
   it("lets the old leader complete the joint change if the transfer times out", () => {
     const crash: Command = { atMs: 90, do: 'crash', node: 'n2' };
-    const run = play(
-      changing(5, 3, [crash, asked(100, 'change', JOINT), asked(101, 'transfer', 'n2')]),
+    const run = runAndCheck(
+      createMembershipTestScenario(5, 3, [crash, createActionCommand(100, 'change', JOINT), createActionCommand(101, 'transfer', 'n2')]),
     );
     expect(run.state('n1')).toMatchObject({ role: 'leader', members: { old: null } });
   });
 
   it('keeps a change that was waiting for the first commit of the term', () => {
     const commands = [
-      asked(100, 'demote', 'n3'),
-      asked(101, 'transfer', 'n3'),
-      asked(102, 'transfer', 'n2'),
+      createActionCommand(100, 'demote', 'n3'),
+      createActionCommand(101, 'transfer', 'n3'),
+      createActionCommand(102, 'transfer', 'n2'),
     ];
-    const run = play(changing(3, 3, [], { commands }));
+    const run = runAndCheck(createMembershipTestScenario(3, 3, [], { commands }));
     expect(findNodesApplying(run, 'TL1')).toEqual(['n1']);
     expect(run.state('n2')).toMatchObject({ role: 'leader', members: { learners: ['n3'] } });
   });
@@ -175,8 +175,8 @@ describe('a new leader with an uncommitted configuration', () => {
     { atMs: 230, do: 'heal' },
   ];
 
-  it.each(['remove', 'demote'])("commits its own \"%s\" change and steps down without a client write", (verb) => {
-    const run = play(changing(2, 2, interrupt(asked(201, verb, 'n1'))), 210);
+  it.each(['remove', 'demote'])("commits its own \"%s\" change and steps down without a client write", (action) => {
+    const run = runAndCheck(createMembershipTestScenario(2, 2, interrupt(createActionCommand(201, action, 'n1'))), 210);
     expect(findCaption(run)).toBe('under.leaving');
     run.to(3000);
     expect(findNodesApplying(run, 'MC7')).toEqual(['n1']);
@@ -185,16 +185,16 @@ describe('a new leader with an uncommitted configuration', () => {
   });
 
   it("accepts the next change without a client write", () => {
-    const commands = [...interrupt(asked(201, 'addLearner', 'n3')), asked(2000, 'promote', 'n3')];
-    expect(play(changing(3, 2, commands), 2200).state('n3').members.voters).toContain('n3');
+    const commands = [...interrupt(createActionCommand(201, 'addLearner', 'n3')), createActionCommand(2000, 'promote', 'n3')];
+    expect(runAndCheck(createMembershipTestScenario(3, 2, commands), 2200).state('n3').members.voters).toContain('n3');
   });
 });
 
 it("explains that reads wait for a write when the leader has no entry from its term", () => {
-  const scenario = changing(3, 3, [], {
+  const scenario = createMembershipTestScenario(3, 3, [], {
     params: { reads: 'readIndex' },
     initial: { leader: 'n1', logs: { n1: [1], n2: [1], n3: [2] } },
     commands: [{ atMs: 100, do: 'request', node: 'n1', op: { get: 'x' } }],
   });
-  expect(findCaption(play(scenario))).toBe('under.reading');
+  expect(findCaption(runAndCheck(scenario))).toBe('under.reading');
 });

@@ -3,14 +3,14 @@
  * cases.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { Driver } from '../../../engine/testing/driver';
-import type { DrivenOptions } from '../../../engine/testing/driver';
+import { ClusterDriver } from '../../../engine/testing/driver';
+import type { ClusterDriverOptions } from '../../../engine/testing/driver';
 import { toArray } from '../../../lib/list';
 import { algorithm } from '../index';
 import type { RaftState } from '../protocol/types';
 
-export class Cluster extends Driver {
-  constructor(options: DrivenOptions) {
+export class RaftTestCluster extends ClusterDriver {
+  constructor(options: ClusterDriverOptions) {
     super(algorithm, options);
   }
   get nodes(): readonly NodeId[] {
@@ -40,7 +40,7 @@ export class Cluster extends Driver {
   put(node: NodeId, value = '1'): this {
     return this.request(node, { put: ['x', value] });
   }
-  beat(node: NodeId): this {
+  heartbeat(node: NodeId): this {
     return this.fire(node, 'heartbeat');
   }
   /** Asks `node` to transfer leadership to `to`, which need not be a valid target. */
@@ -49,11 +49,11 @@ export class Cluster extends Driver {
   }
   /** Returns the notes that the node recorded, in order. */
   notes(node: NodeId): readonly string[] {
-    const of = this.steps.filter((step) => step.node === node);
-    return of.flatMap(({ effects }) =>
+    const nodeSteps = this.steps.filter((step) => step.node === node);
+    return nodeSteps.flatMap(({ effects }) =>
       effects.flatMap((effect) => (effect.do === 'note' ? [effect.text] : [])),
     );
   }
 }
 
-export const cluster = (options: DrivenOptions): Cluster => new Cluster(options);
+export const createTestCluster = (options: ClusterDriverOptions): RaftTestCluster => new RaftTestCluster(options);

@@ -4,9 +4,9 @@
  */
 import type { Json } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
-import { HAND_TROUBLES } from '../../../tests/golden/handTroubles';
-import type { Trouble } from '../../../tests/golden/troubles';
-import { TROUBLES } from '../../../tests/golden/troubles';
+import { GOLDEN_COMMAND_SCENARIOS } from '../../../tests/golden/handTroubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import { GOLDEN_CLUSTER_SCENARIOS } from '../../../tests/golden/troubles';
 
 function put(atMs: number, node: string, value: string): Command {
   return { atMs, do: 'request', node, op: { put: ['x', value] } };
@@ -17,7 +17,7 @@ function get(atMs: number, node: string): Command {
 }
 
 /** Scenarios with client requests, initial logs, and Raft's own messages, timers and parameters. */
-const OWN: readonly Trouble[] = [
+const CORE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
   {
     name: 'requests and slow disks',
     nodes: 5,
@@ -110,7 +110,7 @@ const OWN: readonly Trouble[] = [
   },
 ];
 
-const SWITCHED: readonly Trouble[] = [
+const OPTIONAL_FEATURE_SCENARIOS: readonly GoldenScenarioTemplate[] = [
   {
     name: 'a server returns, with PreVote',
     nodes: 5,
@@ -177,7 +177,7 @@ function change(atMs: number, action: string, args: Json): Command {
   return { atMs, do: 'act', node: 'leader', action, args };
 }
 
-const CHANGED: readonly Trouble[] = [
+const MEMBERSHIP_AND_SNAPSHOT_SCENARIOS: readonly GoldenScenarioTemplate[] = [
   {
     name: 'members come and go',
     nodes: 5,
@@ -213,10 +213,10 @@ const CHANGED: readonly Trouble[] = [
   },
 ];
 
-export const golden: readonly Trouble[] = [
-  ...TROUBLES,
-  ...HAND_TROUBLES,
-  ...OWN,
-  ...SWITCHED,
-  ...CHANGED,
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
+  ...GOLDEN_CLUSTER_SCENARIOS,
+  ...GOLDEN_COMMAND_SCENARIOS,
+  ...CORE_SCENARIOS,
+  ...OPTIONAL_FEATURE_SCENARIOS,
+  ...MEMBERSHIP_AND_SNAPSHOT_SCENARIOS,
 ];

@@ -2,7 +2,7 @@
 import type { Json } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
 
-export const asked = (atMs: number, action: string, args: Json, node = 'n1'): Command => ({
+export const createActionCommand = (atMs: number, action: string, args: Json, node = 'n1'): Command => ({
   atMs,
   do: 'act',
   node,
@@ -11,11 +11,11 @@ export const asked = (atMs: number, action: string, args: Json, node = 'n1'): Co
 });
 
 /** The first `members` nodes form the cluster, n1 is the leader, and every message takes 10 ms. */
-export function changing(
+export function createMembershipTestScenario(
   nodes: number,
   members: number,
   commands: readonly Command[],
-  more: Partial<Scenario> = {},
+  overrides: Partial<Scenario> = {},
 ): Scenario {
   return {
     v: 2,
@@ -25,90 +25,90 @@ export function changing(
     network: { delayMs: 10 },
     initial: { leader: 'n1' },
     commands: [{ atMs: 20, do: 'request', node: 'n1', op: { put: ['x', '1'] } }, ...commands],
-    ...more,
-    params: { members, ...more.params },
+    ...overrides,
+    params: { members, ...overrides.params },
   } as Scenario;
 }
 
 const JOINT = { add: ['n4', 'n5'], remove: ['n2', 'n3'] };
 /** The leader crashes before it can complete the joint configuration. */
-const stuck = (more: Partial<Scenario>, ...commands: readonly Command[]): Scenario =>
-  changing(
+const crashDuringJointConsensus = (overrides: Partial<Scenario>, ...commands: readonly Command[]): Scenario =>
+  createMembershipTestScenario(
     5,
     3,
-    [asked(100, 'change', JOINT), { atMs: 115, do: 'crash', node: 'n1' }, ...commands],
-    more,
+    [createActionCommand(100, 'change', JOINT), { atMs: 115, do: 'crash', node: 'n1' }, ...commands],
+    overrides,
   );
 
 /** n2 has the joint configuration but lacks the entry after it. */
-const behind = (more: Partial<Scenario>): Scenario =>
-  changing(
+const electLaggingCandidate = (overrides: Partial<Scenario>): Scenario =>
+  createMembershipTestScenario(
     5,
     3,
     [
-      asked(100, 'change', JOINT),
+      createActionCommand(100, 'change', JOINT),
       { atMs: 112, do: 'cut', from: 'n1', to: 'n2' },
       { atMs: 113, do: 'request', node: 'n1', op: { put: ['x', '2'] } },
       { atMs: 116, do: 'crash', node: 'n1' },
       { atMs: 125, do: 'timeout', node: 'n2' },
     ],
-    more,
+    overrides,
   );
 
 /** The leader is asked to demote n2 while it transfers leadership to n2. */
-export const CHANGE_IN_TRANSFER = changing(3, 3, [
-  asked(100, 'transfer', 'n2'),
-  asked(101, 'demote', 'n2'),
+export const CHANGE_IN_TRANSFER = createMembershipTestScenario(3, 3, [
+  createActionCommand(100, 'transfer', 'n2'),
+  createActionCommand(101, 'demote', 'n2'),
 ]);
 
 /** TimeoutNow is so slow that the transfer times out, and n2 is demoted before the message arrives. */
-export const LATE_TIMEOUT_NOW = changing(3, 3, [
+export const LATE_TIMEOUT_NOW = createMembershipTestScenario(3, 3, [
   { atMs: 110, do: 'set', network: { delayMs: 400 } },
-  asked(111, 'transfer', 'n2'),
+  createActionCommand(111, 'transfer', 'n2'),
   { atMs: 112, do: 'set', network: { delayMs: 10 } },
-  asked(300, 'demote', 'n2'),
+  createActionCommand(300, 'demote', 'n2'),
 ]);
 
-export const MEMBERS: readonly Scenario[] = [
+export const MEMBERSHIP_TEST_SCENARIOS: readonly Scenario[] = [
   CHANGE_IN_TRANSFER,
   LATE_TIMEOUT_NOW,
   // A reply from n3 is in flight when n3 is removed.
-  changing(3, 3, [asked(80, 'add', 'n9'), asked(90, 'add', 'n3'), asked(105, 'remove', 'n3')]),
+  createMembershipTestScenario(3, 3, [createActionCommand(80, 'add', 'n9'), createActionCommand(90, 'add', 'n3'), createActionCommand(105, 'remove', 'n3')]),
   // Changes the membership one server at a time, ending with a single voter that commits alone.
-  changing(4, 1, [
-    asked(100, 'add', 'n2'),
-    asked(200, 'addLearner', 'n3'),
-    asked(300, 'promote', 'n3'),
-    asked(400, 'demote', 'n3'),
-    asked(500, 'remove', 'n3'),
-    asked(600, 'demote', 'n2'),
-    asked(700, 'promote', 'n2'),
-    asked(800, 'remove', 'n2'),
-    asked(900, 'remove', 'n1'),
-    asked(950, 'add', 'n1'),
+  createMembershipTestScenario(4, 1, [
+    createActionCommand(100, 'add', 'n2'),
+    createActionCommand(200, 'addLearner', 'n3'),
+    createActionCommand(300, 'promote', 'n3'),
+    createActionCommand(400, 'demote', 'n3'),
+    createActionCommand(500, 'remove', 'n3'),
+    createActionCommand(600, 'demote', 'n2'),
+    createActionCommand(700, 'promote', 'n2'),
+    createActionCommand(800, 'remove', 'n2'),
+    createActionCommand(900, 'remove', 'n1'),
+    createActionCommand(950, 'add', 'n1'),
   ]),
-  changing(5, 3, [asked(100, 'change', { add: ['n4', 'n5'], careless: true })]),
+  createMembershipTestScenario(5, 3, [createActionCommand(100, 'change', { add: ['n4', 'n5'], careless: true })]),
   // A request from before the change is committed by both majorities.
-  changing(5, 3, [
-    asked(100, 'addLearner', ['n4', 'n5']),
+  createMembershipTestScenario(5, 3, [
+    createActionCommand(100, 'addLearner', ['n4', 'n5']),
     { atMs: 299, do: 'request', node: 'n1', op: { put: ['x', '2'] } },
-    asked(300, 'promote', ['n4', 'n5']),
+    createActionCommand(300, 'promote', ['n4', 'n5']),
   ]),
-  stuck({}),
+  crashDuringJointConsensus({}),
   // The new leader's no-op entry is lost, so both majorities first acknowledge older entries.
-  stuck(
+  crashDuringJointConsensus(
     {},
-    asked(45, 'addLearner', ['n4', 'n5']),
+    createActionCommand(45, 'addLearner', ['n4', 'n5']),
     { atMs: 125, do: 'timeout', node: 'n2' },
     { atMs: 146, do: 'block', types: ['AppendEntries'] },
     { atMs: 160, do: 'unblock', types: ['AppendEntries'] },
   ),
-  behind({}),
-  behind({ params: { preVote: true } }),
-  stuck({ params: { preVote: true } }),
-  stuck({ params: { noop: true } }),
+  electLaggingCandidate({}),
+  electLaggingCandidate({ params: { preVote: true } }),
+  crashDuringJointConsensus({ params: { preVote: true } }),
+  crashDuringJointConsensus({ params: { noop: true } }),
   // A server restarts after compacting its log.
-  changing(
+  createMembershipTestScenario(
     3,
     3,
     [
@@ -121,11 +121,11 @@ export const MEMBERS: readonly Scenario[] = [
   ),
   // In a joint configuration, the quorum check needs replies from both majorities. It passes once
   // and then fails.
-  changing(
+  createMembershipTestScenario(
     5,
     3,
     [
-      asked(100, 'change', JOINT),
+      createActionCommand(100, 'change', JOINT),
       { atMs: 101, do: 'block', types: ['AppendEntriesReply'], from: ['n4', 'n5'] },
       { atMs: 105, do: 'timeout', node: 'n1', timer: 'quorum' },
       { atMs: 400, do: 'timeout', node: 'n1', timer: 'quorum' },

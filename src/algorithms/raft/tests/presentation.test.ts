@@ -5,19 +5,19 @@
 import { describe, expect, it } from 'vitest';
 import type { Phrase, Step } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
-import { authority } from '../protocol/authority';
+import { findAuthoritativeLeader } from '../protocol/authority';
 import { algorithm } from '../index';
-import { logOf } from './server';
-import { MEMBERS } from './members';
-import { playScenario } from './runs';
+import { createLogFromTerms } from './server';
+import { MEMBERSHIP_TEST_SCENARIOS } from './members';
+import { runRaftScenario } from './runs';
 import type { RaftState } from '../protocol/types';
-import { examplesOf } from '../../../scenario/examples';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
-const { face } = algorithm;
-const texts = face.texts.en;
+const { presentation } = algorithm;
+const texts = presentation.texts.en;
 
 /** A scenario with a mix of requests and faults. */
-const BUSY: Scenario = {
+const MIXED_SCENARIO: Scenario = {
   v: 2,
   algorithm: 'raft',
   nodes: 5,
@@ -43,9 +43,9 @@ const BUSY: Scenario = {
 };
 
 /** Scenarios that trigger rarely used captions. */
-const RARE: readonly Scenario[] = [
+const RARE_SCENARIOS: readonly Scenario[] = [
   // A server requests votes in a stale term and gets replies from two different higher terms.
-  rare({ network: { delayMs: 10, links: { 'n3>n1': { delayMs: 15 } } } }, [
+  createScenario({ network: { delayMs: 10, links: { 'n3>n1': { delayMs: 15 } } } }, [
     { atMs: 10, do: 'partition', groups: [['n1'], ['n2'], ['n3']] },
     { atMs: 20, do: 'timeout', node: 'n2' },
     { atMs: 25, do: 'timeout', node: 'n2' },
@@ -56,14 +56,14 @@ const RARE: readonly Scenario[] = [
     { atMs: 101, do: 'heal' },
   ]),
   // A partitioned candidate hears from the leader of a higher term.
-  rare({}, [
+  createScenario({}, [
     { atMs: 10, do: 'partition', groups: [['n1'], ['n2', 'n3']] },
     { atMs: 20, do: 'timeout', node: ['n1', 'n2'] },
     { atMs: 60, do: 'timeout', node: 'n3' },
     { atMs: 85, do: 'heal' },
   ]),
   // A deposed and reelected leader receives a reply from its first term.
-  rare(
+  createScenario(
     { initial: { leader: 'n1' }, network: { delayMs: 10, links: { 'n3>n1': { delayMs: 200 } } } },
     [
       { atMs: 20, do: 'timeout', node: 'n2' },
@@ -71,17 +71,17 @@ const RARE: readonly Scenario[] = [
     ],
   ),
   // A leader, and then a candidate, learn of a higher term from a server with a shorter log.
-  rare({ initial: { leader: 'n1', logs: { n1: [1], n3: [1] } } }, [
+  createScenario({ initial: { leader: 'n1', logs: { n1: [1], n3: [1] } } }, [
     { atMs: 20, do: 'timeout', node: 'n2' },
   ]),
-  rare({ initial: { logs: { n1: [1] } } }, [
+  createScenario({ initial: { logs: { n1: [1] } } }, [
     { atMs: 20, do: 'partition', groups: [['n1'], ['n2', 'n3']] },
     { atMs: 20, do: 'timeout', node: ['n1', 'n2'] },
     { atMs: 40, do: 'timeout', node: 'n2' },
     { atMs: 41, do: 'heal' },
   ]),
   // A server restarts after seeing a term in which it did not vote.
-  rare({}, [
+  createScenario({}, [
     { atMs: 10, do: 'partition', groups: [['n1', 'n2'], ['n3']] },
     { atMs: 20, do: 'timeout', node: 'n1' },
     { atMs: 70, do: 'heal' },
@@ -89,7 +89,7 @@ const RARE: readonly Scenario[] = [
     { atMs: 150, do: 'restart', node: 'n3' },
   ]),
   // Timers start partly elapsed, servers are paused past their timeouts, and a disk is wiped.
-  rare({ initial: { timers: 'random' } }, [
+  createScenario({ initial: { timers: 'random' } }, [
     { atMs: 0, do: 'partition', groups: [['n1'], ['n2'], ['n3']] },
     { atMs: 1, do: 'pause', node: 'n2', forMs: 400 },
     { atMs: 450, do: 'pause', node: ['n2', 'n3'], forMs: 900 },
@@ -98,63 +98,63 @@ const RARE: readonly Scenario[] = [
   ]),
 ];
 
-const asks = (atMs: number, node: string): Command => ({
+const createRead = (atMs: number, node: string): Command => ({
   atMs,
   do: 'request',
   node,
   op: { get: 'x' },
 });
-const hand = (atMs: number, to: string): Command => ({
+const createTransfer = (atMs: number, to: string): Command => ({
   atMs,
   do: 'act',
   node: 'n1',
   action: 'transfer',
   args: { to },
 });
-const NEAR = { 'n2>n3': { delayMs: 2 }, 'n3>n2': { delayMs: 2 } };
-const WIDE = { 'n1>n2': { delayMs: [2, 100] } } as const;
-const seatedN1 = { initial: { leader: 'n1' } } as const;
+const FAST_LINKS = { 'n2>n3': { delayMs: 2 }, 'n3>n2': { delayMs: 2 } };
+const VARIABLE_DELAY_LINK = { 'n1>n2': { delayMs: [2, 100] } } as const;
+const initialLeaderN1 = { initial: { leader: 'n1' } } as const;
 
 /** Scenarios that trigger rarely used captions of the optional features. */
-const SWITCHED: readonly Scenario[] = [
+const OPTIONAL_FEATURE_SCENARIOS: readonly Scenario[] = [
   // Reads of an unwritten key: local, under a lease, with ReadIndex, and two at once.
-  rare({ ...seatedN1, params: { reads: 'local' } }, [asks(50, 'n2')]),
-  rare({ ...seatedN1, params: { reads: 'lease', leaderLease: true } }, [
-    asks(50, 'n1'),
+  createScenario({ ...initialLeaderN1, params: { reads: 'local' } }, [createRead(50, 'n2')]),
+  createScenario({ ...initialLeaderN1, params: { reads: 'lease', leaderLease: true } }, [
+    createRead(50, 'n1'),
     { atMs: 80, do: 'timeout', node: 'n1', timer: 'lease' },
   ]),
-  rare({ ...seatedN1, params: { reads: 'readIndex' } }, [asks(50, 'n1')]),
-  rare({ initial: { leader: 'n1', logs: { n1: [1, 1] } }, params: { reads: 'readIndex' } }, [
-    asks(5, 'n1'),
-    asks(6, 'n1'),
+  createScenario({ ...initialLeaderN1, params: { reads: 'readIndex' } }, [createRead(50, 'n1')]),
+  createScenario({ initial: { leader: 'n1', logs: { n1: [1, 1] } }, params: { reads: 'readIndex' } }, [
+    createRead(5, 'n1'),
+    createRead(6, 'n1'),
   ]),
   // Transfers to the leader itself, twice to the same target, and a duplicate TimeoutNow that
   // reaches a candidate or leader.
-  rare({ ...seatedN1, network: { delayMs: 10, links: NEAR } }, [
-    hand(50, 'n1'),
-    hand(105, 'n2'),
-    hand(106, 'n2'),
+  createScenario({ ...initialLeaderN1, network: { delayMs: 10, links: FAST_LINKS } }, [
+    createTransfer(50, 'n1'),
+    createTransfer(105, 'n2'),
+    createTransfer(106, 'n2'),
   ]),
   ...['1', '2', '3', '4'].map((seed) =>
-    rare({ ...seatedN1, seed, network: { delayMs: 2, duplicate: 1, links: WIDE } }, [
-      hand(105, 'n2'),
+    createScenario({ ...initialLeaderN1, seed, network: { delayMs: 2, duplicate: 1, links: VARIABLE_DELAY_LINK } }, [
+      createTransfer(105, 'n2'),
     ]),
   ),
-  rare({ ...seatedN1, seed: '1', network: { delayMs: [5, 60], duplicate: 1 } }, [hand(105, 'n2')]),
+  createScenario({ ...initialLeaderN1, seed: '1', network: { delayMs: [5, 60], duplicate: 1 } }, [createTransfer(105, 'n2')]),
   // Pre-votes sent to voters that hear from a leader, are the leader, or are already in the
   // proposed term.
-  rare({ ...seatedN1, params: { preVote: true } }, [
+  createScenario({ ...initialLeaderN1, params: { preVote: true } }, [
     { atMs: 60, do: 'timeout', node: 'n2' },
     { atMs: 200, do: 'partition', groups: [['n1'], ['n2', 'n3']] },
     { atMs: 205, do: 'timeout', node: 'n1' },
     { atMs: 900, do: 'heal' },
   ]),
-  rare({ params: { preVote: true, preVoteReading: 'etcd' } }, [
+  createScenario({ params: { preVote: true, preVoteReading: 'etcd' } }, [
     { atMs: 10, do: 'partition', groups: [['n1'], ['n2', 'n3']] },
     { atMs: 20, do: 'timeout', node: ['n1', 'n2'] },
     { atMs: 85, do: 'heal' },
   ]),
-  rare({ params: { preVote: true } }, [
+  createScenario({ params: { preVote: true } }, [
     { atMs: 10, do: 'partition', groups: [['n1'], ['n2', 'n3']] },
     { atMs: 20, do: 'timeout', node: 'n2' },
     { atMs: 65, do: 'heal' },
@@ -162,34 +162,34 @@ const SWITCHED: readonly Scenario[] = [
   ]),
   // A pre-candidate two terms behind, and then one a term behind that asks a follower that has not
   // voted but knows the leader.
-  rare({ params: { preVote: true, preVoteReading: 'etcd' } }, [
+  createScenario({ params: { preVote: true, preVoteReading: 'etcd' } }, [
     { atMs: 10, do: 'partition', groups: [['n1', 'n2'], ['n3']] },
     { atMs: 20, do: 'timeout', node: 'n1' },
     { atMs: 125, do: 'timeout', node: 'n2' },
     { atMs: 166, do: 'heal' },
     { atMs: 166, do: 'timeout', node: 'n3' },
   ]),
-  rare({ nodes: 5, params: { preVote: true, preVoteReading: 'etcd' } }, [
+  createScenario({ nodes: 5, params: { preVote: true, preVoteReading: 'etcd' } }, [
     { atMs: 10, do: 'partition', groups: [['n1', 'n2', 'n3'], ['n4'], ['n5']] },
     { atMs: 11, do: 'timeout', node: 'n1' },
     { atMs: 60, do: 'join', from: 'n4', to: ['n1', 'n5'] },
     { atMs: 125, do: 'timeout', node: 'n5' },
   ]),
-  ...['1', '2', '3'].map((seed) => ({ ...BUSY, seed, params: { preVote: true } })),
+  ...['1', '2', '3'].map((seed) => ({ ...MIXED_SCENARIO, seed, params: { preVote: true } })),
 ];
 
-function rare(more: Partial<Scenario>, commands: readonly Command[]): Scenario {
-  return { v: 2, algorithm: 'raft', nodes: 3, network: { delayMs: 10 }, ...more, commands };
+function createScenario(overrides: Partial<Scenario>, commands: readonly Command[]): Scenario {
+  return { v: 2, algorithm: 'raft', nodes: 3, network: { delayMs: 10 }, ...overrides, commands };
 }
 
-function said(step: Step): readonly Phrase[] {
+function getCaptions(step: Step): readonly Phrase[] {
   return step.effects.flatMap((effect) => {
-    const phrase = effect.do === 'rule' ? face.sentences[effect.id]?.(step) : null;
+    const phrase = effect.do === 'rule' ? presentation.sentences[effect.id]?.(step) : null;
     return phrase === null || phrase === undefined ? [] : [phrase];
   });
 }
 
-function spoken(phrase: Phrase): string {
+function renderCaption(phrase: Phrase): string {
   const form = phrase.values?.['count'] === 1 ? 'one' : 'other';
   const text = texts[phrase.key] ?? texts[`${phrase.key}_${form}`];
   if (text === undefined) throw new Error(`No text for ${phrase.key}`);
@@ -201,37 +201,37 @@ function spoken(phrase: Phrase): string {
 }
 
 /** A shared run of `MIXED_SCENARIO`, with every step recorded. */
-const busy = playScenario(BUSY).to(8000);
+const mixedRun = runRaftScenario(MIXED_SCENARIO).to(8000);
 
 describe("captions", () => {
   it("gives each step that applied a rule exactly one caption, with all placeholders filled", () => {
     let count = 0;
-    for (const step of busy.steps) {
+    for (const step of mixedRun.steps) {
       if (!step.effects.some((effect) => effect.do === 'rule')) continue;
-      const phrases = said(step);
+      const phrases = getCaptions(step);
       expect(phrases, `event ${step.event.number}`).toHaveLength(1);
-      expect(spoken(phrases[0] as Phrase)).not.toMatch(/undefined|NaN|null/);
+      expect(renderCaption(phrases[0] as Phrase)).not.toMatch(/undefined|NaN|null/);
       count += 1;
     }
     expect(count).toBeGreaterThan(500);
-    expect(busy.found.filter((one) => one.id !== 'R13')).toEqual([]);
+    expect(mixedRun.found.filter((one) => one.id !== 'R13')).toEqual([]);
   });
 
   it("reports how long a follower waited, using only the step", () => {
-    const first = busy.steps.find((step) =>
+    const first = mixedRun.steps.find((step) =>
       step.effects.some((effect) => effect.do === 'rule' && effect.id === 'E1'),
     ) as Step;
     const waited = Math.round(first.event.us / 1000);
 
-    expect(spoken(said(first)[0] as Phrase)).toBe(
+    expect(renderCaption(getCaptions(first)[0] as Phrase)).toBe(
       `${first.node} has not heard from a leader for ${waited} ms, so it starts an election for term 1.`,
     );
   });
 
   it("does not describe a manually fired timer as a full timeout", () => {
-    const keys = busy.steps
+    const keys = mixedRun.steps
       .filter((step) => step.event.us === 5_000_000 && step.event.kind === 'timer')
-      .map((step) => said(step)[0]?.key);
+      .map((step) => getCaptions(step)[0]?.key);
 
     expect(keys.length).toBe(2);
     for (const key of keys) expect(['say.E1.early', 'say.E3']).toContain(key);
@@ -242,8 +242,8 @@ describe("captions", () => {
       ({ atMs, do: 'request', node, op: { put: ['x', '1'] } }) as const;
     const long = Array.from({ length: 100 }, () => 1);
     const scenarios: readonly Scenario[] = [
-      ...examplesOf(algorithm).map((preset) => preset.scenario as unknown as Scenario),
-      ...['1', '2', '3', '4', '5', '6', '7', '8'].map((seed) => ({ ...BUSY, seed })),
+      ...getAlgorithmPresets(algorithm).map((preset) => preset.scenario as unknown as Scenario),
+      ...['1', '2', '3', '4', '5', '6', '7', '8'].map((seed) => ({ ...MIXED_SCENARIO, seed })),
       {
         v: 2,
         algorithm: 'raft',
@@ -253,35 +253,35 @@ describe("captions", () => {
         commands: [put(1, 'n1'), put(500, 'n1')],
       },
       { v: 2, algorithm: 'raft', nodes: 2, initial: { leader: 'n1', logs: { n1: long } } },
-      ...RARE,
-      ...SWITCHED,
-      ...MEMBERS,
+      ...RARE_SCENARIOS,
+      ...OPTIONAL_FEATURE_SCENARIOS,
+      ...MEMBERSHIP_TEST_SCENARIOS,
     ];
     const used = new Set<string>();
     for (const scenario of scenarios) {
-      for (const step of playScenario(scenario).to(6000).steps) {
-        for (const phrase of said(step)) used.add(phrase.key);
+      for (const step of runRaftScenario(scenario).to(6000).steps) {
+        for (const phrase of getCaptions(step)) used.add(phrase.key);
       }
     }
-    const never = Object.keys(texts).filter(
+    const unusedKeys = Object.keys(texts).filter(
       (key) => key.startsWith('say.') && !used.has(key.replace(/_(one|other)$/, '')),
     );
-    expect(never).toEqual([]);
+    expect(unusedKeys).toEqual([]);
   });
 });
 
 describe('texts', () => {
   it("include every message, role, timer, parameter, variable and reason", () => {
     const keys = [
-      ...Object.values(face.roles).map((role) => role.word),
-      ...Object.values(face.waits).map((wait) => wait.word),
+      ...Object.values(presentation.roles).map((role) => role.word),
+      ...Object.values(presentation.waits).map((wait) => wait.word),
       ...algorithm.params.map((param) => param.help),
-      ...busy.facts.flatMap((fact) => (fact.fact === 'role' ? [`why.${fact.why}`] : [])),
-      ...busy.steps.flatMap((step) =>
-        step.message === null ? [] : [face.messages[step.message.type]?.(step.message).word ?? ''],
+      ...mixedRun.facts.flatMap((fact) => (fact.fact === 'role' ? [`why.${fact.why}`] : [])),
+      ...mixedRun.steps.flatMap((step) =>
+        step.message === null ? [] : [presentation.messages[step.message.type]?.(step.message).word ?? ''],
       ),
-      face.badge(busy.state('n1'))?.word ?? '',
-      ...face.variables(busy.state(busy.in('leader')[0] as string)).map((one) => one.help ?? ''),
+      presentation.badge(mixedRun.state('n1'))?.word ?? '',
+      ...presentation.variables(mixedRun.state(mixedRun.in('leader')[0] as string)).map((one) => one.help ?? ''),
     ];
     for (const key of new Set(keys)) expect(texts[key], key).toBeTypeOf('string');
   });
@@ -292,17 +292,17 @@ describe('texts', () => {
 });
 
 describe("decorations", () => {
-  const world = busy.kernel.view;
+  const world = mixedRun.kernel.view;
 
   it("shows a candidate's quorum ring with a notch at the majority", () => {
     const state: RaftState = {
-      ...busy.state('n1'),
+      ...mixedRun.state('n1'),
       role: 'candidate',
-      stable: { currentTerm: 9, votedFor: 'n1', log: logOf(), snapshot: null },
+      stable: { currentTerm: 9, votedFor: 'n1', log: createLogFromTerms(), snapshot: null },
       votes: { n1: true, n4: false },
     };
 
-    expect(face.ornaments(state, world, 'n1')).toEqual([
+    expect(presentation.decorations(state, world, 'n1')).toEqual([
       {
         kind: 'voters',
         areVotes: true,
@@ -320,26 +320,26 @@ describe("decorations", () => {
 
   it("shows the last eight log entries and the commit index", () => {
     const state: RaftState = {
-      ...busy.state('n1'),
+      ...mixedRun.state('n1'),
       role: 'follower',
       stable: {
         currentTerm: 3,
         votedFor: null,
-        log: logOf(1, 1, 1, 2, 2, 2, 2, 3, 3, 3),
+        log: createLogFromTerms(1, 1, 1, 2, 2, 2, 2, 3, 3, 3),
         snapshot: null,
       },
       commitIndex: 7,
     };
 
-    expect(face.ornaments(state, world, 'n1')).toEqual([
+    expect(presentation.decorations(state, world, 'n1')).toEqual([
       { kind: 'log', first: 3, cells: [1, 2, 2, 2, 2, 3, 3, 3], committed: 7 },
     ]);
-    const empty = { ...state, stable: { ...state.stable, log: logOf() } };
-    expect(face.ornaments(empty, world, 'n1')).toEqual([]);
+    const empty = { ...state, stable: { ...state.stable, log: createLogFromTerms() } };
+    expect(presentation.decorations(empty, world, 'n1')).toEqual([]);
   });
 
   it("lists log entries in readable form", () => {
-    const log = face.variables(busy.state('n1')).find((one) => one.name === 'log');
+    const log = presentation.variables(mixedRun.state('n1')).find((one) => one.name === 'log');
 
     expect(log).toMatchObject({ durable: true });
     expect((log!.value as string[]).join('; ')).toMatch(/\d+: x = 1 \(term \d+\)/);
@@ -357,27 +357,27 @@ describe("authoritative leader", () => {
   };
 
   it("is the leader with a majority, then null during the failover, then the new leader", () => {
-    const run = playScenario(cut);
-    expect(authority(run.to(399).kernel.view)).toEqual({ leader: 'n1', token: 1 });
-    expect(authority(run.to(400).kernel.view)).toBeNull();
+    const run = runRaftScenario(cut);
+    expect(findAuthoritativeLeader(run.to(399).kernel.view)).toEqual({ leader: 'n1', token: 1 });
+    expect(findAuthoritativeLeader(run.to(400).kernel.view)).toBeNull();
 
     run.to(2000);
     const next = run.in('leader').find((node) => node !== 'n1') as string;
     const term = run.state(next).stable.currentTerm;
     expect(run.in('leader')).toContain('n1');
-    expect(authority(run.kernel.view)).toEqual({ leader: next, token: term });
+    expect(findAuthoritativeLeader(run.kernel.view)).toEqual({ leader: next, token: term });
   });
 
   it("is null once a majority is in a higher term, even before the leader learns of it", () => {
-    const run = playScenario({
+    const run = runRaftScenario({
       ...cut,
       network: { delayMs: 10 },
       commands: [{ atMs: 400, do: 'timeout', node: 'n2' }],
     });
 
-    expect(authority(run.to(409).kernel.view)).toEqual({ leader: 'n1', token: 1 });
-    expect(authority(run.to(410).kernel.view)).toBeNull();
+    expect(findAuthoritativeLeader(run.to(409).kernel.view)).toEqual({ leader: 'n1', token: 1 });
+    expect(findAuthoritativeLeader(run.to(410).kernel.view)).toBeNull();
     run.to(421);
-    expect(authority(run.kernel.view)).toEqual({ leader: 'n2', token: 2 });
+    expect(findAuthoritativeLeader(run.kernel.view)).toEqual({ leader: 'n2', token: 2 });
   });
 });

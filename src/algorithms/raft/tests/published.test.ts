@@ -5,21 +5,21 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
-import { cluster } from './cluster';
-import type { Cluster } from './cluster';
-import type { RaftStable } from '../protocol/types';
+import { createTestCluster } from './cluster';
+import type { RaftTestCluster } from './cluster';
+import type { RaftPersistentState } from '../protocol/types';
 
 describe("C-E1 basic election", () => {
   it("elects n1, whose no-op entry is then stored and committed on all servers", () => {
     const logs = { n1: [1, 1], n2: [1, 1], n3: [1, 1] };
-    const c = cluster({ nodes: 3, logs, params: { noop: true } });
+    const c = createTestCluster({ nodes: 3, logs, params: { noop: true } });
 
     c.hup('n1');
-    const asked = c.sent().filter(({ message }) => message.type === 'RequestVote');
+    const voteRequests = c.sent().filter(({ message }) => message.type === 'RequestVote');
     c.settle();
 
-    expect(asked.map(({ to }) => to)).toEqual(['n2', 'n3']);
-    expect(asked[0]?.message).toMatchObject({ term: 2, lastLogIndex: 2, lastLogTerm: 1 });
+    expect(voteRequests.map(({ to }) => to)).toEqual(['n2', 'n3']);
+    expect(voteRequests[0]?.message).toMatchObject({ term: 2, lastLogIndex: 2, lastLogTerm: 1 });
     expect(c.role('n1')).toBe('leader');
     for (const node of c.nodes) {
       expect(c.log(node)).toEqual([1, 1, 2]);
@@ -28,7 +28,7 @@ describe("C-E1 basic election", () => {
   });
 
   it("n2 and n3 persist their term and vote before replying", () => {
-    const c = cluster({ nodes: 3, writeUs: 5000 });
+    const c = createTestCluster({ nodes: 3, writeUs: 5000 });
 
     c.hup('n1').settle();
 
@@ -40,13 +40,13 @@ describe("C-E1 basic election", () => {
       ['written', 'n3'],
     ]);
     for (const node of ['n2', 'n3']) {
-      const disk = c.kernel.view.node(node).durable as RaftStable;
+      const disk = c.kernel.view.node(node).durable as RaftPersistentState;
       expect(disk).toMatchObject({ currentTerm: 1, votedFor: 'n1' });
     }
   });
 
   it("n1 becomes the leader after the first granted vote", () => {
-    const c = cluster({ nodes: 3 });
+    const c = createTestCluster({ nodes: 3 });
 
     c.hup('n1').settle();
 
@@ -66,7 +66,7 @@ describe("C-E2 election with unreachable servers", () => {
     ['(d)', 4, ['n3', 'n4'], 'candidate'],
     ['(e)', 5, ['n4', 'n5'], 'leader'],
   ])('%s %i servers without %j: n1 is %s in term 1', (_, nodes, dead, role) => {
-    const c = cluster({ nodes });
+    const c = createTestCluster({ nodes });
     if (dead.length > 0) c.crash(...dead);
 
     c.hup('n1').settle();
@@ -76,7 +76,7 @@ describe("C-E2 election with unreachable servers", () => {
   });
 
   it("(f) n1 reverts to follower in the same term when a majority rejects it", () => {
-    const c = cluster({ nodes: 5, logs: { n2: [1], n3: [1], n4: [1, 1] } });
+    const c = createTestCluster({ nodes: 5, logs: { n2: [1], n3: [1], n4: [1, 1] } });
 
     c.hup('n1').settle();
 
@@ -91,8 +91,8 @@ describe("C-E7 overwriting an entry from a newer term", () => {
    * n1 and n2 have an entry from term 1, and n3 has one from term 2. n4 and n5 have empty logs and
    * voted for n3 in term 2.
    */
-  function prepared(): Cluster {
-    const c = cluster({ nodes: 5, logs: { n1: [1], n2: [1] } });
+  function setUpCluster(): RaftTestCluster {
+    const c = createTestCluster({ nodes: 5, logs: { n1: [1], n2: [1] } });
     c.do({ do: 'partition', groups: [['n1', 'n2'], ['rest']] });
     c.hup('n3').settle();
     c.do({ do: 'block', types: ['AppendEntries'] });
@@ -102,7 +102,7 @@ describe("C-E7 overwriting an entry from a newer term", () => {
   }
 
   it("n1 loses, then wins, and its log replaces all the others", () => {
-    const c = prepared();
+    const c = setUpCluster();
     expect(c.nodes.map((node) => c.log(node))).toEqual([[1], [1], [2], [], []]);
     expect(c.raft('n4').stable).toMatchObject({ currentTerm: 2, votedFor: 'n3' });
 
@@ -121,9 +121,9 @@ describe("C-E8 a leader commits only entries from its own term (Raft Figure 8)",
    * Two entries from the leader n1 reach only n2. Then n2 is elected while AppendEntries is
    * blocked.
    */
-  function prepared(noop: boolean): Cluster {
+  function setUpCluster(noop: boolean): RaftTestCluster {
     const logs = { n1: [1], n2: [1], n3: [1], n4: [1], n5: [1] };
-    const c = cluster({ nodes: 5, leader: 'n1', logs, params: { noop } });
+    const c = createTestCluster({ nodes: 5, leader: 'n1', logs, params: { noop } });
     c.settle();
     for (const node of ['n3', 'n4', 'n5']) c.cut('n1', node);
     c.put('n1').put('n1').settle();
@@ -137,9 +137,9 @@ describe("C-E8 a leader commits only entries from its own term (Raft Figure 8)",
   }
 
   it("n2 commits the old entries only together with an entry from its own term", () => {
-    const c = prepared(false);
+    const c = setUpCluster(false);
 
-    c.beat('n2').settle();
+    c.heartbeat('n2').settle();
     expect(c.log('n5')).toEqual([1, 1, 1]);
     expect(c.raft('n2').commitIndex).toBe(1);
 
@@ -148,9 +148,9 @@ describe("C-E8 a leader commits only entries from its own term (Raft Figure 8)",
   });
 
   it("with noop, one heartbeat commits all entries and the next request is entry 5", () => {
-    const c = prepared(true);
+    const c = setUpCluster(true);
 
-    c.beat('n2').settle();
+    c.heartbeat('n2').settle();
     expect(c.raft('n2').commitIndex).toBe(4);
 
     c.put('n2').settle();
@@ -160,7 +160,7 @@ describe("C-E8 a leader commits only entries from its own term (Raft Figure 8)",
 
 describe("C-E9 dueling candidates", () => {
   it("leaves all servers in term 2 without a leader, because n3's log is too short", () => {
-    const c = cluster({ nodes: 3, params: { noop: true } });
+    const c = createTestCluster({ nodes: 3, params: { noop: true } });
     c.cut('n1', 'n3');
 
     c.hup('n1').hup('n3').settle();
@@ -176,12 +176,12 @@ describe("C-E9 dueling candidates", () => {
 
 describe('C-E10 candidate concedes', () => {
   it("n1 follows n3 in the same term and receives its log", () => {
-    const c = cluster({ nodes: 3 });
+    const c = createTestCluster({ nodes: 3 });
     c.isolate('n1');
     c.hup('n1').hup('n3').settle();
     expect([c.role('n1'), c.role('n3'), c.term('n1')]).toEqual(['candidate', 'leader', 1]);
 
-    c.heal().beat('n3').put('n3').settle();
+    c.heal().heartbeat('n3').put('n3').settle();
 
     expect([c.role('n1'), c.term('n1')]).toEqual(['follower', 1]);
     for (const node of c.nodes) {
@@ -196,9 +196,9 @@ describe('C-E24 Figure 8 with five servers', () => {
    * Runs to step (c): n1 is the leader again and has replicated its old entry from term 2 to a
    * majority.
    */
-  function untilC(): Cluster {
+  function runToFigure8c(): RaftTestCluster {
     const logs = { n1: [1], n2: [1], n3: [1], n4: [1], n5: [1] };
-    const c = cluster({ nodes: 5, logs });
+    const c = createTestCluster({ nodes: 5, logs });
     c.hup('n1').settle();
     for (const node of ['n3', 'n4', 'n5']) c.cut('n1', node);
     c.put('n1', 'a').settle(); // (a) n1 leads term 2; its entry is on n1 and n2.
@@ -215,7 +215,7 @@ describe('C-E24 Figure 8 with five servers', () => {
     if (c.role('n1') !== 'leader') c.hup('n1').settle();
     expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 4]);
     c.cut('n1', 'n4');
-    c.beat('n1').settle();
+    c.heartbeat('n1').settle();
     expect([c.log('n1'), c.log('n2'), c.log('n3')]).toEqual([
       [1, 2],
       [1, 2],
@@ -225,11 +225,11 @@ describe('C-E24 Figure 8 with five servers', () => {
   }
 
   it('(c) the old entry is on a majority and still not committed', () => {
-    expect(untilC().raft('n1').commitIndex).toBeLessThan(2);
+    expect(runToFigure8c().raft('n1').commitIndex).toBeLessThan(2);
   });
 
   it('(d) n5 can win and overwrite it', () => {
-    const c = untilC();
+    const c = runToFigure8c();
     c.heal().crash('n1').restart('n5');
     c.do({ do: 'unblock', types: ['AppendEntries'], from: 'n5' });
 
@@ -243,7 +243,7 @@ describe('C-E24 Figure 8 with five servers', () => {
   });
 
   it("(e) n5 can no longer win once an entry from term 4 is on a majority", () => {
-    const c = untilC();
+    const c = runToFigure8c();
     c.put('n1', 'c').settle();
     expect(c.raft('n1').commitIndex).toBe(3);
     c.heal().crash('n1').restart('n5');
@@ -257,7 +257,7 @@ describe('C-E24 Figure 8 with five servers', () => {
 
 describe("O-E16 message count of an uncontested election", () => {
   it.each([3, 5, 7])("%i servers exchange one round each for votes, the no-op entry and the commit index", (nodes) => {
-    const c = cluster({ nodes, params: { noop: true } });
+    const c = createTestCluster({ nodes, params: { noop: true } });
 
     c.hup('n1').settle();
 
@@ -272,7 +272,7 @@ describe("O-E16 message count of an uncontested election", () => {
 
 describe('O-E18 leaders under loss of quorum (without CheckQuorum)', () => {
   it("elects no leader without a majority, and an isolated leader does not step down", () => {
-    const c = cluster({ nodes: 5, leader: 'n1', timers: true, seed: 'quorum', delayUs: 10_000 });
+    const c = createTestCluster({ nodes: 5, leader: 'n1', timers: true, seed: 'quorum', delayUs: 10_000 });
     c.advance(300_000);
 
     c.do({ do: 'partition', groups: [['n1'], ['n2', 'n3'], ['n4', 'n5']] });
@@ -289,7 +289,7 @@ describe('O-E18 leaders under loss of quorum (without CheckQuorum)', () => {
 
 describe('O-E20 an isolated follower (without PreVote)', () => {
   it("increments its term every 1.5 E on average and deposes the leader once on rejoining", () => {
-    const c = cluster({ nodes: 5, leader: 'n1', timers: true, seed: 'alone', delayUs: 10_000 });
+    const c = createTestCluster({ nodes: 5, leader: 'n1', timers: true, seed: 'alone', delayUs: 10_000 });
     c.advance(300_000);
     c.isolate('n5');
     const spanUs = 60_000_000;

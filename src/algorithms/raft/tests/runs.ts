@@ -8,31 +8,31 @@ import type { RunSpec } from '../../../engine/spec';
 import { Trace } from '../../../engine/trace';
 import { toArray } from '../../../lib/list';
 import { properties } from '../properties';
-import type { Breach, Checker, RunFacts } from '../../../properties/types';
-import { assemble } from '../../../scenario/assemble';
+import type { Violation, Checker, RunInfo } from '../../../properties/types';
+import { buildRunSpec } from '../../../scenario/assemble';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm as raft } from '../index';
 import type { RaftState } from '../protocol/types';
 
 /** A violation and the ID of the violated property. */
-export interface Found extends Breach {
+export interface PropertyViolation extends Violation {
   readonly id: string;
 }
 
 /** Running checkers, each with the ID of its property. */
-export type Checkers = readonly { readonly id: string; readonly checker: Checker }[];
+export type PropertyCheckers = readonly { readonly id: string; readonly checker: Checker }[];
 
 /** A run that has advanced to some time and can be continued. */
-export interface Played {
+export interface RaftTestRun {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
   /** All violations found so far, in order. */
-  readonly found: readonly Found[];
+  readonly found: readonly PropertyViolation[];
   /** Replaces the checkers for all later steps. */
-  watch(checkers: Checkers): void;
+  watch(checkers: PropertyCheckers): void;
   /** Advances the run to the given time in ms. */
-  to(ms: number): Played;
+  to(ms: number): RaftTestRun;
   state(node: NodeId): RaftState;
   /** Returns the term of each entry in the node's log. */
   terms(node: NodeId): readonly number[];
@@ -40,7 +40,7 @@ export interface Played {
   in(role: string): readonly NodeId[];
 }
 
-export function runFacts(spec: RunSpec): RunFacts {
+export function createRunFacts(spec: RunSpec): RunInfo {
   return {
     algorithm: spec.algorithm.id,
     candidates: spec.actors.map((actor) => actor.id),
@@ -52,17 +52,17 @@ export function runFacts(spec: RunSpec): RunFacts {
 }
 
 /** Starts one checker for each Raft property. */
-export function startCheckers(spec: RunSpec): Checkers {
-  return properties.map((one) => ({ id: one.id, checker: one.start(runFacts(spec)) }));
+export function startCheckers(spec: RunSpec): PropertyCheckers {
+  return properties.map((one) => ({ id: one.id, checker: one.start(createRunFacts(spec)) }));
 }
 
 /** Starts a run from its specification, with the checkers watching every step. */
-export function play(spec: RunSpec, given: Checkers = startCheckers(spec)): Played {
+export function runWithCheckers(spec: RunSpec, initialCheckers: PropertyCheckers = startCheckers(spec)): RaftTestRun {
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
   const facts: Fact[] = [];
-  const found: Found[] = [];
-  let checkers = given;
+  const found: PropertyViolation[] = [];
+  let checkers = initialCheckers;
   let factsSeen = 0;
   kernel.observe({
     trace: new Trace(spec.actors.map((actor) => actor.id)),
@@ -70,16 +70,16 @@ export function play(spec: RunSpec, given: Checkers = startCheckers(spec)): Play
     reasons: true,
     onStep: (step) => {
       steps.push(step);
-      const news = facts.slice(factsSeen);
+      const newFacts = facts.slice(factsSeen);
       factsSeen = facts.length;
       for (const { id, checker } of checkers) {
-        const breach = checker.see(step, news);
+        const breach = checker.see(step, newFacts);
         if (breach !== null) found.push({ id, ...breach });
       }
     },
   });
   const state = (node: NodeId): RaftState => kernel.view.node(node).state as RaftState;
-  const played: Played = {
+  const testRun: RaftTestRun = {
     watch: (others) => {
       checkers = others;
     },
@@ -92,16 +92,16 @@ export function play(spec: RunSpec, given: Checkers = startCheckers(spec)): Play
         kernel.step();
         next = kernel.nextUs();
       }
-      return played;
+      return testRun;
     },
     state,
     terms: (node) => toArray(state(node).stable.log).map((entry) => entry.term),
     in: (role) => kernel.view.candidates.filter((id) => kernel.view.node(id).role === role),
   };
-  return played;
+  return testRun;
 }
 
 /** Starts a run from a scenario document. Pass `algorithm` to run a mutant of Raft. */
-export function playScenario(scenario: Scenario, algorithm: Algorithm = raft): Played {
-  return play(assemble(scenario, algorithm));
+export function runRaftScenario(scenario: Scenario, algorithm: Algorithm = raft): RaftTestRun {
+  return runWithCheckers(buildRunSpec(scenario, algorithm));
 }

@@ -3,36 +3,36 @@
  * properties, and passes schema validation.
  */
 import { describe, expect, it } from 'vitest';
-import { validate } from '../../../scenario/schema';
+import { validateScenario } from '../../../scenario/schema';
 import type { Fact } from '../../../engine/protocol';
 import { algorithm } from '../index';
-import { lastTerm } from '../protocol/log';
-import { playScenario } from './runs';
-import type { Played } from './runs';
-import { examplesOf } from '../../../scenario/examples';
+import { getLastLogTerm } from '../protocol/log';
+import { runRaftScenario } from './runs';
+import type { RaftTestRun } from './runs';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
-function opened(id: string): Played {
-  const preset = examplesOf(algorithm).find((one) => one.id === id);
-  const checked = validate(preset?.scenario, algorithm, 'file');
+function runPreset(id: string): RaftTestRun {
+  const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);
+  const checked = validateScenario(preset?.scenario, algorithm, 'file');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
-  return playScenario(checked.value);
+  return runRaftScenario(checked.value);
 }
 
-const everybody = ['n1', 'n2', 'n3', 'n4', 'n5'];
+const allNodes = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 /** Lists the established leaders in order, formatted as `n1 in 2`. */
-function reigns(run: Played): readonly string[] {
+function listLeaderships(run: RaftTestRun): readonly string[] {
   return run.facts.flatMap((fact) =>
     fact.fact === 'seated' ? [`${fact.node} in ${fact.attempt}`] : [],
   );
 }
 
-function commandsMissed(run: Played): readonly Fact[] {
+function findSkippedCommands(run: RaftTestRun): readonly Fact[] {
   return run.facts.filter((fact) => fact.fact === 'command' && fact.effect === 'missed');
 }
 
 /** The properties that the failure scenarios are meant to violate. */
-const BROKEN: { readonly [id: string]: readonly string[] } = {
+const EXPECTED_VIOLATIONS: { readonly [id: string]: readonly string[] } = {
   'stale-read': ['R14'],
   // Losing the term violates the properties that depend on it.
   'forgotten-terms': ['R6', 'R4', 'R5'],
@@ -41,17 +41,17 @@ const BROKEN: { readonly [id: string]: readonly string[] } = {
 };
 
 describe('presets', () => {
-  it.each(examplesOf(algorithm).map((preset) => preset.id))("%s violates only the expected properties", (id) => {
-    const run = opened(id).to(8000);
+  it.each(getAlgorithmPresets(algorithm).map((preset) => preset.id))("%s violates only the expected properties", (id) => {
+    const run = runPreset(id).to(8000);
 
-    expect([...new Set(run.found.map((one) => one.id))]).toEqual(BROKEN[id] ?? []);
-    expect(commandsMissed(run)).toEqual([]);
+    expect([...new Set(run.found.map((one) => one.id))]).toEqual(EXPECTED_VIOLATIONS[id] ?? []);
+    expect(findSkippedCommands(run)).toEqual([]);
     // Two leaders of the same term both remain leaders, because neither sees a higher term.
     expect(run.in('leader')).toHaveLength(id === 'two-at-once' ? 2 : 1);
   });
 
   it("leader-crashes: the first server to time out wins the next term, and the old leader rejoins as a follower", () => {
-    const run = opened('leader-crashes').to(999);
+    const run = runPreset('leader-crashes').to(999);
     const [old] = run.in('leader');
     const term = run.state(old as string).stable.currentTerm;
 
@@ -59,18 +59,18 @@ describe('presets', () => {
     const [next] = run.in('leader');
     expect(next).not.toBe(old);
     expect(run.state(next as string).stable.currentTerm).toBe(term + 1);
-    const asked = run.facts.filter((fact) => fact.fact === 'attempt' && fact.us > 1_000_000);
-    expect(asked).toMatchObject([{ node: next }]);
+    const attempts = run.facts.filter((fact) => fact.fact === 'attempt' && fact.us > 1_000_000);
+    expect(attempts).toMatchObject([{ node: next }]);
 
     run.to(4000);
     expect(run.state(old as string)).toMatchObject({ role: 'follower', leaderHint: next });
-    expect(reigns(run)).toHaveLength(2);
+    expect(listLeaderships(run)).toHaveLength(2);
   });
 
   it("forgotten-terms: a committed entry is overwritten", () => {
-    const run = opened('forgotten-terms').to(1100);
+    const run = runPreset('forgotten-terms').to(1100);
     expect(run.state('n1')).toMatchObject({ role: 'leader', commitIndex: 4 });
-    const lastTerms = () => ['n1', 'n2', 'n3'].map((id) => lastTerm(run.state(id).stable.log));
+    const lastTerms = () => ['n1', 'n2', 'n3'].map((id) => getLastLogTerm(run.state(id).stable.log));
     expect(lastTerms()).toEqual([1, 5, 1]);
     run.to(3000);
     expect(run.state('n2').role).toBe('leader');
@@ -78,7 +78,7 @@ describe('presets', () => {
   });
 
   it("old-leader: only the majority side commits, and n1's entry is overwritten after healing", () => {
-    const run = opened('old-leader').to(1999);
+    const run = runPreset('old-leader').to(1999);
 
     expect(run.in('leader')).toHaveLength(2);
     expect(run.state('n1')).toMatchObject({ role: 'leader', commitIndex: 0 });
@@ -91,44 +91,44 @@ describe('presets', () => {
 
     run.to(3000);
     expect(run.in('leader')).toEqual([next]);
-    for (const node of everybody) {
+    for (const node of allNodes) {
       expect(run.terms(node)).toEqual(run.terms(next));
       expect(run.state(node).commitIndex).toBe(1);
     }
   });
 
   it("split-vote: each candidate gets two of the three votes it needs, and the next election succeeds", () => {
-    const run = opened('split-vote').to(480);
+    const run = runPreset('split-vote').to(480);
     expect(run.in('candidate')).toEqual(['n1', 'n2']);
     expect(run.state('n1').votes).toEqual({ n1: true, n2: false, n3: true, n4: false });
     expect(run.state('n2').votes).toEqual({ n1: false, n2: true, n3: false, n4: true });
 
     run.to(3000);
-    expect(reigns(run)).toHaveLength(2);
+    expect(listLeaderships(run)).toHaveLength(2);
     const [leader] = run.in('leader');
     expect(run.state(leader as string).stable.currentTerm).toBe(3);
   });
 
   it("majority-lost: the term keeps rising without a leader until a third server restarts", () => {
-    const run = opened('majority-lost').to(2399);
+    const run = runPreset('majority-lost').to(2399);
     expect(run.in('leader')).toEqual([]);
-    const climbed = run.state('n4').stable.currentTerm;
-    expect(climbed).toBeGreaterThan(5);
-    expect(reigns(run)).toEqual(['n1 in 1']);
+    const raisedTerm = run.state('n4').stable.currentTerm;
+    expect(raisedTerm).toBeGreaterThan(5);
+    expect(listLeaderships(run)).toEqual(['n1 in 1']);
 
     run.to(4000);
     expect(run.in('leader')).toHaveLength(1);
-    expect(reigns(run)).toHaveLength(2);
+    expect(listLeaderships(run)).toHaveLength(2);
   });
 
   it("restart-all: term, vote and log are restored, but the leader and commit index are not", () => {
-    const run = opened('restart-all').to(799);
-    const before = everybody.map((node) => run.state(node).stable);
+    const run = runPreset('restart-all').to(799);
+    const before = allNodes.map((node) => run.state(node).stable);
     expect(run.state('n1').commitIndex).toBe(2);
 
     run.to(1200);
-    expect(everybody.map((node) => run.state(node).stable)).toEqual(before);
-    for (const node of everybody) {
+    expect(allNodes.map((node) => run.state(node).stable)).toEqual(before);
+    for (const node of allNodes) {
       expect(run.state(node)).toMatchObject({ role: 'follower', leaderHint: null, commitIndex: 0 });
     }
 
@@ -138,42 +138,42 @@ describe('presets', () => {
     expect(run.state(leader as string).commitIndex).toBe(0);
 
     run.to(3000);
-    for (const node of everybody) expect(run.state(node).commitIndex).toBe(3);
+    for (const node of allNodes) expect(run.state(node).commitIndex).toBe(3);
   });
 
   it("log-repair: n1 wins term 8 despite rejections from n4 and n5, and its log replaces all others", () => {
-    const run = opened('log-repair').to(3000);
+    const run = runPreset('log-repair').to(3000);
 
-    expect(reigns(run)).toEqual(['n1 in 8']);
-    const refusals = run.steps.flatMap((step) =>
+    expect(listLeaderships(run)).toEqual(['n1 in 8']);
+    const rejections = run.steps.flatMap((step) =>
       step.effects.some((effect) => effect.do === 'rule' && effect.id === 'RV2') ? [step.node] : [],
     );
-    expect(refusals.sort()).toEqual(['n4', 'n5']);
+    expect(rejections.sort()).toEqual(['n4', 'n5']);
     const own = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8];
-    for (const node of [...everybody, 'n6', 'n7']) expect(run.terms(node)).toEqual(own);
+    for (const node of [...allNodes, 'n6', 'n7']) expect(run.terms(node)).toEqual(own);
     expect(run.steps.filter((step) => step.message?.['success'] === false).length).toBeGreaterThan(
       5,
     );
   });
 
   it("published-downtime: the first election has no winner, and n2 wins the second", () => {
-    const run = opened('published-downtime').to(3000);
+    const run = runPreset('published-downtime').to(3000);
     const crash = run.facts.find((fact) => fact.fact === 'crashed');
     expect(crash).toMatchObject({ node: 'n1' });
     expect(crash?.us).toBeLessThan(75_000);
-    expect(reigns(run)).toEqual(['n1 in 1', 'n2 in 3']);
-    const asked = run.facts.filter((fact) => fact.fact === 'attempt' && fact.key === 2);
-    expect(asked.length).toBeGreaterThan(1);
-    const seated = run.facts.findLast((fact) => fact.fact === 'seated');
-    expect((seated?.us ?? 0) - (crash?.us ?? 0)).toBe(285_717);
+    expect(listLeaderships(run)).toEqual(['n1 in 1', 'n2 in 3']);
+    const attempts = run.facts.filter((fact) => fact.fact === 'attempt' && fact.key === 2);
+    expect(attempts.length).toBeGreaterThan(1);
+    const elected = run.facts.findLast((fact) => fact.fact === 'seated');
+    expect((elected?.us ?? 0) - (crash?.us ?? 0)).toBe(285_717);
   });
 
   it("first-timeout: the first server to time out wins immediately", () => {
-    const run = opened('first-timeout').to(1000);
-    expect(reigns(run)).toHaveLength(2);
-    const asked = run.facts.filter((fact) => fact.fact === 'attempt');
-    expect(asked).toHaveLength(1);
-    expect(asked[0]?.us).toBeGreaterThanOrEqual(150_000);
-    expect(asked[0]?.us).toBeLessThanOrEqual(300_100);
+    const run = runPreset('first-timeout').to(1000);
+    expect(listLeaderships(run)).toHaveLength(2);
+    const attempts = run.facts.filter((fact) => fact.fact === 'attempt');
+    expect(attempts).toHaveLength(1);
+    expect(attempts[0]?.us).toBeGreaterThanOrEqual(150_000);
+    expect(attempts[0]?.us).toBeLessThanOrEqual(300_100);
   });
 });

@@ -1,96 +1,96 @@
 /** Checks that each membership change preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { toArray } from '../../../lib/list';
-import { validate } from '../../../scenario/schema';
+import { validateScenario } from '../../../scenario/schema';
 import { algorithm } from '../index';
-import { playScenario } from './runs';
-import type { Played } from './runs';
-import { examplesOf } from '../../../scenario/examples';
+import { runRaftScenario } from './runs';
+import type { RaftTestRun } from './runs';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
-function opened(id: string): Played {
-  const preset = examplesOf(algorithm).find((one) => one.id === id);
-  const checked = validate(preset?.scenario, algorithm, 'file');
+function runPreset(id: string): RaftTestRun {
+  const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);
+  const checked = validateScenario(preset?.scenario, algorithm, 'file');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
-  return playScenario(checked.value);
+  return runRaftScenario(checked.value);
 }
 
 /** Returns the node and the time in ms of each application of a rule. */
-function applied(run: Played, rule: string): readonly (readonly [string | null, number])[] {
+function findRuleApplications(run: RaftTestRun, rule: string): readonly (readonly [string | null, number])[] {
   return run.steps
     .filter((step) => step.effects.some((effect) => effect.do === 'rule' && effect.id === rule))
     .map((step) => [step.node, Math.floor(step.event.us / 1000)]);
 }
 
-const brokenIn = (run: Played): readonly string[] => [...new Set(run.found.map(({ id }) => id))];
+const getViolatedIds = (run: RaftTestRun): readonly string[] => [...new Set(run.found.map(({ id }) => id))];
 
-const reigns = (run: Played): readonly string[] =>
+const listLeaderships = (run: RaftTestRun): readonly string[] =>
   run.facts.flatMap((fact) => (fact.fact === 'seated' ? [`${fact.node} in ${fact.attempt}`] : []));
 
 describe("membership presets", () => {
   it("learner-joins: the learner does not count toward a majority and is promoted only after catching up", () => {
-    const run = opened('learner-joins').to(590);
-    expect(applied(run, 'MC3')).toEqual([['n1', 500]]);
+    const run = runPreset('learner-joins').to(590);
+    expect(findRuleApplications(run, 'MC3')).toEqual([['n1', 500]]);
     // All three voters have the change, and n4's log is empty.
     expect(run.state('n1')).toMatchObject({ commitIndex: 3, members: { learners: ['n4'] } });
     expect(run.state('n4').stable.log.length).toBe(0);
     run.to(1300);
     expect(run.state('n4').members.voters).toEqual(['n1', 'n2', 'n3', 'n4']);
     expect(run.state('n4')).toMatchObject({ commitIndex: 5, machine: { x: 'three' } });
-    expect(brokenIn(run)).toEqual([]);
+    expect(getViolatedIds(run)).toEqual([]);
   });
 
   it("leader-removed: n1 leads until its removal is committed and is never elected again", () => {
-    const run = opened('leader-removed').to(390);
-    expect(applied(run, 'MC1')).toEqual([['n2', 300]]);
+    const run = runPreset('leader-removed').to(390);
+    expect(findRuleApplications(run, 'MC1')).toEqual([['n2', 300]]);
     run.to(430);
     expect(run.state('n1')).toMatchObject({
       role: 'leader',
       members: { voters: ['n2', 'n3', 'n4', 'n5'] },
     });
     run.to(3000);
-    expect(applied(run, 'MC7')).toHaveLength(1);
+    expect(findRuleApplications(run, 'MC7')).toHaveLength(1);
     const [next, ...others] = run.in('leader');
     expect(others).toEqual([]);
     expect(next).not.toBe('n1');
-    expect(reigns(run)).toHaveLength(2);
+    expect(listLeaderships(run)).toHaveLength(2);
     expect(run.state(next as string).machine).toEqual({ x: 'kept' });
-    expect(brokenIn(run)).toEqual([]);
+    expect(getViolatedIds(run)).toEqual([]);
   });
 
   it("both-majorities: joint consensus blocks a second change, and the removed voters are then not needed", () => {
-    const run = opened('both-majorities').to(410);
+    const run = runPreset('both-majorities').to(410);
     expect(run.state('n1').members).toMatchObject({
       old: ['n1', 'n2', 'n3'],
       voters: ['n1', 'n4', 'n5'],
     });
-    expect(applied(run, 'MC2')).toEqual([['n1', 405]]);
+    expect(findRuleApplications(run, 'MC2')).toEqual([['n1', 405]]);
     run.to(1000);
-    expect(applied(run, 'MC6')).toHaveLength(1);
+    expect(findRuleApplications(run, 'MC6')).toHaveLength(1);
     expect(run.state('n1')).toMatchObject({ role: 'leader', members: { old: null } });
     expect(run.state('n4').machine).toEqual({ x: 'two' });
-    expect(brokenIn(run)).toEqual([]);
+    expect(getViolatedIds(run)).toEqual([]);
   });
 
   it("removed-returns: n5 deposes one leader after another", () => {
-    const run = opened('removed-returns').to(1500);
+    const run = runPreset('removed-returns').to(1500);
     expect(run.state('n5').members.voters).toContain('n5');
-    expect(reigns(run)).toEqual(['n1 in 1']);
+    expect(listLeaderships(run)).toEqual(['n1 in 1']);
     run.to(4000);
-    expect(reigns(run).length).toBeGreaterThan(4);
-    expect(reigns(run).some((reign) => reign.startsWith('n5'))).toBe(false);
-    expect(brokenIn(run)).toEqual([]);
+    expect(listLeaderships(run).length).toBeGreaterThan(4);
+    expect(listLeaderships(run).some((leadership) => leadership.startsWith('n5'))).toBe(false);
+    expect(getViolatedIds(run)).toEqual([]);
   });
 
   it("removed-ignored: n5 is ignored, and n1 remains the leader", () => {
-    const run = opened('removed-ignored').to(4000);
+    const run = runPreset('removed-ignored').to(4000);
     expect(run.state('n5').role).toBe('precandidate');
-    expect(applied(run, 'CQ3').length).toBeGreaterThan(10);
-    expect(reigns(run)).toEqual(['n1 in 1']);
-    expect(brokenIn(run)).toEqual([]);
+    expect(findRuleApplications(run, 'CQ3').length).toBeGreaterThan(10);
+    expect(listLeaderships(run)).toEqual(['n1 in 1']);
+    expect(getViolatedIds(run)).toEqual([]);
   });
 
   it("added-empty: nothing is committed while the new voter is unreachable and another voter is down", () => {
-    const run = opened('added-empty').to(2500);
+    const run = runPreset('added-empty').to(2500);
     expect(run.state('n1')).toMatchObject({
       role: 'leader',
       commitIndex: 2,
@@ -99,27 +99,27 @@ describe("membership presets", () => {
     expect(run.state('n2').stable.log.length).toBe(3);
     run.to(2700);
     expect(run.state('n1').machine).toEqual({ x: 'two' });
-    expect(brokenIn(run)).toEqual([]);
+    expect(getViolatedIds(run)).toEqual([]);
   });
 
   it("two-at-once: two disjoint majorities elect two leaders in one term", () => {
-    const run = opened('two-at-once').to(400);
+    const run = runPreset('two-at-once').to(400);
     expect(run.in('leader')).toEqual(['n1', 'n4']);
     expect(run.state('n1').stable.currentTerm).toBe(run.state('n4').stable.currentTerm);
-    expect(brokenIn(run)).toEqual(['R18', 'R4', 'R1']);
+    expect(getViolatedIds(run)).toEqual(['R18', 'R4', 'R1']);
   });
 
   it("changed-too-early: an entry committed by two of three voters is lost", () => {
-    const run = opened('changed-too-early').to(440);
+    const run = runPreset('changed-too-early').to(440);
     expect(run.state('n2').machine).toEqual({ x: 'paid' });
     expect(run.state('n3').machine).toEqual({ x: 'paid' });
     // Without n1, two voters are a majority, so n2 is an established leader from the time of its
     // change.
-    expect(run.kernel.view.seats).toMatchObject([{ node: 'n2', sinceUs: 350_000 }]);
+    expect(run.kernel.view.leaderships).toMatchObject([{ node: 'n2', sinceUs: 350_000 }]);
     run.to(600);
     expect(run.in('leader')).toContain('n1');
     expect(run.state('n1').machine).toEqual({ x: 'one' });
-    expect(brokenIn(run)).toEqual(['R18', 'R4', 'R5']);
+    expect(getViolatedIds(run)).toEqual(['R18', 'R4', 'R5']);
     run.to(1500);
     expect(run.terms('n3')).toEqual(run.terms('n1'));
     expect(
@@ -131,12 +131,12 @@ describe("membership presets", () => {
 });
 
 it("snapshot-sent: one snapshot replaces forty entries, and only the remaining entries are sent", () => {
-  const run = opened('snapshot-sent').to(1499);
+  const run = runPreset('snapshot-sent').to(1499);
   const { snapshot, log } = run.state('n1').stable;
   expect(log.length).toBe(44);
   expect(snapshot?.index).toBe(40);
   run.to(3000);
-  expect(applied(run, 'SN3')).toHaveLength(1);
+  expect(findRuleApplications(run, 'SN3')).toHaveLength(1);
   const sent = run.steps.flatMap(({ event, effects }) =>
     effects.flatMap((effect) =>
       event.us > 1_500_000 &&
@@ -149,5 +149,5 @@ it("snapshot-sent: one snapshot replaces forty entries, and only the remaining e
   );
   expect(sent.length).toBeLessThan(10);
   expect(run.state('n5')).toMatchObject({ commitIndex: 44, machine: { x: '44' } });
-  expect(brokenIn(run)).toEqual([]);
+  expect(getViolatedIds(run)).toEqual([]);
 });

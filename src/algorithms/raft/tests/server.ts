@@ -3,11 +3,11 @@
  * records effects, and methods to deliver messages.
  */
 import type { AnyMessage, NodeId } from '../../../engine/protocol';
-import { append, empty } from '../../../lib/list';
-import { params as specs, resolveParams } from '../protocol/params';
-import { raft } from '../protocol/layer';
+import { append, emptyList } from '../../../lib/list';
+import { paramSpecs as specs, resolveParams } from '../protocol/params';
+import { raftLayer } from '../protocol/layer';
 import type {
-  Log,
+  RaftLog,
   RaftMessageContext,
   RaftMessages,
   RaftParams,
@@ -16,7 +16,7 @@ import type {
 } from '../protocol/types';
 
 /** Overrides for the test server's default state and parameters. */
-export interface Given {
+export interface TestServerOptions {
   readonly nodes?: number;
   readonly term?: number;
   readonly votedFor?: NodeId | null;
@@ -27,15 +27,15 @@ export interface Given {
   readonly params?: Partial<RaftParams>;
 }
 
-export function logOf(...terms: readonly number[]): Log {
-  return append(empty(), ...terms.map((term) => ({ term, command: null })));
+export function createLogFromTerms(...terms: readonly number[]): RaftLog {
+  return append(emptyList(), ...terms.map((term) => ({ term, command: null })));
 }
 
 /**
  * A server under test. `did` lists the handlers' effects in order as short strings, such as `send
  * n2 RequestVote` or `persist`.
  */
-export interface Server {
+export interface TestServer {
   readonly s: RaftState;
   readonly did: readonly string[];
   readonly sent: readonly { readonly to: NodeId; readonly message: AnyMessage }[];
@@ -43,16 +43,16 @@ export interface Server {
     from: NodeId,
     type: T,
     message: RaftMessages[T],
-  ): Server;
-  ring(timer: RaftTimer): Server;
-  request(key: string, value: string): Server;
+  ): TestServer;
+  fireTimer(timer: RaftTimer): TestServer;
+  request(key: string, value: string): TestServer;
   /** The last message sent. */
   readonly last: AnyMessage | undefined;
 }
 
 /** Creates server n1 in a cluster of n1 to nN. */
-export function server(given: Given = {}): Server {
-  const all = Array.from({ length: given.nodes ?? 3 }, (_, i) => `n${i + 1}`);
+export function createTestServer(options: TestServerOptions = {}): TestServer {
+  const all = Array.from({ length: options.nodes ?? 3 }, (_, i) => `n${i + 1}`);
   const defaults = Object.fromEntries(specs.map((spec) => [spec.name, spec.default]));
   const env = {
     self: 'n1',
@@ -60,13 +60,13 @@ export function server(given: Given = {}): Server {
     peers: all.slice(1),
     of: () => all,
     rank: () => 0,
-    params: { ...resolveParams(defaults), ...given.params },
+    params: { ...resolveParams(defaults), ...options.params },
   };
-  const s: RaftState = { ...raft.init(env), role: given.role ?? 'follower', ...given.state };
+  const s: RaftState = { ...raftLayer.init(env), role: options.role ?? 'follower', ...options.state };
   s.stable = {
-    currentTerm: given.term ?? 0,
-    votedFor: given.votedFor ?? null,
-    log: logOf(...(given.log ?? [])),
+    currentTerm: options.term ?? 0,
+    votedFor: options.votedFor ?? null,
+    log: createLogFromTerms(...(options.log ?? [])),
     snapshot: null,
   };
 
@@ -76,7 +76,7 @@ export function server(given: Given = {}): Server {
     sent.push({ to, message });
     did.push(`send ${to} ${message.type}`);
   };
-  const contextFrom = (from: NodeId): RaftMessageContext => ({
+  const createContext = (from: NodeId): RaftMessageContext => ({
     ...env,
     now: 0,
     wallTime: 0,
@@ -104,25 +104,25 @@ export function server(given: Given = {}): Server {
     refuse: () => undefined,
   });
 
-  const it: Server = {
+  const testServer: TestServer = {
     s,
     did,
     sent,
     receive: (from, type, message) => {
-      raft.on[type](s, message, contextFrom(from));
-      return it;
+      raftLayer.on[type](s, message, createContext(from));
+      return testServer;
     },
-    ring: (timer) => {
-      raft.timeouts[timer](s, contextFrom(''), '');
-      return it;
+    fireTimer: (timer) => {
+      raftLayer.timeouts[timer](s, createContext(''), '');
+      return testServer;
     },
     request: (key, value) => {
-      raft.onRequest?.(s, { put: [key, value] }, contextFrom(''));
-      return it;
+      raftLayer.onRequest?.(s, { put: [key, value] }, createContext(''));
+      return testServer;
     },
     get last() {
       return sent[sent.length - 1]?.message;
     },
   };
-  return it;
+  return testServer;
 }

@@ -5,35 +5,35 @@
  * failing seed to `REGRESSIONS`.
  */
 import { describe, expect, it } from 'vitest';
-import { Stream } from '../../../lib/random';
+import { RandomStream } from '../../../lib/random';
 import type { Command, Scenario } from '../../../scenario/types';
-import { playScenario } from './runs';
+import { runRaftScenario } from './runs';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => `swarm ${i}`);
 const REGRESSIONS: readonly string[] = [];
 /** The time at which all faults are healed. */
 const HEALED_MS = 6000;
 
-function drawn(seed: string): Scenario {
-  const draws = new Stream(seed);
-  const nodes = draws.between(1, 7);
+function generateScenario(seed: string): Scenario {
+  const random = new RandomStream(seed);
+  const nodes = random.between(1, 7);
   const all = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
-  const anyNode = (): string => all[draws.between(0, nodes - 1)] as string;
+  const anyNode = (): string => all[random.between(0, nodes - 1)] as string;
   const commands: Command[] = [];
-  for (let count = draws.between(5, 40); count > 0; count--) {
-    const atMs = draws.between(0, HEALED_MS - 1);
+  for (let count = random.between(5, 40); count > 0; count--) {
+    const atMs = random.between(0, HEALED_MS - 1);
     const node = anyNode();
-    switch (draws.between(0, 9)) {
+    switch (random.between(0, 9)) {
       case 0:
       case 1:
-        commands.push({ atMs, do: 'crash', node: draws.between(0, 1) === 0 ? 'leader' : node });
+        commands.push({ atMs, do: 'crash', node: random.between(0, 1) === 0 ? 'leader' : node });
         break;
       case 2:
       case 3:
-        commands.push({ atMs, do: 'restart', node: draws.between(0, 1) === 0 ? 'crashed' : node });
+        commands.push({ atMs, do: 'restart', node: random.between(0, 1) === 0 ? 'crashed' : node });
         break;
       case 4:
-        commands.push({ atMs, do: 'pause', node, forMs: draws.between(1, 600) });
+        commands.push({ atMs, do: 'pause', node, forMs: random.between(1, 600) });
         break;
       case 5:
         commands.push({ atMs, do: 'partition', groups: [[node, 'any'], ['rest']] });
@@ -44,7 +44,7 @@ function drawn(seed: string): Scenario {
           do: 'cut',
           from: node,
           to: 'rest',
-          oneWay: draws.between(0, 1) === 0,
+          oneWay: random.between(0, 1) === 0,
         });
         break;
       case 7:
@@ -66,29 +66,29 @@ function drawn(seed: string): Scenario {
     algorithm: 'raft',
     nodes,
     seed,
-    params: { noop: draws.between(0, 1) === 0 },
+    params: { noop: random.between(0, 1) === 0 },
     network: {
-      delayMs: [draws.between(1, 5), draws.between(5, 40)],
-      loss: draws.between(0, 1) * (draws.between(1, 10) / 100),
-      duplicate: draws.between(0, 10) / 100,
-      crashedInbox: draws.between(0, 1) === 0 ? 'kept' : 'lost',
+      delayMs: [random.between(1, 5), random.between(5, 40)],
+      loss: random.between(0, 1) * (random.between(1, 10) / 100),
+      duplicate: random.between(0, 10) / 100,
+      crashedInbox: random.between(0, 1) === 0 ? 'kept' : 'lost',
     },
-    disk: { writeMs: [0, draws.between(0, 20)] },
-    initial: { timers: draws.between(0, 1) === 0 ? 'random' : 'fresh' },
+    disk: { writeMs: [0, random.between(0, 20)] },
+    initial: { timers: random.between(0, 1) === 0 ? 'random' : 'fresh' },
     commands,
   };
 }
 
 describe('swarm', () => {
   it.each([...REGRESSIONS, ...SEEDS])('%s', (seed) => {
-    const scenario = drawn(seed);
-    const run = playScenario(scenario).to(HEALED_MS + 5000);
+    const scenario = generateScenario(seed);
+    const run = runRaftScenario(scenario).to(HEALED_MS + 5000);
 
-    const broken = run.found.filter((one) => one.id !== 'R13');
-    expect(broken).toEqual([]);
+    const violations = run.found.filter((one) => one.id !== 'R13');
+    expect(violations).toEqual([]);
     if (scenario.network?.loss !== 0) return;
-    expect(run.kernel.view.seats).toHaveLength(1);
-    const leader = run.kernel.view.seats[0]?.node as string;
+    expect(run.kernel.view.leaderships).toHaveLength(1);
+    const leader = run.kernel.view.leaderships[0]?.node as string;
     const { commitIndex, stable } = run.state(leader);
     expect(commitIndex).toBe(stable.log.length);
     expect(commitIndex).toBeGreaterThan(0);

@@ -3,14 +3,14 @@
  * hashicorp's tests of PreVote, CheckQuorum, leases and leadership transfer.
  */
 import { describe, expect, it } from 'vitest';
-import { cluster } from './cluster';
-import type { Cluster } from './cluster';
+import { createTestCluster } from './cluster';
+import type { RaftTestCluster } from './cluster';
 import type { RaftState } from '../protocol/types';
 
 const MS = 1000;
 
 /** PreVote as in etcd: a voter considers its current leader only if CheckQuorum is on. */
-const ETCD = { preVote: true, preVoteReading: 'etcd' } as const;
+const ETCD_PRE_VOTE = { preVote: true, preVoteReading: 'etcd' } as const;
 
 describe("C-E2 election with unreachable servers, with PreVote", () => {
   it.each([
@@ -20,7 +20,7 @@ describe("C-E2 election with unreachable servers, with PreVote", () => {
     [4, 2, 'precandidate', 0],
     [5, 2, 'leader', 1],
   ])("with %i nodes and %i crashed, n1 is %s in term %i", (nodes, dead, role, term) => {
-    const c = cluster({ nodes, params: { preVote: true } });
+    const c = createTestCluster({ nodes, params: { preVote: true } });
     for (let i = 0; i < dead; i++) c.crash(`n${i + 2}`);
     c.hup('n1').settle();
     expect([c.role('n1'), c.term('n1')]).toEqual([role, term]);
@@ -29,7 +29,7 @@ describe("C-E2 election with unreachable servers, with PreVote", () => {
 
 describe("C-E9 dueling candidates, with PreVote", () => {
   it("n3, whose log is short, does not disrupt n1, which remains the leader of term 1", () => {
-    const c = cluster({ nodes: 3, params: { ...ETCD, noop: true } });
+    const c = createTestCluster({ nodes: 3, params: { ...ETCD_PRE_VOTE, noop: true } });
     c.cut('n1', 'n3');
     c.hup('n1').settle().hup('n3').settle();
     expect([c.role('n1'), c.role('n3')]).toEqual(['leader', 'follower']);
@@ -45,8 +45,8 @@ describe("a pre-vote for the voter's current term", () => {
    * n4 and n5 miss the election of n1, though n4 later hears its heartbeat. Then n5 sends a
    * pre-vote to `voter`.
    */
-  const asked = (voter: string): Cluster => {
-    const c = cluster({ nodes: 5, params: ETCD }).isolate('n5').cut('n1', 'n4');
+  const runPreVoteWith = (voter: string): RaftTestCluster => {
+    const c = createTestCluster({ nodes: 5, params: ETCD_PRE_VOTE }).isolate('n5').cut('n1', 'n4');
     c.do({ do: 'block', types: ['RequestVote', 'AppendEntries'], to: 'n4' });
     c.hup('n1').settle();
     c.do({ do: 'unblock', types: ['AppendEntries'], to: 'n4' });
@@ -56,7 +56,7 @@ describe("a pre-vote for the voter's current term", () => {
 
   it("is rejected by a voter that has voted or follows a leader in that term", () => {
     for (const voter of ['n2', 'n4']) {
-      const c = asked(voter);
+      const c = runPreVoteWith(voter);
       const rules = c.steps.flatMap(({ node, effects }) =>
         node === voter ? effects.flatMap((one) => (one.do === 'rule' ? [one.id] : [])) : [],
       );
@@ -65,7 +65,7 @@ describe("a pre-vote for the voter's current term", () => {
   });
 
   it("is granted by a voter that has not voted in that term and knows no leader", () => {
-    const c = cluster({ nodes: 3, params: ETCD });
+    const c = createTestCluster({ nodes: 3, params: ETCD_PRE_VOTE });
     c.raft('n2').stable.currentTerm = 1;
     c.hup('n3').settle();
     const answer = c.sent().find(({ from, message }) => from === 'n2' && 'granted' in message);
@@ -75,7 +75,7 @@ describe("a pre-vote for the voter's current term", () => {
 
 describe('C-E12 PreVote and CheckQuorum together', () => {
   const params = {
-    ...ETCD,
+    ...ETCD_PRE_VOTE,
     checkQuorum: true,
     electionTimeoutMs: [300, 600],
     heartbeatMs: 100,
@@ -84,7 +84,7 @@ describe('C-E12 PreVote and CheckQuorum together', () => {
   };
 
   it("replaces a healthy leader once a majority are pre-candidates with no known leader", () => {
-    const c = cluster({ nodes: 3, params });
+    const c = createTestCluster({ nodes: 3, params });
     c.hup('n1').settle();
     expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 1]);
 
@@ -106,15 +106,15 @@ describe('C-E12 PreVote and CheckQuorum together', () => {
 });
 
 describe("C-E15 a candidate stuck in a higher term rejoins", () => {
-  it.each([[{ checkQuorum: true, preVote: false }], [{ ...ETCD }]])('with %j', (params) => {
-    const c = cluster({ nodes: 3, params });
+  it.each([[{ checkQuorum: true, preVote: false }], [{ ...ETCD_PRE_VOTE }]])('with %j', (params) => {
+    const c = createTestCluster({ nodes: 3, params });
     c.hup('n1').settle();
     c.isolate('n1');
     if (params.preVote) {
       // With PreVote, n3 fails its pre-votes and stays in term 1, so it never gets stuck.
       c.cut('n2', 'n3').hup('n3').hup('n3').settle();
       expect([c.role('n3'), c.term('n3')]).toEqual(['precandidate', 1]);
-      c.heal().beat('n1').settle();
+      c.heal().heartbeat('n1').settle();
       expect([c.role('n3'), c.role('n1'), c.term('n1')]).toEqual(['follower', 'leader', 1]);
       return;
     }
@@ -124,7 +124,7 @@ describe("C-E15 a candidate stuck in a higher term rejoins", () => {
     expect([c.role('n2'), c.term('n2')]).toEqual(['follower', 1]);
     expect([c.role('n3'), c.term('n3')]).toEqual(['candidate', 3]);
 
-    c.heal().beat('n1').settle();
+    c.heal().heartbeat('n1').settle();
     expect([c.role('n1'), c.term('n1')]).toEqual(['follower', 3]);
     c.hup('n3').settle();
     expect(c.role('n3')).toBe('leader');
@@ -132,15 +132,15 @@ describe("C-E15 a candidate stuck in a higher term rejoins", () => {
 });
 
 describe('C-E17 leadership transfer', () => {
-  const led = (params = {}): Cluster => {
-    const c = cluster({ nodes: 3, params: { noop: true, ...params } });
+  const createClusterWithLeader = (params = {}): RaftTestCluster => {
+    const c = createTestCluster({ nodes: 3, params: { noop: true, ...params } });
     return c.hup('n1').settle();
   };
 
-  it.each([[{}], [{ checkQuorum: true }], [{ leaderLease: true, reads: 'lease' }], [ETCD]])(
+  it.each([[{}], [{ checkQuorum: true }], [{ leaderLease: true, reads: 'lease' }], [ETCD_PRE_VOTE]])(
     "succeeds for an up-to-date follower, with %j",
     (params) => {
-      const c = led(params).transfer('n1', 'n2').settle();
+      const c = createClusterWithLeader(params).transfer('n1', 'n2').settle();
       expect([c.role('n2'), c.term('n2')]).toEqual(['leader', 2]);
       expect(c.raft('n1')).toMatchObject({
         role: 'follower',
@@ -151,7 +151,7 @@ describe('C-E17 leadership transfer', () => {
   );
 
   it("brings a lagging follower up to date before it takes over", () => {
-    const c = led().isolate('n3').put('n1').put('n1').settle();
+    const c = createClusterWithLeader().isolate('n3').put('n1').put('n1').settle();
     c.heal().transfer('n1', 'n3');
     expect(c.raft('n1')).toMatchObject({ role: 'leader', transferee: 'n3' });
     c.settle();
@@ -160,13 +160,13 @@ describe('C-E17 leadership transfer', () => {
   });
 
   it("does nothing if the target is the leader itself or an unknown node", () => {
-    const c = led().transfer('n1', 'n1').transfer('n1', 'n9').settle();
+    const c = createClusterWithLeader().transfer('n1', 'n1').transfer('n1', 'n9').settle();
     expect(c.raft('n1')).toMatchObject({ role: 'leader', transferee: null });
     expect(c.term('n1')).toBe(1);
   });
 
   it("rejects requests while the target is unreachable, and aborts after one election timeout", () => {
-    const c = cluster({ nodes: 3, leader: 'n1', timers: true, params: { noop: true } });
+    const c = createTestCluster({ nodes: 3, leader: 'n1', timers: true, params: { noop: true } });
     c.advance(100 * MS)
       .isolate('n3')
       .transfer('n1', 'n3')
@@ -186,7 +186,7 @@ describe('C-E17 leadership transfer', () => {
   });
 
   it("sends TimeoutNow only once, so the transfer fails if that message is lost", () => {
-    const c = cluster({ nodes: 3, leader: 'n1', timers: true }).advance(100 * MS);
+    const c = createTestCluster({ nodes: 3, leader: 'n1', timers: true }).advance(100 * MS);
     c.do({ do: 'block', types: ['TimeoutNow'] }).transfer('n1', 'n2');
     c.advance(10 * MS)
       .do({ do: 'unblock', types: ['TimeoutNow'] })
@@ -197,13 +197,13 @@ describe('C-E17 leadership transfer', () => {
   });
 
   it("replaces a pending transfer with a request for a different target", () => {
-    const c = led().isolate('n3').put('n1').settle();
+    const c = createClusterWithLeader().isolate('n3').put('n1').settle();
     c.transfer('n1', 'n3').transfer('n1', 'n2').settle();
     expect([c.role('n2'), c.term('n2')]).toEqual(['leader', 2]);
   });
 
   it("picks the most up-to-date follower if no target is named", () => {
-    const c = led().isolate('n2').put('n1').settle().heal();
+    const c = createClusterWithLeader().isolate('n2').put('n1').settle().heal();
     c.do({ do: 'act', node: 'n1', action: 'transfer' }).settle();
     expect(c.role('n3')).toBe('leader');
   });
@@ -212,7 +212,7 @@ describe('C-E17 leadership transfer', () => {
 describe("C-E18 leader lease expiry", () => {
   it("a partitioned leader of two servers steps down within two lease durations, leaving no leader", () => {
     const params = { leaderLease: true };
-    const c = cluster({ nodes: 2, leader: 'n1', timers: true, params, seed: 'lease' });
+    const c = createTestCluster({ nodes: 2, leader: 'n1', timers: true, params, seed: 'lease' });
     c.advance(500 * MS);
     expect(c.role('n1')).toBe('leader');
     const leaseUs = c.raft('n1').leaseLengthUs;
@@ -233,7 +233,7 @@ describe("C-E20, O-E19 PreVote with a partitioned follower", () => {
   it.each([['thesis'], ['etcd']])("a long partition changes neither the term nor the leader (preVoteReading: %s)", (preVoteReading) => {
     const params = { preVote: true, preVoteReading };
     const options = { nodes: 5, leader: 'n1', timers: true, params, delayUs: 10 * MS };
-    const c = cluster({ ...options, seed: 'away' }).advance(300 * MS);
+    const c = createTestCluster({ ...options, seed: 'away' }).advance(300 * MS);
     c.isolate('n5').advance(60_000 * MS);
     expect([c.role('n5'), c.term('n5')]).toEqual(['precandidate', 1]);
     expect([c.role('n1'), c.term('n1')]).toEqual(['leader', 1]);
@@ -255,22 +255,22 @@ describe('O-E18 leaders under loss of quorum, with CheckQuorum', () => {
     "an isolated leader steps down between E and 2E after the last reply (seed %s)",
     (seed) => {
       const params = { checkQuorum: true };
-      const c = cluster({ nodes: 5, leader: 'n1', timers: true, params, seed, delayUs: 5 * MS });
+      const c = createTestCluster({ nodes: 5, leader: 'n1', timers: true, params, seed, delayUs: 5 * MS });
       c.advance(400 * MS + Number(seed) * 17 * MS);
       const replies = c.steps.filter(
         ({ node, message }) => node === 'n1' && message?.type === 'AppendEntriesReply',
       );
       const lastUs = replies.at(-1)?.event.us ?? 0;
       c.do({ do: 'partition', groups: [['n1'], ['n2', 'n3', 'n4', 'n5']] }).advance(1000 * MS);
-      const down = c.steps.find(({ effects }) =>
+      const stepDown = c.steps.find(({ effects }) =>
         effects.some((effect) => effect.do === 'rule' && effect.id === 'CQ2'),
       );
-      const waitedUs = (down?.event.us ?? 0) - lastUs;
-      expect(down?.node).toBe('n1');
+      const waitedUs = (stepDown?.event.us ?? 0) - lastUs;
+      expect(stepDown?.node).toBe('n1');
       // The first check still passes if the followers replied earlier in its interval.
       expect(waitedUs).toBeGreaterThan(150 * MS - 1);
       expect(waitedUs).toBeLessThanOrEqual(300 * MS);
-      expect((down!.after as RaftState).stable.currentTerm).toBe(1);
+      expect((stepDown!.after as RaftState).stable.currentTerm).toBe(1);
     },
   );
 });

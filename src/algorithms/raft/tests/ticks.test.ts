@@ -4,32 +4,32 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Context } from '../../../engine/protocol';
-import { Stream } from '../../../lib/random';
-import { playScenario } from './runs';
+import { RandomStream } from '../../../lib/random';
+import { runRaftScenario } from './runs';
 import { resolveParams } from '../protocol/params';
-import { raft } from '../protocol/layer';
-import { drawElectionTimeout, electionTicks } from '../protocol/timing';
+import { raftLayer } from '../protocol/layer';
+import { pickRandomElectionTimeout, getElectionTickRange } from '../protocol/timing';
 import type { RaftContext, RaftParams } from '../protocol/types';
 
 /** etcd's defaults: 100 ms ticks, ten ticks for the election timeout and one for the heartbeat. */
-const ETCD = resolveParams({ electionTimeoutMs: [1000, 2000], heartbeatMs: 100, tickMs: 100 });
+const ETCD_PARAMS = resolveParams({ electionTimeoutMs: [1000, 2000], heartbeatMs: 100, tickMs: 100 });
 const TICK_US = 100_000;
-const E = 10;
+const ELECTION_TICKS = 10;
 
 /** Returns a function that samples election timeouts in ticks, starting exactly on a tick. */
-function draws(seed: string, params: RaftParams = ETCD): () => number {
-  const stream = new Stream(seed);
+function createTimeoutSampler(seed: string, params: RaftParams = ETCD_PARAMS): () => number {
+  const stream = new RandomStream(seed);
   const env = { self: 'n1', all: [], peers: [], of: () => [], rank: () => 0, params };
-  const s = raft.init(env);
+  const s = raftLayer.init(env);
   const random = { between: (lo: number, hi: number) => stream.between(lo, hi) };
   const ctx = { ...env, now: 0, random } as unknown as Context as RaftContext;
-  return () => drawElectionTimeout(s, ctx) / TICK_US;
+  return () => pickRandomElectionTimeout(s, ctx) / TICK_US;
 }
 
 describe('O-E10, O-E15 election timeouts in ticks', () => {
   it("are integers distributed uniformly from E to 2E - 1 with etcd's defaults", () => {
-    expect(electionTicks(ETCD, TICK_US)).toEqual({ least: E, most: 2 * E - 1 });
-    const next = draws('even');
+    expect(getElectionTickRange(ETCD_PARAMS, TICK_US)).toEqual({ least: ELECTION_TICKS, most: 2 * ELECTION_TICKS - 1 });
+    const next = createTimeoutSampler('even');
     const counts = new Map<number, number>();
     for (let i = 0; i < 10_000; i++) {
       const ticks = next();
@@ -51,37 +51,37 @@ describe("O-E11 fraction of timers expired by a given tick", () => {
     [15, 0.6],
     [18, 0.9],
     [20, 1],
-  ])("by tick %i, the fraction is %d", (tick, share) => {
-    const next = draws(`by ${tick}`);
+  ])("by tick %i, the fraction is %d", (tick, fraction) => {
+    const next = createTimeoutSampler(`by ${tick}`);
     let passed = 0;
     for (let i = 0; i < 10_000; i++) if (next() <= tick) passed += 1;
-    expect(Math.round(passed / 1000) / 10).toBe(share);
+    expect(Math.round(passed / 1000) / 10).toBe(fraction);
   });
 });
 
 describe("O-E12 range of election timeouts", () => {
   it("every value occurs within 50 E rounds", () => {
-    const next = draws('every');
-    const seen = new Set(Array.from({ length: 50 * E }, () => next()));
-    expect(seen.size).toBe(E);
+    const next = createTimeoutSampler('every');
+    const seen = new Set(Array.from({ length: 50 * ELECTION_TICKS }, () => next()));
+    expect(seen.size).toBe(ELECTION_TICKS);
   });
 });
 
 /** Returns the fraction of rounds in which several servers time out on the same earliest tick. */
-function ties(servers: number, rounds: number, seed: string): number {
-  const next = draws(seed);
+function measureTieRate(servers: number, rounds: number, seed: string): number {
+  const next = createTimeoutSampler(seed);
   let count = 0;
   for (let round = 0; round < rounds; round++) {
-    const drawn = Array.from({ length: servers }, () => next());
-    const first = Math.min(...drawn);
-    if (drawn.filter((ticks) => ticks === first).length > 1) count += 1;
+    const timeouts = Array.from({ length: servers }, () => next());
+    const first = Math.min(...timeouts);
+    if (timeouts.filter((ticks) => ticks === first).length > 1) count += 1;
   }
   return count / rounds;
 }
 
 describe('O-E13, O-E14 ties', () => {
   it("occur in at most 30 percent of 1000 rounds with five servers", () => {
-    expect(ties(5, 1000, 'conflict')).toBeLessThanOrEqual(0.3);
+    expect(measureTieRate(5, 1000, 'conflict')).toBeLessThanOrEqual(0.3);
   });
 
   it.each([
@@ -89,16 +89,16 @@ describe('O-E13, O-E14 ties', () => {
     [3, 0.145],
     [4, 0.19],
     [5, 0.23335],
-  ])("occur among %i servers with probability %d", (servers, share) => {
+  ])("occur among %i servers with probability %d", (servers, fraction) => {
     const rounds = 20_000;
-    const deviation = Math.sqrt((share * (1 - share)) / rounds);
-    expect(Math.abs(ties(servers, rounds, 'exact') - share)).toBeLessThan(4 * deviation);
+    const deviation = Math.sqrt((fraction * (1 - fraction)) / rounds);
+    expect(Math.abs(measureTieRate(servers, rounds, 'exact') - fraction)).toBeLessThan(4 * deviation);
   });
 });
 
 describe('ticks in a run', () => {
   it("every timer fires on its server's ticks, and each server has a different phase", () => {
-    const run = playScenario({
+    const run = runRaftScenario({
       v: 2,
       algorithm: 'raft',
       nodes: 5,

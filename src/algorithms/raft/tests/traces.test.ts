@@ -3,9 +3,9 @@
  * a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { goldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/golden';
 import type { Scenario } from '../../../scenario/types';
-import { playScenario } from './runs';
+import { runRaftScenario } from './runs';
 
 const base = { v: 2, algorithm: 'raft', nodes: 3, seed: '7' } as const;
 
@@ -43,9 +43,9 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const run = playScenario(scenario).to(untilMs);
+    const run = runRaftScenario(scenario).to(untilMs);
 
     expect(run.found).toEqual([]);
-    await expect(goldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
+    await expect(formatGoldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -1,9 +1,9 @@
 /**
  * Ring coverage goals that random fuzzing rarely reaches, each with a scenario that does reach it.
  */
-import type { Sights } from '../../../fuzz/coverage/types';
-import { askedTooLate } from './faultExperiments';
+import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import { createLatePingScenario } from './faultExperiments';
 
-export const sights: Sights = {
-  elsewhere: { 'rule:PI3': askedTooLate },
+export const coverageGoals: AlgorithmCoverage = {
+  elsewhere: { 'rule:PI3': createLatePingScenario },
 };

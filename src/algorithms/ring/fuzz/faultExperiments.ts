@@ -4,16 +4,16 @@
  * covered: clock faults (clocks play no role) and disk loss (nothing is stored).
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { isLeaderless, leadersNow, ledTogether } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
+import { isLeaderless, getSelfDeclaredLeaders, hadSplitBrain } from '../../../fuzz/coverage/facts';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** IDs of the properties that must hold under any fault. */
-const ALWAYS = ['G1', 'G5'];
+const INVARIANTS = ['G1', 'G5'];
 
 type Params = NonNullable<Scenario['params']>;
 
 /** Five nodes with n5 as the initial leader. */
-function five(
+function createFiveNodeScenario(
   seed: string,
   untilMs: number,
   params: Params,
@@ -31,27 +31,27 @@ function five(
   };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'ring', properties: ALWAYS, unbroken: ALWAYS, ...rest };
+function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'ring', properties: INVARIANTS, unbroken: INVARIANTS, ...rest };
 }
 
 /** The leader crashes, and a follower then suspects it. */
-const LOST: readonly Command[] = [
+const LEADER_FAILURE: readonly Command[] = [
   { atMs: [200, 300], do: 'crash', node: 'n5' },
   { atMs: [400, 500], do: 'timeout', node: 'follower' },
 ];
 
-const REPAIR: Params = { ackWaitMs: 50, restartMs: 600 };
+const RECOVERY_PARAMS: Params = { ackWaitMs: 50, restartMs: 600 };
 
-const broken = cell({
+const brokenRing = createExperiment({
   id: 'ring/broken',
   what: 'The election stalls forever, and no node believes it is the coordinator.',
   fault: 'the crashed coordinator cannot be skipped (control: acknowledgments are enabled)',
-  scenario: (seed, isFaulty) => five(seed, 4000, isFaulty ? {} : REPAIR, LOST),
-  isSeen: (run) => isLeaderless(run) && !ledTogether(run),
+  scenario: (seed, isFaulty) => createFiveNodeScenario(seed, 4000, isFaulty ? {} : RECOVERY_PARAMS, LEADER_FAILURE),
+  isSeen: (run) => isLeaderless(run) && !hadSplitBrain(run),
 });
 
-const lost = cell({
+const messageLoss = createExperiment({
   id: 'ring/loss',
   what: 'A lost message goes undetected, so the election never finishes.',
   fault: 'half of all messages are lost',
@@ -66,21 +66,21 @@ const lost = cell({
   isSeen: (run) => isLeaderless(run),
 });
 
-const torn = cell({
+const partition = createExperiment({
   id: 'ring/partition',
   what: 'Each side skips the nodes it cannot reach, which results in two rings with two coordinators.',
   fault: 'the network is partitioned',
   scenario: (seed, isFaulty) =>
-    five(
+    createFiveNodeScenario(
       seed,
       4000,
       { variant: 'list', pingEveryMs: 300 },
       isFaulty ? [{ atMs: [300, 500], do: 'partition', groups: [['n4', 'n5'], ['rest']] }] : [],
     ),
-  isSeen: (run) => leadersNow(run).length > 1,
+  isSeen: (run) => getSelfDeclaredLeaders(run).length > 1,
 });
 
-const orphan = cell({
+const winnerCrash = createExperiment({
   id: 'ring/winner-dies',
   what: 'No node can win, because the node whose ID eliminated all the others crashed before that ID returned.',
   fault: 'n5 crashes while its ID is circulating (control: no crash)',
@@ -98,21 +98,21 @@ const orphan = cell({
   isSeen: (run) => isLeaderless(run),
 });
 
-const hasty = cell({
+const slowAcknowledgment = createExperiment({
   id: 'ring/slow-acknowledgement',
   what: 'A node skips all the other nodes and becomes a second coordinator.',
   fault: 'acknowledgments take twice as long as the ACK timeout',
   scenario: (seed, isFaulty) => ({
-    ...five(seed, 4000, { variant: 'list', pingEveryMs: 10_000 }, [
+    ...createFiveNodeScenario(seed, 4000, { variant: 'list', pingEveryMs: 10_000 }, [
       { atMs: [400, 500], do: 'timeout', node: 'n2' },
     ]),
     network: { delayMs: isFaulty ? 50 : 10 },
   }),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
 /** A scenario in which a PING from n1 reaches n3 only after n3 has started following n4. */
-export function askedTooLate(seed: string): Scenario {
+export function createLatePingScenario(seed: string): Scenario {
   return {
     v: 2,
     algorithm: 'ring',
@@ -125,4 +125,4 @@ export function askedTooLate(seed: string): Scenario {
   };
 }
 
-export const cells: readonly Cell[] = [broken, lost, torn, orphan, hasty];
+export const faultExperiments: readonly FaultExperiment[] = [brokenRing, messageLoss, partition, winnerCrash, slowAcknowledgment];

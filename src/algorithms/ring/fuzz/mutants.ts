@@ -4,39 +4,39 @@
  */
 import type { MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { disguised, onMessage } from '../../../fuzz/mutation/wrap';
+import { overrideContext, wrapMessageHandler } from '../../../fuzz/mutation/wrap';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-const CHANG_ROBERTS = ['chang-roberts', 'passive'];
+const CHANG_ROBERTS_VARIANTS = ['chang-roberts', 'passive'];
 
 /** Reads a field from a message whose type is not known statically. */
-function field(message: object, name: string): unknown {
+function getField(message: object, name: string): unknown {
   return (message as { readonly [name: string]: unknown })[name];
 }
 
-const mutant = createMutantFactory('ring', { variants: CHANG_ROBERTS });
+const createMutant = createMutantFactory('ring', { variants: CHANG_ROBERTS_VARIANTS });
 
 /** The node never considers an incoming ID to be worse than its own. */
-const passesAll = onMessage('ELECTION', (handle) => (s, m, ctx) => {
-  const isOwn = field(m, 'id') === ctx.rank(ctx.self);
-  handle(s, m, isOwn ? ctx : disguised<MessageContext>(ctx, { rank: () => 0 }));
+const forwardsEveryId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
+  const isOwn = getField(m, 'id') === ctx.rank(ctx.self);
+  handle(s, m, isOwn ? ctx : overrideContext<MessageContext>(ctx, { rank: () => 0 }));
 });
 
-const swallowsBetter = onMessage('ELECTION', (handle) => (s, m, ctx) => {
-  const isBetter = Number(field(m, 'id')) > ctx.rank(ctx.self);
+const discardsBetterId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
+  const isBetter = Number(getField(m, 'id')) > ctx.rank(ctx.self);
   if (!isBetter) handle(s, m, ctx);
 });
 
 /** The node treats every incoming ID as its own. */
-const winsAtOnce = onMessage('ELECTION', (handle) => (s, m, ctx) => {
+const winsOnAnyId = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   handle(s, { ...m, id: ctx.rank(ctx.self) }, ctx);
 });
 
-const winsInSilence = onMessage('ELECTION', (handle) => (s, m, ctx) => {
+const skipsAnnouncement = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   handle(
     s,
     m,
-    disguised<MessageContext>(ctx, {
+    overrideContext<MessageContext>(ctx, {
       send: (to, message) => {
         if (message.type !== 'ELECTED') ctx.send(to, message);
       },
@@ -44,15 +44,15 @@ const winsInSilence = onMessage('ELECTION', (handle) => (s, m, ctx) => {
   );
 });
 
-const keepsTheNews = onMessage('ELECTED', (handle) => (s, m, ctx) => {
-  handle(s, m, disguised<MessageContext>(ctx, { send: () => undefined }));
+const dropsAnnouncement = wrapMessageHandler('ELECTED', (handle) => (s, m, ctx) => {
+  handle(s, m, overrideContext<MessageContext>(ctx, { send: () => undefined }));
 });
 
-const doubles = onMessage('ELECTION', (handle) => (s, m, ctx) => {
+const forwardsTwice = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   handle(
     s,
     m,
-    disguised<MessageContext>(ctx, {
+    overrideContext<MessageContext>(ctx, {
       send: (to, message) => {
         ctx.send(to, message);
         ctx.send(to, { ...message });
@@ -61,70 +61,70 @@ const doubles = onMessage('ELECTION', (handle) => (s, m, ctx) => {
   );
 });
 
-const namesItself = onMessage('ELECTION', (handle) => (s, m, ctx) => {
+const announcesItself = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   handle(
     s,
     m,
-    disguised<MessageContext>(ctx, {
+    overrideContext<MessageContext>(ctx, {
       send: (to, message) => {
-        const isNews = message.type === 'COORDINATOR';
-        ctx.send(to, isNews ? Object.assign({ ...message }, { leader: ctx.self }) : message);
+        const isAnnouncement = message.type === 'COORDINATOR';
+        ctx.send(to, isAnnouncement ? Object.assign({ ...message }, { leader: ctx.self }) : message);
       },
     }),
   );
 });
 
-const forgetsList = onMessage('ELECTION', (handle) => (s, m, ctx) => {
-  const initiator = String(field(m, 'initiator'));
+const ignoresList = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
+  const initiator = String(getField(m, 'initiator'));
   handle(s, initiator === ctx.self ? { ...m, list: [initiator] } : m, ctx);
 });
 
-const probesAll = onMessage('PROBE', (handle) => (s, m, ctx) => {
-  const isOwn = field(m, 'id') === ctx.rank(ctx.self);
-  handle(s, m, isOwn ? ctx : disguised<MessageContext>(ctx, { rank: () => 0 }));
+const forwardsEveryProbe = wrapMessageHandler('PROBE', (handle) => (s, m, ctx) => {
+  const isOwn = getField(m, 'id') === ctx.rank(ctx.self);
+  handle(s, m, isOwn ? ctx : overrideContext<MessageContext>(ctx, { rank: () => 0 }));
 });
 
 /** Reverses the ID comparison for the second message of a phase. */
-const comparesWrongly = onMessage('ELECTION', (handle) => (s, m, ctx) => {
+const invertsComparison = wrapMessageHandler('ELECTION', (handle) => (s, m, ctx) => {
   const winner = 'winner' in ctx.params && ctx.params.winner === 'min' ? 'max' : 'min';
-  const params = field(m, 'second') === true ? { ...ctx.params, winner } : ctx.params;
-  handle(s, m, disguised<MessageContext>(ctx, { params }));
+  const params = getField(m, 'second') === true ? { ...ctx.params, winner } : ctx.params;
+  handle(s, m, overrideContext<MessageContext>(ctx, { params }));
 });
 
 export const mutants: readonly Mutant[] = [
-  mutant('passes-all', 'A node forwards an ID that its own ID outranks.', ['G5'], passesAll),
-  mutant(
+  createMutant('passes-all', 'A node forwards an ID that its own ID outranks.', ['G5'], forwardsEveryId),
+  createMutant(
     'swallows-better',
     'A node discards an ID that outranks its own.',
     ['G2', 'G3'],
-    swallowsBetter,
+    discardsBetterId,
   ),
-  mutant('wins-at-once', 'A node treats every ID it receives as its own.', ['G1'], winsAtOnce),
-  mutant('wins-in-silence', 'The winner does not send ELECTED.', ['G2', 'G3'], winsInSilence),
-  mutant('keeps-the-news', 'A node does not forward ELECTED.', ['G2', 'G3'], keepsTheNews),
-  mutant('doubles', 'A node forwards every ELECTION message twice.', ['G5'], doubles),
-  mutant(
+  createMutant('wins-at-once', 'A node treats every ID it receives as its own.', ['G1'], winsOnAnyId),
+  createMutant('wins-in-silence', 'The winner does not send ELECTED.', ['G2', 'G3'], skipsAnnouncement),
+  createMutant('keeps-the-news', 'A node does not forward ELECTED.', ['G2', 'G3'], dropsAnnouncement),
+  createMutant('doubles', 'A node forwards every ELECTION message twice.', ['G5'], forwardsTwice),
+  createMutant(
     'names-itself',
     'The initiator always announces itself as coordinator.',
     ['G1'],
-    namesItself,
+    announcesItself,
     ['list'],
   ),
-  mutant(
+  createMutant(
     'forgets-list',
     'The initiator ignores the other nodes on the list when it returns.',
     ['G2'],
-    forgetsList,
+    ignoresList,
     ['list'],
   ),
-  mutant('lets-worse-go-on', 'A node forwards a PROBE that it should discard.', ['G5'], probesAll, [
+  createMutant('lets-worse-go-on', 'A node forwards a PROBE that it should discard.', ['G5'], forwardsEveryProbe, [
     'hirschberg-sinclair',
   ]),
-  mutant(
+  createMutant(
     'compares-wrongly',
     'A node keeps the lower ID when the higher ID should win.',
     ['G2', 'G3'],
-    comparesWrongly,
+    invertsComparison,
     ['peterson'],
   ),
 ];

@@ -3,40 +3,40 @@
  * and `id` is its ID. "Outranks" means higher or lower, depending on `winner`. The handlers decide
  * which rule applies.
  */
-import { shown } from '../../../sdk/conditions';
-import type { Condition, Rule, Rules } from '../../../sdk/ruleTable';
+import { formatPseudocodeValue } from '../../../sdk/conditions';
+import type { RuleCondition, Rule, TypedRuleTable } from '../../../sdk/ruleTable';
 import {
-  describe,
-  expectValue,
+  createRuleCondition,
+  createEqualsCondition,
   HAS_INITIAL_LEADER,
   NO_INITIAL_LEADER,
 } from '../../shared/conditions';
 import { appliesRule } from '../../shared/deviations';
-import { createPingingRules } from '../../shared/pingingRules';
+import { createPingRules } from '../../shared/pingingRules';
 import type { RingParams, RingState } from '../protocol/types';
-import { describeAcknowledged, describeSuspicion, findSend, formatList } from './stepValues';
+import { describeAcknowledgedMessage, describeSuspicion, findFirstRingSend, formatNodeList } from './stepValues';
 
-type RingRules = Rules<RingState, RingParams>;
+type RingRules = TypedRuleTable<RingState, RingParams>;
 
 const CHANG = 'Chang, Roberts 1979; Coulouris et al., ring-based election';
 const MERZ = 'S. Merz, TLA+ specification ChangRoberts';
 const LIST = 'Tanenbaum, van Steen, ring election; Le Lann 1977';
 const HIRSCHBERG = 'Hirschberg, Sinclair 1980; Lynch, chapter 3';
 const PETERSON = 'Peterson 1982; Dolev, Klawe, Rodeh 1982';
-const OURS = 'Conclave’s choice (not specified in the sources)';
+const CONCLAVE_SOURCE = 'Conclave’s choice (not specified in the sources)';
 
 const START = 'On start, restart or suspected failure';
-const BEGIN = 'Starting an election';
+const START_ELECTION = 'Starting an election';
 const ELECTION = 'On ELECTION';
-const WON = 'On ELECTED';
+const ON_ELECTED = 'On ELECTED';
 
 // Conditions
 
 /** Compares the received ID, x, with the node's own ID or its temporary ID. */
-const withIds = (text: string, name = 'own'): Condition =>
-  describe(
+const withIds = (text: string, name = 'own'): RuleCondition =>
+  createRuleCondition(
     text,
-    ({ id, [name]: other }) => `${shown(id)} ${id === other ? '=' : '≠'} ${shown(other)}`,
+    ({ id, [name]: other }) => `${formatPseudocodeValue(id)} ${id === other ? '=' : '≠'} ${formatPseudocodeValue(other)}`,
   );
 
 const IS_OWN = withIds('x = id');
@@ -44,30 +44,30 @@ const IS_NOT_OWN = withIds('x ≠ id');
 
 /** Compares x with the node's own ID, using the operator for the current value of `winner`. */
 const compareIds =
-  (operators: { max: string; min: string }): Condition =>
+  (operators: { max: string; min: string }): RuleCondition =>
   ({ id, own }, { params }) => ({
     text: `x ${operators[(params as RingParams).winner]} id`,
-    value: `${shown(id)} ${Number(id) < Number(own) ? '<' : '>'} ${shown(own)}`,
+    value: `${formatPseudocodeValue(id)} ${Number(id) < Number(own) ? '<' : '>'} ${formatPseudocodeValue(own)}`,
   });
 
 const OUTRANKS = compareIds({ max: '>', min: '<' });
 const IS_OUTRANKED = compareIds({ max: '<=', min: '>=' });
 
-const withInitiator = (text: string): Condition =>
-  describe(text, ({ initiator }) => `initiator ${shown(initiator)}`);
+const withInitiator = (text: string): RuleCondition =>
+  createRuleCondition(text, ({ initiator }) => `initiator ${formatPseudocodeValue(initiator)}`);
 
 const withUnacked =
-  (text: string): Condition =>
+  (text: string): RuleCondition =>
   (_, { before }) => ({
     text,
-    value: shown((before as RingState).unacked.map(({ to }) => to)),
+    value: formatPseudocodeValue((before as RingState).unacked.map(({ to }) => to)),
   });
 
-const withPhase = (text: string): Condition =>
-  describe(
+const withPhase = (text: string): RuleCondition =>
+  createRuleCondition(
     text,
     ({ phase, currentPhase, status }) =>
-      `phase ${shown(phase)}, now ${shown(currentPhase)}; ${shown(status)}`,
+      `phase ${formatPseudocodeValue(phase)}, now ${formatPseudocodeValue(currentPhase)}; ${formatPseudocodeValue(status)}`,
   );
 
 // Captions that several variants share
@@ -93,64 +93,64 @@ function createStartRules(action: string): RingRules {
       else: { of: 'ST4', if: NO_INITIAL_LEADER },
       if: 'i is an initiator',
       lines: ['on start, if i is an initiator: start an election'],
-      say: `{{node}} starts up as an initiator. It ${action}`,
+      caption: `{{node}} starts up as an initiator. It ${action}`,
     },
     ST2: {
       group: START,
       source: CHANG,
       else: { of: 'ST1', if: 'i is not an initiator' },
       lines: ['otherwise: wait for a message'],
-      say: '{{node}} starts up. It is not an initiator, so it waits for a message.',
+      caption: '{{node}} starts up. It is not an initiator, so it waits for a message.',
     },
     ST3: {
       group: START,
-      source: OURS,
+      source: CONCLAVE_SOURCE,
       lines: ['on restart: start an election (no state is kept)'],
-      say: `{{node}} restarts and initiates an election. It ${action}`,
+      caption: `{{node}} restarts and initiates an election. It ${action}`,
     },
     ST4: {
       group: START,
       source: 'Scenario setup',
       if: HAS_INITIAL_LEADER,
       lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
-      say: {
+      caption: {
         by: 'leads',
         true: '{{node}} is already the coordinator when the run starts.',
         false: '{{node}} is already following {{leader}} when the run starts.',
       },
-      tell: ({ step, after }) => ({ leads: after.leader === step.node, leader: after.leader }),
+      getValues: ({ step, after }) => ({ leads: after.leader === step.node, leader: after.leader }),
     },
     SU1: {
       group: START,
-      source: OURS,
+      source: CONCLAVE_SOURCE,
       else: { of: 'SU2', if: 'i is not a participant' },
       lines: ['when pingWait expires: start an election'],
-      say: {
+      caption: {
         by: 'cause',
         silent: `{{node}} gets no PONG from {{leader}} in time and initiates an election. It ${action}`,
         suspects: `{{node}} suspects that {{leader}} has crashed and initiates an election. It ${action}`,
         forced: `{{node}} initiates an election. It ${action}`,
       },
-      tell: describeSuspicion,
+      getValues: describeSuspicion,
     },
     SU2: {
       group: START,
-      source: OURS,
+      source: CONCLAVE_SOURCE,
       if: 'i is a participant',
       lines: ['  unless i is already a participant'],
-      say: '{{node}} is already a participant in an election.',
+      caption: '{{node}} is already a participant in an election.',
     },
   };
 }
 
-const pinging = createPingingRules({
+const pingRules = createPingRules({
   lines: ['every pingEvery ms, if i is a follower: send PING to leader'],
-  say: '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives, it will start an election.',
+  caption: '{{node}} sends PING to its coordinator, {{leader}}. If no PONG arrives, it will start an election.',
 });
 
 const FORWARDING = { group: 'Forwarding and acknowledgments', source: LIST };
 
-const forwarding: RingRules = {
+const forwardingRules: RingRules = {
   PA1: {
     ...FORWARDING,
     if: 'acknowledgments are enabled',
@@ -160,35 +160,35 @@ const forwarding: RingRules = {
     ...FORWARDING,
     if: withUnacked('i is waiting for this ACK'),
     lines: ['on the expected ACK: cancel ackWait'],
-    say: '{{node}} receives an ACK from {{from}} for {{what}}. Without the ACK, it would have skipped {{from}}.',
-    tell: describeAcknowledged,
+    caption: '{{node}} receives an ACK from {{from}} for {{what}}. Without the ACK, it would have skipped {{from}}.',
+    getValues: describeAcknowledgedMessage,
   },
   PA3: {
     ...FORWARDING,
     else: { of: 'PA5', if: 'the skipped node’s successor is not i' },
     lines: ['when ackWait expires: skip that node and resend to its successor'],
-    say: '{{node}} gets no ACK from {{silent}} within {{ackMs}} ms and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
-    tell: ({ params }) => ({ ackMs: (params.ackWaitUs ?? 0) / 1000 }),
+    caption: '{{node}} gets no ACK from {{silent}} within {{ackMs}} ms and suspects a crash. It skips {{silent}} and sends the message to {{next}}.',
+    getValues: ({ params }) => ({ ackMs: (params.ackWaitUs ?? 0) / 1000 }),
   },
   PA4: {
     ...FORWARDING,
     else: { of: 'PA2', if: withUnacked('i is not waiting for this ACK') },
     lines: ['on any other ACK: ignore it'],
-    say: '{{node}} ignores an ACK from {{from}} that it is no longer waiting for.',
+    caption: '{{node}} ignores an ACK from {{from}} that it is no longer waiting for.',
   },
   PA6: {
     ...FORWARDING,
-    source: OURS,
-    if: describe('the message is a duplicate', ({ origin }) =>
-      origin === null ? '' : `created by ${shown(origin)}`),
+    source: CONCLAVE_SOURCE,
+    if: createRuleCondition('the message is a duplicate', ({ origin }) =>
+      origin === null ? '' : `created by ${formatPseudocodeValue(origin)}`),
     lines: ['on a duplicate message: discard it'],
-    say: '{{node}} discards a duplicate message from {{from}}.',
+    caption: '{{node}} discards a duplicate message from {{from}}.',
   },
   PA5: {
     ...FORWARDING,
     if: 'the skipped node’s successor is i',
     lines: ['  if every other node has been skipped: leader := i'],
-    say: '{{node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
+    caption: '{{node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
   },
 };
 
@@ -198,14 +198,14 @@ function addRecoveryRules(action: string, own: RingRules): RingRules {
     ...createStartRules(action),
     SU3: {
       group: START,
-      source: OURS,
+      source: CONCLAVE_SOURCE,
       if: 'i is a participant',
       lines: ['when the restart timer expires with no leader: start a new election'],
-      say: `{{node}} times out waiting for a result and initiates a new election. It ${action}`,
+      caption: `{{node}} times out waiting for a result and initiates a new election. It ${action}`,
     },
     ...own,
-    ...forwarding,
-    ...pinging,
+    ...forwardingRules,
+    ...pingRules,
   };
 }
 
@@ -218,7 +218,7 @@ const { CR2, CR4, CR5, CR7, CR8 } = {
     else: { of: 'CR5', if: IS_NOT_OWN },
     if: OUTRANKS,
     lines: ['if x outranks id: become a relay; forward ELECTION(x)'],
-    say: '{{node}} forwards ELECTION({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
+    caption: '{{node}} forwards ELECTION({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
   },
   CR4: {
     group: ELECTION,
@@ -226,34 +226,34 @@ const { CR2, CR4, CR5, CR7, CR8 } = {
     else: { of: 'CR2', if: IS_OUTRANKED },
     if: 'i is a participant',
     lines: ['if id outranks x and i is a participant: discard x'],
-    say: DISCARDS,
+    caption: DISCARDS,
   },
   CR5: {
     group: ELECTION,
     source: CHANG,
     if: IS_OWN,
     lines: ['if x = id: leader := i; send ELECTED(id) to successor'],
-    say: WINS,
+    caption: WINS,
   },
   CR7: {
-    group: WON,
+    group: ON_ELECTED,
     source: CHANG,
     else: { of: 'CR8', if: IS_NOT_OWN },
     lines: ['on ELECTED(x), x ≠ id: leader := x; forward the message'],
-    say: LEARNS,
+    caption: LEARNS,
   },
   CR8: {
-    group: WON,
+    group: ON_ELECTED,
     source: CHANG,
     if: IS_OWN,
     lines: ['on ELECTED(id): the election is complete'],
-    say: COMPLETES,
+    caption: COMPLETES,
   },
 } satisfies Record<string, Rule>;
 
 export const changRobertsRules = addRecoveryRules(SENDS_ID, {
   CR1: {
-    group: BEGIN,
+    group: START_ELECTION,
     source: CHANG,
     lines: ['send ELECTION(id) to successor; become a participant'],
   },
@@ -263,7 +263,7 @@ export const changRobertsRules = addRecoveryRules(SENDS_ID, {
     source: CHANG,
     else: { of: 'CR4', if: 'i is not a participant' },
     lines: ['if id outranks x and i is not a participant: send ELECTION(id)'],
-    say: '{{node}} is not yet a participant, and its own ID is {{better}}. It replaces ELECTION({{id}}) with ELECTION({{own}}) and sends it to {{next}}.',
+    caption: '{{node}} is not yet a participant, and its own ID is {{better}}. It replaces ELECTION({{id}}) with ELECTION({{own}}) and sends it to {{next}}.',
   },
   CR4,
   CR5,
@@ -273,7 +273,7 @@ export const changRobertsRules = addRecoveryRules(SENDS_ID, {
 
 export const passiveRules = addRecoveryRules(SENDS_ID, {
   CR1: {
-    group: BEGIN,
+    group: START_ELECTION,
     source: MERZ,
     lines: ['send ELECTION(id) to successor; become a candidate'],
   },
@@ -282,17 +282,17 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
   CR5,
   CR9: {
     group: ELECTION,
-    source: OURS,
+    source: CONCLAVE_SOURCE,
     // Only a candidate or the leader gets past CR6.
     else: {
       of: 'CR4',
       if: (_, { before }) => ({
         text: 'i is the leader',
-        value: `leader ${shown((before as RingState).leader)}`,
+        value: `leader ${formatPseudocodeValue((before as RingState).leader)}`,
       }),
     },
     lines: ['if id outranks x and i is the leader: discard x; send ELECTED(id)'],
-    say: '{{node}} discards ELECTION({{id}}), because its own ID, {{own}}, is {{better}}. It is already the coordinator, so it resends ELECTED.',
+    caption: '{{node}} discards ELECTION({{id}}), because its own ID, {{own}}, is {{better}}. It is already the coordinator, so it resends ELECTED.',
   },
   CR6: {
     group: ELECTION,
@@ -300,7 +300,7 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
     else: { of: 'CR5', if: IS_NOT_OWN },
     if: 'i is neither a candidate nor the leader',
     lines: ['if i is not a candidate: always forward ELECTION(x)'],
-    say: RELAYS,
+    caption: RELAYS,
   },
   CR7,
   CR8,
@@ -311,19 +311,19 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
 export const listRules = addRecoveryRules(
   'sends ELECTION to {{next}}, with only itself on the list.',
   {
-    LI1: { group: BEGIN, source: LIST, lines: ['send ELECTION(i, [i]) to successor'] },
+    LI1: { group: START_ELECTION, source: LIST, lines: ['send ELECTION(i, [i]) to successor'] },
     LI2: {
       group: ELECTION,
       source: LIST,
       else: { of: 'LI4', if: 'i is not on the list' },
       lines: ['if i is not on the list: append i; forward the message'],
-      say: {
+      caption: {
         by: 'isNextUp',
         true: '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}.',
         false:
           '{{node}} adds itself to the list started by {{initiator}} and forwards ELECTION to {{next}}. It does not yet know that {{next}} is down.',
       },
-      tell: (told) => ({ isNextUp: told.step.world.node(findSend(told)?.to ?? '').up }),
+      getValues: (ruleStep) => ({ isNextUp: ruleStep.step.world.node(findFirstRingSend(ruleStep)?.to ?? '').up }),
     },
     LI3: {
       group: ELECTION,
@@ -333,30 +333,30 @@ export const listRules = addRecoveryRules(
         'if i is the initiator: leader := top-ranked node on the list',
         '  send COORDINATOR(i, leader, list) to successor',
       ],
-      say: 'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
-      tell: (told) => ({ list: formatList(told), leader: told.after.leader }),
+      caption: 'The list ({{list}}) returns to {{node}}, and {{leader}} has the {{best}} ID on it. Now {{node}} sends COORDINATOR to {{next}}.',
+      getValues: (ruleStep) => ({ list: formatNodeList(ruleStep), leader: ruleStep.after.leader }),
     },
     LI4: {
       group: ELECTION,
-      source: OURS,
+      source: CONCLAVE_SOURCE,
       if: [withInitiator('i is not the initiator'), 'i is on the list'],
       lines: ['if i is on the list but is not the initiator: discard the message'],
-      say: '{{node}} is already on the list, so the message must have skipped its initiator, {{initiator}}. The message is discarded.',
+      caption: '{{node}} is already on the list, so the message must have skipped its initiator, {{initiator}}. The message is discarded.',
     },
     LI5: {
       group: 'On COORDINATOR',
       source: LIST,
       else: { of: 'LI6', if: withInitiator('i is not the initiator') },
       lines: ['leader := announced leader; members := list; forward the message'],
-      say: '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
-      tell: ({ after }) => ({ leader: after.leader }),
+      caption: '{{node}} learns that {{leader}} is the coordinator and forwards COORDINATOR to {{next}}.',
+      getValues: ({ after }) => ({ leader: after.leader }),
     },
     LI6: {
       group: 'On COORDINATOR',
       source: LIST,
       if: withInitiator('i is the initiator'),
       lines: ['if i is the initiator: the election is complete; discard the message'],
-      say: COMPLETES,
+      caption: COMPLETES,
     },
   },
 );
@@ -369,7 +369,7 @@ const ON_REPLY = { group: 'On REPLY(x, phase)', source: HIRSCHBERG };
 export const hirschbergSinclairRules: RingRules = {
   ...createStartRules('sends PROBE({{own}}) to both of its neighbors.'),
   HS1: {
-    group: BEGIN,
+    group: START_ELECTION,
     source: HIRSCHBERG,
     lines: ['phase := 0', 'send PROBE(id, phase, 2^phase) in both directions'],
   },
@@ -378,31 +378,31 @@ export const hirschbergSinclairRules: RingRules = {
     else: { of: 'HS4', if: OUTRANKS },
     if: 'hops > 1',
     lines: ['if x outranks id and hops > 1: forward the PROBE with hops - 1'],
-    say: '{{node}} forwards PROBE({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
+    caption: '{{node}} forwards PROBE({{id}}) to {{next}}, because {{id}} is {{better}} than its own ID, {{own}}.',
   },
   HS3: {
     ...ON_PROBE,
     else: { of: 'HS2', if: 'hops <= 1' },
     lines: ['if x outranks id and hops = 1: send REPLY back'],
-    say: 'PROBE({{id}}) reaches its hop limit at {{node}}. Since {{id}} is {{better}} than {{own}}, a REPLY is sent back toward {{holder}}.',
+    caption: 'PROBE({{id}}) reaches its hop limit at {{node}}. Since {{id}} is {{better}} than {{own}}, a REPLY is sent back toward {{holder}}.',
   },
   HS4: {
     ...ON_PROBE,
     if: [IS_NOT_OWN, IS_OUTRANKED],
     lines: ['if id outranks x: discard x; start an election if not a participant'],
-    say: DISCARDS,
+    caption: DISCARDS,
   },
   HS7: {
     ...ON_PROBE,
     if: [IS_OWN, 'i is a candidate'],
     lines: ['if x = id: leader := i; send ELECTED(id)'],
-    say: WINS,
+    caption: WINS,
   },
   HS5: {
     ...ON_REPLY,
     if: IS_NOT_OWN,
     lines: ['if x ≠ id: forward the REPLY'],
-    say: '{{node}} forwards the REPLY for {{holder}} to {{next}}.',
+    caption: '{{node}} forwards the REPLY for {{holder}} to {{next}}.',
   },
   HS6: {
     ...ON_REPLY,
@@ -412,37 +412,37 @@ export const hirschbergSinclairRules: RingRules = {
       'if x = id and both directions have replied:',
       '  phase := phase + 1; send PROBE in both directions',
     ],
-    say: {
+    caption: {
       by: 'advances',
       true: '{{node}} has received a REPLY from each direction. It doubles the distance and sends PROBE {{hops}} hops each way.',
       false: '{{node}} has received a REPLY from one direction and is waiting for the other.',
     },
-    tell: (told) => ({
-      advances: told.after.phase > told.before.phase,
-      hops: Number(findSend(told)?.message['hopsLeft'] ?? 0),
+    getValues: (ruleStep) => ({
+      advances: ruleStep.after.phase > ruleStep.before.phase,
+      hops: Number(findFirstRingSend(ruleStep)?.message['hopsLeft'] ?? 0),
     }),
   },
   HS8: {
     ...ON_REPLY,
     else: { of: 'HS6', if: withPhase('i is no longer waiting for this REPLY') },
     lines: ['if the message is from an earlier phase or election: ignore it'],
-    say: UNEXPECTED,
+    caption: UNEXPECTED,
   },
   HS9: {
-    group: WON,
+    group: ON_ELECTED,
     source: HIRSCHBERG,
     else: { of: 'HS10', if: IS_NOT_OWN },
     lines: ['on ELECTED(x), x ≠ id: leader := x; forward the message'],
-    say: LEARNS,
+    caption: LEARNS,
   },
   HS10: {
-    group: WON,
+    group: ON_ELECTED,
     source: HIRSCHBERG,
     if: IS_OWN,
     lines: ['on ELECTED(id): the election is complete'],
-    say: COMPLETES,
+    caption: COMPLETES,
   },
-  ...pinging,
+  ...pingRules,
 };
 
 // Peterson
@@ -452,7 +452,7 @@ const ON_ELECTION = { group: ELECTION, source: PETERSON };
 export const petersonRules: RingRules = {
   ...createStartRules(SENDS_ID),
   PD1: {
-    group: BEGIN,
+    group: START_ELECTION,
     source: PETERSON,
     lines: ['tid := id; send ELECTION(tid, first) to successor'],
   },
@@ -460,7 +460,7 @@ export const petersonRules: RingRules = {
     ...ON_ELECTION,
     else: { of: 'PD6', if: withIds('x ≠ tid', 'tid') },
     lines: ['on ELECTION(x, first), x ≠ tid: ntid := x; send ELECTION(x, second)'],
-    say: '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
+    caption: '{{node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next}}.',
   },
   PD3: {
     ...ON_ELECTION,
@@ -470,47 +470,47 @@ export const petersonRules: RingRules = {
       'on ELECTION(x, second), if ntid outranks both tid and x:',
       '  tid := ntid; send ELECTION(tid, first)',
     ],
-    say: 'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next}}.',
+    caption: 'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next}}.',
   },
   PD4: {
     ...ON_ELECTION,
     else: { of: 'PD3', if: 'ntid does not outrank both tid and x' },
     lines: ['  else: become a relay'],
-    say: 'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node}} drops out. From now on, it only relays messages.',
+    caption: 'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node}} drops out. From now on, it only relays messages.',
   },
   PD5: {
     ...ON_ELECTION,
-    if: expectValue('status', 'outbid'),
+    if: createEqualsCondition('status', 'outbid'),
     lines: ['if i is a relay: forward the message'],
-    say: RELAYS,
+    caption: RELAYS,
   },
   PD6: {
     ...ON_ELECTION,
     if: withIds('x = tid', 'tid'),
     lines: ['on ELECTION(x, first), x = tid: x has won; send ELECTED(x)'],
-    say: '{{node}} receives its temporary ID back in ELECTION({{id}}), so {{holder}} has won. It sends ELECTED({{id}}) to {{next}}.',
+    caption: '{{node}} receives its temporary ID back in ELECTION({{id}}), so {{holder}} has won. It sends ELECTED({{id}}) to {{next}}.',
   },
   PD8: {
     ...ON_ELECTION,
     if: 'the first message of this phase has not arrived',
     lines: ['on ELECTION(x, second) with no preceding first: ignore it'],
     // Even an unexpected message makes a non-participant join the election.
-    say: { by: 'joins', true: `{{node}} initiates an election. It ${SENDS_ID}`, false: UNEXPECTED },
-    tell: ({ step }) => ({ joins: appliesRule(step, 'PD1') }),
+    caption: { by: 'joins', true: `{{node}} initiates an election. It ${SENDS_ID}`, false: UNEXPECTED },
+    getValues: ({ step }) => ({ joins: appliesRule(step, 'PD1') }),
   },
   PD7: {
-    group: WON,
+    group: ON_ELECTED,
     source: PETERSON,
     else: { of: 'PD9', if: 'another node announced the result' },
     lines: ['on ELECTED(x) announced by another node: leader := x; forward the message'],
-    say: LEARNS,
+    caption: LEARNS,
   },
   PD9: {
-    group: WON,
+    group: ON_ELECTED,
     source: PETERSON,
     if: 'i announced the result',
     lines: ['on ELECTED(x) announced by i: the election is complete'],
-    say: COMPLETES,
+    caption: COMPLETES,
   },
-  ...pinging,
+  ...pingRules,
 };

@@ -1,9 +1,9 @@
 /** Extracts the placeholder values for ring election captions from a step. */
-import type { NodeId, Values } from '../../../engine/protocol';
-import type { Told } from '../../../sdk/ruleTable';
+import type { NodeId, ConditionValues } from '../../../engine/protocol';
+import type { RuleContext } from '../../../sdk/ruleTable';
 import type { RingParams, RingState } from '../protocol/types';
 
-type RingStep = Told<RingState, RingParams>;
+type RingStep = RuleContext<RingState, RingParams>;
 
 /** The words that captions use for a winning ID, for each value of the `winner` parameter. */
 const COMPARISON_WORDS = {
@@ -12,14 +12,14 @@ const COMPARISON_WORDS = {
 } as const;
 
 /** The first message that the step sent along the ring, which excludes ACK. */
-export function findSend({ step }: RingStep) {
+export function findFirstRingSend({ step }: RingStep) {
   const sends = step.effects.filter((effect) => effect.do === 'send');
   return sends.find(({ message }) => message.type !== 'ACK');
 }
 
 /** Placeholder values that are available to every caption. */
-export function common(told: RingStep): Values {
-  const { step, before, params } = told;
+export function getCommonCaptionValues(ruleStep: RingStep): ConditionValues {
+  const { step, before, params } = ruleStep;
   const { world, node, message } = step;
   const id = (message?.['id'] ?? null) as number | null;
   return {
@@ -29,19 +29,19 @@ export function common(told: RingStep): Values {
     id,
     type: message?.type ?? '',
     holder: world.candidates.find((other) => world.node(other).priority === id) ?? id,
-    next: findSend(told)?.to ?? '',
+    next: findFirstRingSend(ruleStep)?.to ?? '',
   };
 }
 
-export function describeSuspicion({ step, before }: RingStep): Values {
+export function describeSuspicion({ step, before }: RingStep): ConditionValues {
   if (before.leader === null || before.leader === step.node) return { cause: 'forced' };
   return { cause: before.awaitingPong ? 'silent' : 'suspects' };
 }
 
 /** Names the message that an ACK acknowledges. */
-export function describeAcknowledged({ message, before }: RingStep): Values {
+export function describeAcknowledgedMessage({ message, before }: RingStep): ConditionValues {
   const token = before.unacked.find(
-    (one) => one.token.origin === message['origin'] && one.token.number === message['number'],
+    (pending) => pending.token.origin === message['origin'] && pending.token.number === message['number'],
   )?.token;
   if (token?.type !== 'ELECTION') return { what: 'the election result' };
   return {
@@ -49,7 +49,7 @@ export function describeAcknowledged({ message, before }: RingStep): Values {
   };
 }
 
-export function formatList({ message }: RingStep): string {
+export function formatNodeList({ message }: RingStep): string {
   const list = message['list'] as readonly NodeId[];
   return list.length <= 6 ? list.join(', ') : `${list.slice(0, 3).join(', ')} … ${list.at(-1)}`;
 }

@@ -2,7 +2,7 @@
  * The English labels and help texts of the ring elections. Step captions are in the rule tables.
  */
 
-const words = {
+const labels = {
   'role.idle': 'non-participant',
   'role.running': 'candidate',
   'role.outbid': 'relay',
@@ -27,7 +27,7 @@ const words = {
   'ring.standsFor': 'temporary ID',
 };
 
-const why = {
+const roleChangeReasons = {
   'why.started': 'it has just started',
   'why.returned': 'it restarted and does not know the coordinator',
   'why.suspects': 'it suspects that the coordinator has crashed',
@@ -50,7 +50,7 @@ const why = {
 };
 
 /** Explanations of why some nodes never learn of the leader. */
-const stranded = {
+const strandedTexts = {
   'stranded.gap':
     '{{leader}} is the leader, but the ring is broken at {{gap}}. Until that node restarts, {{others}} cannot complete an election.',
   'stranded.torn':
@@ -61,7 +61,7 @@ const stranded = {
     '{{leader}} is the leader, but {{others}} do not know that. Their election has stalled and will not be retried.',
 };
 
-const panel = {
+const helpTexts = {
   'variant.chang-roberts': 'Chang-Roberts',
   'variant.passive': 'Chang-Roberts (passive)',
   'variant.list': 'Circulating list',
@@ -104,7 +104,7 @@ const panel = {
   'var.ntid': 'The first ID that this node received in the current phase.',
 };
 
-const presets = {
+const scenarioTexts = {
   'preset.typical.title': 'Chang-Roberts: all nodes as initiators',
   'preset.typical.watch':
     'All five nodes send their IDs. Each node discards any ID lower than its own, so only ELECTION(5) travels all the way around the ring. When it returns, n5 becomes the coordinator and sends ELECTED around the ring.',
@@ -143,7 +143,7 @@ const presets = {
 /**
  * The algorithms' assumptions and their deviations from the sources. The README has the details.
  */
-const about = {
+const aboutTexts = {
   'about.assumes.1':
     'Every message is eventually delivered, and no node crashes during an election. Message delays do not need to be bounded.',
   'about.assumes.2': 'Every node has a unique ID. Nodes do not need to know the size of the ring.',
@@ -164,12 +164,12 @@ const about = {
 };
 
 /** All English texts of the ring elections, by translation key. */
-export const en: { readonly [key: string]: string } = {
+export const englishTexts: { readonly [key: string]: string } = {
   toWin: 'The winner is known once a message has gone all the way around the ring.',
-  ...words,
-  ...why,
-  ...stranded,
-  ...panel,
-  ...presets,
-  ...about,
+  ...labels,
+  ...roleChangeReasons,
+  ...strandedTexts,
+  ...helpTexts,
+  ...scenarioTexts,
+  ...aboutTexts,
 };

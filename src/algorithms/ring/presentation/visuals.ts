@@ -6,18 +6,18 @@
 import type {
   AnyMessage,
   Deviation,
-  Face,
+  Presentation,
   Json,
-  MessageFace,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
+  Decoration,
+  LayerState,
   WorldView,
 } from '../../../engine/protocol';
-import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
+import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import type { RuleTable } from '../../../sdk/ruleTable';
 import { appliesRule } from '../../shared/deviations';
-import { neighbour } from '../protocol/order';
+import { getNeighbor } from '../protocol/order';
 import {
   changRobertsRules,
   hirschbergSinclairRules,
@@ -25,65 +25,65 @@ import {
   passiveRules,
   petersonRules,
 } from './rules';
-import { common as commonValues } from './stepValues';
-import { strandedOn } from './stranded';
-import { en } from './texts';
+import { getCommonCaptionValues as commonValues } from './stepValues';
+import { createStrandedNodeDetector } from './stranded';
+import { englishTexts } from './texts';
 import type { RingParams, RingState } from '../protocol/types';
 
-const TAKING: MessageFace = {
+const ELECTION: MessageStyle = {
   word: 'word.election',
   initial: 'E',
   shape: 'request',
-  colour: 'ask',
+  color: 'ask',
 };
-const LIST: MessageFace = { ...TAKING, word: 'word.list' };
-const PROBE: MessageFace = { ...TAKING, word: 'word.probe', initial: 'PR' };
-const FIRST: MessageFace = { ...TAKING, word: 'word.first' };
-const SECOND: MessageFace = { ...TAKING, word: 'word.second' };
-const REPLY: MessageFace = { word: 'word.reply', initial: 'R', shape: 'grant', colour: 'yes' };
-const LEADS: MessageFace = {
+const LIST: MessageStyle = { ...ELECTION, word: 'word.list' };
+const PROBE: MessageStyle = { ...ELECTION, word: 'word.probe', initial: 'PR' };
+const FIRST: MessageStyle = { ...ELECTION, word: 'word.first' };
+const SECOND: MessageStyle = { ...ELECTION, word: 'word.second' };
+const REPLY: MessageStyle = { word: 'word.reply', initial: 'R', shape: 'grant', color: 'yes' };
+const ELECTED: MessageStyle = {
   word: 'word.elected',
   initial: 'ED',
   shape: 'announce',
-  colour: 'lead',
+  color: 'lead',
 };
-const ACK: MessageFace = { word: 'word.ack', initial: 'ACK', shape: 'routine', colour: 'quiet' };
-const PING: MessageFace = { word: 'word.ping', initial: 'PI', shape: 'routine', colour: 'quiet' };
-const PONG: MessageFace = { word: 'word.pong', initial: 'PO', shape: 'routine', colour: 'quiet' };
+const ACK: MessageStyle = { word: 'word.ack', initial: 'ACK', shape: 'routine', color: 'quiet' };
+const PING: MessageStyle = { word: 'word.ping', initial: 'PI', shape: 'routine', color: 'quiet' };
+const PONG: MessageStyle = { word: 'word.pong', initial: 'PO', shape: 'routine', color: 'quiet' };
 
 /** Extends a message style to show the ID that the message carries. */
-function carrying(face: MessageFace): (message: AnyMessage) => MessageFace {
-  return ({ id }) => ({ ...face, carries: Number(id) });
+function withCarriedId(style: MessageStyle): (message: AnyMessage) => MessageStyle {
+  return ({ id }) => ({ ...style, carries: Number(id) });
 }
 
-const signs: Face['messages'] = { PING: () => PING, PONG: () => PONG };
-const common: Face['messages'] = { ACK: () => ACK, ...signs };
+const pingStyles: Presentation['messages'] = { PING: () => PING, PONG: () => PONG };
+const sharedStyles: Presentation['messages'] = { ACK: () => ACK, ...pingStyles };
 
 /** Message styles for each variant. */
-const changRoberts: Face['messages'] = {
-  ELECTION: carrying(TAKING),
-  ELECTED: carrying(LEADS),
-  ...common,
+const changRobertsStyles: Presentation['messages'] = {
+  ELECTION: withCarriedId(ELECTION),
+  ELECTED: withCarriedId(ELECTED),
+  ...sharedStyles,
 };
-const list: Face['messages'] = {
+const listStyles: Presentation['messages'] = {
   ELECTION: () => LIST,
-  COORDINATOR: (message) => ({ ...LEADS, initial: 'C', carries: String(message['leader']) }),
-  ...common,
+  COORDINATOR: (message) => ({ ...ELECTED, initial: 'C', carries: String(message['leader']) }),
+  ...sharedStyles,
 };
-const hirschbergSinclair: Face['messages'] = {
-  PROBE: carrying(PROBE),
-  REPLY: carrying(REPLY),
-  ELECTED: carrying(LEADS),
-  ...signs,
+const hirschbergSinclairStyles: Presentation['messages'] = {
+  PROBE: withCarriedId(PROBE),
+  REPLY: withCarriedId(REPLY),
+  ELECTED: withCarriedId(ELECTED),
+  ...pingStyles,
 };
-const peterson: Face['messages'] = {
-  ELECTION: (message) => carrying(message['second'] === true ? SECOND : FIRST)(message),
-  ELECTED: carrying(LEADS),
-  ...signs,
+const petersonStyles: Presentation['messages'] = {
+  ELECTION: (message) => withCarriedId(message['second'] === true ? SECOND : FIRST)(message),
+  ELECTED: withCarriedId(ELECTED),
+  ...pingStyles,
 };
 
 /** A token that shows the ID a node represents and the ID it last discarded. */
-function ornaments(state: PartState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
   const { status, tid, swallowed } = state as RingState;
   const value = tid ?? world.node(node).priority;
   const isRunning = status === 'running';
@@ -101,41 +101,41 @@ function ornaments(state: PartState, world: WorldView, node: NodeId): readonly O
  * In Peterson's algorithm IDs move between nodes, so a relay shows no token. Otherwise one ID would
  * appear on two nodes.
  */
-function standing(state: PartState, world: WorldView, node: NodeId): readonly Ornament[] {
-  return (state as RingState).status === 'outbid' ? [] : ornaments(state, world, node);
+function getPetersonDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
+  return (state as RingState).status === 'outbid' ? [] : getDecorations(state, world, node);
 }
 
 /**
  * Returns the node whose ACK is pending, if any. Otherwise returns the next live node if crashed
  * nodes are skipped, or the next node if they are not.
  */
-function sendsTo(state: PartState, world: WorldView, node: NodeId): NodeId {
+function getCurrentSuccessor(state: LayerState, world: WorldView, node: NodeId): NodeId {
   const { ackWaitUs } = world.params as RingParams;
   const all = world.candidates;
   const awaited = (state as RingState).unacked.at(-1);
   if (awaited !== undefined) return awaited.to;
-  let to = neighbour(all, node, 'right');
+  let to = getNeighbor(all, node, 'right');
   if (ackWaitUs === null) return to;
-  while (to !== node && !world.node(to).up) to = neighbour(all, to, 'right');
+  while (to !== node && !world.node(to).up) to = getNeighbor(all, to, 'right');
   return to;
 }
 
-function one(name: string, value: Json, durable = false) {
+function createVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
 }
 
-function shared(s: RingState): ReturnType<Face['variables']> {
+function getSharedVariables(s: RingState): ReturnType<Presentation['variables']> {
   return [
-    one('id', s.stable.id, true),
-    one('status', s.status),
-    one('leader', s.leader),
-    one('swallowed', s.swallowed),
-    one(
+    createVariable('id', s.stable.id, true),
+    createVariable('status', s.status),
+    createVariable('leader', s.leader),
+    createVariable('swallowed', s.swallowed),
+    createVariable(
       'unacked',
       s.unacked.map(({ to, token }) => `${token.type} to ${to}`),
     ),
-    one('awaitingPong', s.awaitingPong),
-    one('bids', s.bids),
+    createVariable('awaitingPong', s.awaitingPong),
+    createVariable('bids', s.bids),
   ];
 }
 
@@ -148,13 +148,13 @@ const DEVIATIONS: readonly Deviation[] = [
   { key: 'about.differs.list', appliesTo: (step) => appliesRule(step, 'LI4'), isRoutine: true },
 ];
 
-function faceOf(
+function createPresentation(
   table: RuleTable,
-  messages: Face['messages'],
-  own: (s: RingState) => ReturnType<Face['variables']>,
+  messages: Presentation['messages'],
+  getVariantVariables: (s: RingState) => ReturnType<Presentation['variables']>,
   differs: readonly string[],
   bothWays = false,
-): Face {
+): Presentation {
   return {
     roles: {
       idle: { glyph: 'plain', word: 'role.idle' },
@@ -183,41 +183,41 @@ function faceOf(
       return began ? null : `why.won.${winner}`;
     },
     badge: () => null,
-    sentences: sentencesOf(table, commonValues),
-    variables: (state) => [...shared(state as RingState), ...own(state as RingState)],
-    ornaments,
+    sentences: buildCaptionFunctions(table, commonValues),
+    variables: (state) => [...getSharedVariables(state as RingState), ...getVariantVariables(state as RingState)],
+    decorations: getDecorations,
     about: {
       assumes: ['about.assumes.1', 'about.assumes.2'],
       differs: ['about.differs.1', 'about.differs.2', ...differs],
     },
     deviations: DEVIATIONS.filter(({ key }) => differs.includes(key)),
     layout: 'ring',
-    ring: { bothWays: () => bothWays, next: sendsTo },
-    stranded: strandedOn(bothWays, true),
-    texts: { en: { ...en, ...textsOf(table) } },
+    ring: { bothWays: () => bothWays, next: getCurrentSuccessor },
+    stranded: createStrandedNodeDetector(bothWays, true),
+    texts: { en: { ...englishTexts, ...buildCaptionTexts(table) } },
   };
 }
 
-export const changRobertsFace = faceOf(changRobertsRules, changRoberts, () => [], [
+export const changRobertsPresentation = createPresentation(changRobertsRules, changRobertsStyles, () => [], [
   'about.differs.restart',
 ]);
-export const passiveFace = faceOf(passiveRules, changRoberts, () => [], ['about.differs.passive']);
-export const listFace = faceOf(listRules, list, (s) => [one('members', [...s.members])], [
+export const passivePresentation = createPresentation(passiveRules, changRobertsStyles, () => [], ['about.differs.passive']);
+export const listPresentation = createPresentation(listRules, listStyles, (s) => [createVariable('members', [...s.members])], [
   'about.differs.list',
 ]);
-export const hirschbergSinclairFace = faceOf(
+export const hirschbergSinclairPresentation = createPresentation(
   hirschbergSinclairRules,
-  hirschbergSinclair,
-  (s) => [one('phase', s.phase), one('answered', [...s.answered])],
+  hirschbergSinclairStyles,
+  (s) => [createVariable('phase', s.phase), createVariable('answered', [...s.answered])],
   ['about.differs.hirschberg-sinclair'],
   true,
 );
-export const petersonFace: Face = {
-  ...faceOf(petersonRules, peterson, (s) => [one('tid', s.tid), one('ntid', s.ntid)], [
+export const petersonPresentation: Presentation = {
+  ...createPresentation(petersonRules, petersonStyles, (s) => [createVariable('tid', s.tid), createVariable('ntid', s.ntid)], [
     'about.differs.peterson',
   ]),
-  ornaments: standing,
+  decorations: getPetersonDecorations,
   // A new election does not help, because a waiting node treats the first ID it receives as part of
   // its stalled phase.
-  stranded: strandedOn(false, false),
+  stranded: createStrandedNodeDetector(false, false),
 };

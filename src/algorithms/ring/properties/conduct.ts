@@ -3,22 +3,22 @@
  * checked against its states and messages, not against the rules that the handler reports.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { breach, stateless } from '../../../properties/history';
-import type { Breach, Property, RunFacts } from '../../../properties/types';
-import { began, handled, isAnnouncement, paramsOf, sent, stepped } from './view';
-import type { Stepped } from './view';
+import { createViolation, createStatelessChecker } from '../../../properties/history';
+import type { Violation, Property, RunInfo } from '../../../properties/types';
+import { hasStartedElection, getReceivedRingMessage, isAnnouncement, getRingParams, getSentRingMessages, getNodeTransition } from './view';
+import type { NodeTransition } from './view';
 
-type Rank = RunFacts['rank'];
+type Rank = RunInfo['rank'];
 
 /**
  * True if the node's own message has returned after a full lap, which entitles the node to announce
  * a leader.
  */
-function comesBack(step: Step, { node, before }: Stepped, rank: Rank): boolean {
-  const message = handled(step);
+function hasOwnMessageReturned(step: Step, { node, before }: NodeTransition, rank: Rank): boolean {
+  const message = getReceivedRingMessage(step);
   if (message === null) return false;
   const own = rank(node);
-  switch (paramsOf(step).variant) {
+  switch (getRingParams(step).variant) {
     case 'list':
       return message.type === 'ELECTION' && message['initiator'] === node;
     case 'hirschberg-sinclair':
@@ -35,32 +35,32 @@ function comesBack(step: Step, { node, before }: Stepped, rank: Rank): boolean {
 }
 
 /** A node may announce a leader only after its own message has traveled around the ring. */
-function announces(step: Step, seen: Stepped, rank: Rank): Breach | null {
-  const message = handled(step);
+function checkAnnouncement(step: Step, transition: NodeTransition, rank: Rank): Violation | null {
+  const message = getReceivedRingMessage(step);
   if (message !== null && isAnnouncement(message)) return null;
   // A resend after an ACK timeout is not a new announcement.
   if (step.event.kind === 'timer' && step.event.timer?.name === 'ackWait') return null;
-  const announced = sent(step).find(isAnnouncement);
+  const announced = getSentRingMessages(step).find(isAnnouncement);
   // The current leader may repeat its announcement.
-  const leads = seen.before.leader === seen.node && seen.after.leader === seen.node;
-  if (announced === undefined || leads || comesBack(step, seen, rank)) return null;
-  return breach(step, `${seen.node} announced a coordinator before its own message had returned`, [
-    seen.node,
+  const isAlreadyLeader = transition.before.leader === transition.node && transition.after.leader === transition.node;
+  if (announced === undefined || isAlreadyLeader || hasOwnMessageReturned(step, transition, rank)) return null;
+  return createViolation(step, `${transition.node} announced a coordinator before its own message had returned`, [
+    transition.node,
   ]);
 }
 
 /** In the list variant, the announced leader must be the top-ranked node on the list. */
-function namesBest(step: Step, { node }: Stepped, rank: Rank): Breach | null {
-  const { variant, winner } = paramsOf(step);
-  const announced = variant === 'list' ? sent(step).find(isAnnouncement) : undefined;
+function checkListWinner(step: Step, { node }: NodeTransition, rank: Rank): Violation | null {
+  const { variant, winner } = getRingParams(step);
+  const announced = variant === 'list' ? getSentRingMessages(step).find(isAnnouncement) : undefined;
   if (announced === undefined || step.message?.type !== 'ELECTION') return null;
   const list = announced['list'] as readonly NodeId[];
   const leader = announced['leader'] as NodeId;
-  const better = list.find((one) =>
-    winner === 'max' ? rank(one) > rank(leader) : rank(one) < rank(leader),
+  const better = list.find((member) =>
+    winner === 'max' ? rank(member) > rank(leader) : rank(member) < rank(leader),
   );
   if (better === undefined) return null;
-  return breach(
+  return createViolation(
     step,
     `${node} announced ${leader} as coordinator even though ${better} is on the list and outranks it`,
     [node],
@@ -71,22 +71,22 @@ function namesBest(step: Step, { node }: Stepped, rank: Rank): Breach | null {
  * A node may become the leader only if it won, was announced, is the scenario's initial leader, or
  * found no other live node.
  */
-function comesToLead(step: Step, seen: Stepped, rank: Rank): Breach | null {
-  const { node, before, after } = seen;
+function checkBecomesLeader(step: Step, transition: NodeTransition, rank: Rank): Violation | null {
+  const { node, before, after } = transition;
   if (after.leader !== node || before.leader === node) return null;
-  const message = handled(step);
+  const message = getReceivedRingMessage(step);
   const isNamed =
     message !== null &&
     isAnnouncement(message) &&
     (message['leader'] === node || message['id'] === rank(node));
   const isAlone = step.event.kind === 'timer' || step.event.kind === 'start';
-  if (isNamed || isAlone || comesBack(step, seen, rank)) return null;
+  if (isNamed || isAlone || hasOwnMessageReturned(step, transition, rank)) return null;
   // A manually triggered event is reported as a command, and has no message if it is a timeout.
   if (step.event.kind === 'command' && message === null) return null;
-  return breach(step, `${node} became the coordinator before its ID had returned`, [node]);
+  return createViolation(step, `${node} became the coordinator before its ID had returned`, [node]);
 }
 
-export const wonByReturn: Property = {
+export const winRequiresFullLapProperty: Property = {
   id: 'G1',
   kind: 'MUST',
   claim:
@@ -94,28 +94,28 @@ export const wonByReturn: Property = {
   assumes: '',
   source: 'Chang, Roberts 1979; S. Merz, TLA+ specification: Correctness',
   start: ({ rank }) =>
-    stateless((step) => {
-      const seen = stepped(step);
-      if (seen === null) return null;
+    createStatelessChecker((step) => {
+      const transition = getNodeTransition(step);
+      if (transition === null) return null;
       return (
-        announces(step, seen, rank) ?? namesBest(step, seen, rank) ?? comesToLead(step, seen, rank)
+        checkAnnouncement(step, transition, rank) ?? checkListWinner(step, transition, rank) ?? checkBecomesLeader(step, transition, rank)
       );
     }),
 };
 
 /** A competing node must not forward an ID that is worse than its own. */
-function passesWorse(step: Step, { node, before }: Stepped, rank: Rank): Breach | null {
-  const { variant, winner } = paramsOf(step);
+function checkDiscardsWorseId(step: Step, { node, before }: NodeTransition, rank: Rank): Violation | null {
+  const { variant, winner } = getRingParams(step);
   const type = variant === 'hirschberg-sinclair' ? 'PROBE' : 'ELECTION';
-  const mayPassAll = variant === 'list' || variant === 'peterson';
+  const mayForwardAll = variant === 'list' || variant === 'peterson';
   const isRelay = variant === 'passive' && before.status !== 'running' && before.leader !== node;
-  if (mayPassAll || isRelay || handled(step)?.type !== type) return null;
+  if (mayForwardAll || isRelay || getReceivedRingMessage(step)?.type !== type) return null;
   const own = rank(node);
-  for (const message of sent(step)) {
+  for (const message of getSentRingMessages(step)) {
     const id = Number(message['id']);
     const isWorse = winner === 'max' ? id < own : id > own;
     if (message.type !== type || !isWorse) continue;
-    return breach(step, `${node} forwarded ID ${id} even though its own ID, ${own}, outranks it`, [
+    return createViolation(step, `${node} forwarded ID ${id} even though its own ID, ${own}, outranks it`, [
       node,
     ]);
   }
@@ -126,18 +126,18 @@ function passesWorse(step: Step, { node, before }: Stepped, rank: Rank): Breach 
  * A node forwards at most one message per message received, unless it starts an election or a new
  * phase.
  */
-function multiplies(step: Step, { node, before, after }: Stepped): Breach | null {
-  if (began(step) || after.phase > before.phase) return null;
-  const isSentAgain = step.event.kind === 'timer' || step.event.kind === 'command';
-  const came = handled(step) !== null || isSentAgain ? 1 : 0;
-  const went = sent(step).length;
-  if (went <= came) return null;
-  return breach(step, `${node} sent more ring messages (${went}) than it received (${came})`, [
+function checkNoExtraMessages(step: Step, { node, before, after }: NodeTransition): Violation | null {
+  if (hasStartedElection(step) || after.phase > before.phase) return null;
+  const isResend = step.event.kind === 'timer' || step.event.kind === 'command';
+  const receivedCount = getReceivedRingMessage(step) !== null || isResend ? 1 : 0;
+  const sentCount = getSentRingMessages(step).length;
+  if (sentCount <= receivedCount) return null;
+  return createViolation(step, `${node} sent more ring messages (${sentCount}) than it received (${receivedCount})`, [
     node,
   ]);
 }
 
-export const passesOn: Property = {
+export const forwardingRulesProperty: Property = {
   id: 'G5',
   kind: 'MUST',
   claim:
@@ -145,9 +145,9 @@ export const passesOn: Property = {
   assumes: '',
   source: 'Chang, Roberts 1979; Hirschberg, Sinclair 1980',
   start: ({ rank }) =>
-    stateless((step) => {
-      const seen = stepped(step);
-      if (seen === null) return null;
-      return passesWorse(step, seen, rank) ?? multiplies(step, seen);
+    createStatelessChecker((step) => {
+      const transition = getNodeTransition(step);
+      if (transition === null) return null;
+      return checkDiscardsWorseId(step, transition, rank) ?? checkNoExtraMessages(step, transition);
     }),
 };

@@ -1,64 +1,64 @@
 /** Property G4: the number of messages in a fault-free Chang-Roberts election. */
 import type { RingParams } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
-import { breach, history, remembering } from '../../../properties/history';
-import type { Breach, Property } from '../../../properties/types';
-import { ASSUMES, assumedOf, roundOf } from './surroundings';
-import type { Round } from './surroundings';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { Violation, Property } from '../../../properties/types';
+import { ASSUMPTIONS_TEXT, checkAssumptions, createElectionTracker } from './surroundings';
+import type { ElectionTracker } from './surroundings';
 
 /** Inclusive bounds on a message count. */
 type Bounds = readonly [least: number, most: number];
 
-function outside(step: Step, what: string, count: number, [least, most]: Bounds): Breach | null {
-  if (count >= least && count <= most) return null;
-  const wanted = least === most ? `${least}` : `${least} to ${most}`;
-  return breach(step, `the election took ${count} ${what} instead of ${wanted}`, []);
+function checkBounds(step: Step, what: string, count: number, [min, max]: Bounds): Violation | null {
+  if (count >= min && count <= max) return null;
+  const expected = min === max ? `${min}` : `${min} to ${max}`;
+  return createViolation(step, `the election took ${count} ${what} instead of ${expected}`, []);
 }
 
-function checkCounts(step: Step, n: number, began: readonly NodeId[], round: Round): Breach | null {
-  const { election, announced } = round.counts();
-  if (began.length === n) {
+function checkCounts(step: Step, n: number, initiators: readonly NodeId[], tracker: ElectionTracker): Violation | null {
+  const { election, announced } = tracker.counts();
+  if (initiators.length === n) {
     const bounds: Bounds = [2 * n - 1, (n * (n + 1)) / 2];
     return (
-      outside(step, 'ELECTION messages', election, bounds) ??
-      outside(step, 'ELECTED messages', announced, [n, n])
+      checkBounds(step, 'ELECTION messages', election, bounds) ??
+      checkBounds(step, 'ELECTED messages', announced, [n, n])
     );
   }
-  return outside(step, 'messages in total', election + announced, [2 * n, 3 * n - 1]);
+  return checkBounds(step, 'messages in total', election + announced, [2 * n, 3 * n - 1]);
 }
 
-export const messageCounts: Property = {
+export const messageCountProperty: Property = {
   id: 'G4',
   kind: 'COUNT',
   claim:
     'On a ring of n nodes, an election with one initiator takes 2n to 3n - 1 messages. If all nodes are initiators, it takes at most n(n + 1)/2 + n.',
-  assumes: `${ASSUMES} Messages are not reordered.`,
+  assumes: `${ASSUMPTIONS_TEXT} Messages are not reordered.`,
   source:
     'Chang, Roberts 1979; Coulouris et al., ring-based election: 3n - 1 messages in the worst case',
   start: (run) => {
     const { variant } = run.params as RingParams;
     const n = run.candidates.length;
-    const round = roundOf(run.candidates);
-    const done = history<'counted', boolean>();
+    const tracker = createElectionTracker(run.candidates);
+    const done = createRewindableMap<'counted', boolean>();
     const isCounted = variant === 'chang-roberts' && n > 1;
-    return remembering([...round.memory, done], {
+    return createStatefulChecker([...tracker.memory, done], {
       see: (step) => {
-        round.see(step);
-        const began = round.initiators();
-        if (!isCounted || began.length === 0 || !round.isOver(step.world)) return null;
+        tracker.see(step);
+        const initiators = tracker.initiators();
+        if (!isCounted || initiators.length === 0 || !tracker.isOver(step.world)) return null;
         // The bounds are for one election among n live nodes, started by one of them or by all.
         const hasBounds =
-          !round.hasOverlap() &&
-          (began.length === 1 || began.length === n) &&
+          !tracker.hasOverlap() &&
+          (initiators.length === 1 || initiators.length === n) &&
           run.candidates.every((id) => step.world.node(id).up);
-        const wrong = hasBounds ? checkCounts(step, n, began, round) : null;
+        const countViolation = hasBounds ? checkCounts(step, n, initiators, tracker) : null;
         if (hasBounds) done.set('counted', true);
-        round.close();
-        return wrong;
+        tracker.reset();
+        return countViolation;
       },
-      assumed: (ledger, world) => {
-        const assumed = assumedOf(run, ledger, world, round);
-        if (!assumed.held || ledger.reordered === 0) return assumed;
+      assumed: (faultStats, world) => {
+        const assumed = checkAssumptions(run, faultStats, world, tracker);
+        if (!assumed.held || faultStats.reordered === 0) return assumed;
         return { held: false, why: 'messages were reordered' };
       },
       occurred: () => done.get('counted') === true,

@@ -5,16 +5,16 @@
  */
 import type { RingParams, RingState } from '../protocol/types';
 import type { NodeId, NodeView, Step, Micros, WorldView } from '../../../engine/protocol';
-import { cell, history } from '../../../properties/history';
+import { createRewindableValue, createRewindableMap } from '../../../properties/history';
 import type { Rewindable } from '../../../properties/history';
-import type { Assumed, Ledger, RunFacts } from '../../../properties/types';
-import { began, handled, isToken, sent, stepped, takesPart } from './view';
+import type { AssumptionStatus, FaultStats, RunInfo } from '../../../properties/types';
+import { hasStartedElection, getReceivedRingMessage, isRingMessage, getSentRingMessages, getNodeTransition, isParticipant } from './view';
 
-export const ASSUMES =
+export const ASSUMPTIONS_TEXT =
   'No node crashes or pauses, and no message is lost, duplicated or late. Overlapping elections require FIFO channels.';
 
 /** Tracks the messages and initiators of the current ring election. */
-export interface Round {
+export interface ElectionTracker {
   readonly memory: readonly Rewindable[];
   see(step: Step): void;
   /** True if no election message is in flight and no live node may still resend one. */
@@ -27,24 +27,24 @@ export interface Round {
    */
   initiators(): readonly NodeId[];
   /** The time at which a node last started an election, or null if none has. */
-  lastBeginUs(): Micros | null;
+  lastStartUs(): Micros | null;
   /** The numbers of election and announcement messages sent in the current election. */
   counts(): { readonly election: number; readonly announced: number };
   /** Call this when an election is over, so that the next one is counted separately. */
-  close(): void;
+  reset(): void;
   /**
    * Describes an interrupted election that was still unfinished when checking began. Empty if there
    * was none.
    */
-  spoilt(): string;
+  unfinishedElection(): string;
   /**
    * Describes the first node that started an election while an announcement was circulating. Empty
    * if none did.
    */
-  behind(): string;
+  lateStart(): string;
 }
 
-interface Counted {
+interface MessageCounts {
   readonly election: number;
   readonly announced: number;
 }
@@ -57,48 +57,48 @@ function isAwaitingAck({ up, state }: NodeView): boolean {
   return up && (state as RingState).unacked.length > 0;
 }
 
-export function roundOf(candidates: readonly NodeId[]): Round {
-  const afloat = history<'n', number>();
-  const began_ = cell<readonly NodeId[]>([]);
-  const last = history<'us', Micros>();
-  const counted = cell<Counted>({ election: 0, announced: 0 });
-  const spoilt = cell<string | null>(null);
-  const behind = cell('');
-  const overlap = cell(false);
-  const note = (step: Step): void => {
-    if (spoilt.now !== null) return;
-    const broken = candidates.find((id) => {
-      if (id === step.node && step.before !== null) return takesPart(step.before as RingState);
+export function createElectionTracker(candidates: readonly NodeId[]): ElectionTracker {
+  const inFlight = createRewindableMap<'n', number>();
+  const initiators = createRewindableValue<readonly NodeId[]>([]);
+  const lastStart = createRewindableMap<'us', Micros>();
+  const counted = createRewindableValue<MessageCounts>({ election: 0, announced: 0 });
+  const unfinishedElection = createRewindableValue<string | null>(null);
+  const lateStart = createRewindableValue('');
+  const overlap = createRewindableValue(false);
+  const checkInitialState = (step: Step): void => {
+    if (unfinishedElection.now !== null) return;
+    const participant = candidates.find((id) => {
+      if (id === step.node && step.before !== null) return isParticipant(step.before as RingState);
       const state = step.world.node(id).state as RingState | null;
-      return state !== null && id !== step.node && takesPart(state);
+      return state !== null && id !== step.node && isParticipant(state);
     });
-    spoilt.now =
-      broken === undefined ? '' : `${broken} was still a participant in an earlier election`;
+    unfinishedElection.now =
+      participant === undefined ? '' : `${participant} was still a participant in an earlier election`;
   };
   return {
-    memory: [afloat, began_, last, counted, spoilt, behind, overlap],
+    memory: [inFlight, initiators, lastStart, counted, unfinishedElection, lateStart, overlap],
     see: (step) => {
-      note(step);
+      checkInitialState(step);
       const { kind, message: index } = step.event;
       const isEnd =
-        (kind === 'deliver' || kind === 'drop') && index !== null && isToken(step.message);
-      const out = step.effects.filter(
-        (effect) => effect.do === 'send' && effect.sent >= 0 && isToken(effect.message),
+        (kind === 'deliver' || kind === 'drop') && index !== null && isRingMessage(step.message);
+      const sentCount = step.effects.filter(
+        (effect) => effect.do === 'send' && effect.sent >= 0 && isRingMessage(effect.message),
       ).length;
-      if (isEnd || out > 0) afloat.set('n', (afloat.get('n') ?? 0) + out - (isEnd ? 1 : 0));
-      const seen = stepped(step);
-      if (seen !== null && began(step)) {
-        last.set('us', step.event.us);
-        if (handled(step) === null) {
-          began_.now = [...began_.now, seen.node];
+      if (isEnd || sentCount > 0) inFlight.set('n', (inFlight.get('n') ?? 0) + sentCount - (isEnd ? 1 : 0));
+      const transition = getNodeTransition(step);
+      if (transition !== null && hasStartedElection(step)) {
+        lastStart.set('us', step.event.us);
+        if (getReceivedRingMessage(step) === null) {
+          initiators.now = [...initiators.now, transition.node];
           const isAnnounced = counted.now.announced > 0;
-          if (isAnnounced || takesPart(seen.before)) overlap.now = true;
-          if (isAnnounced && behind.now === '') {
-            behind.now = `${seen.node} started an election while an announcement was circulating`;
+          if (isAnnounced || isParticipant(transition.before)) overlap.now = true;
+          if (isAnnounced && lateStart.now === '') {
+            lateStart.now = `${transition.node} started an election while an announcement was circulating`;
           }
         }
       }
-      const messages = sent(step);
+      const messages = getSentRingMessages(step);
       if (messages.length === 0) return;
       const announced = messages.filter(({ type }) => type === 'ELECTED' || type === 'COORDINATOR');
       counted.now = {
@@ -107,59 +107,59 @@ export function roundOf(candidates: readonly NodeId[]): Round {
       };
     },
     isOver: (world) =>
-      (afloat.get('n') ?? 0) === 0 && !candidates.some((id) => isAwaitingAck(world.node(id))),
+      (inFlight.get('n') ?? 0) === 0 && !candidates.some((id) => isAwaitingAck(world.node(id))),
     hasOverlap: () => overlap.now,
-    initiators: () => began_.now,
-    lastBeginUs: () => last.get('us') ?? null,
+    initiators: () => initiators.now,
+    lastStartUs: () => lastStart.get('us') ?? null,
     counts: () => counted.now,
-    close: () => {
-      began_.now = [];
+    reset: () => {
+      initiators.now = [];
       overlap.now = false;
       counted.now = { election: 0, announced: 0 };
     },
-    spoilt: () => spoilt.now ?? '',
-    behind: () => behind.now,
+    unfinishedElection: () => unfinishedElection.now ?? '',
+    lateStart: () => lateStart.now,
   };
 }
 
-function failing(ledger: Ledger, { ackWaitUs }: RingParams): string {
-  if (ledger.crashes > 0) return 'a node crashed';
-  if (ledger.lost > 0) return 'a message was lost';
-  if (ledger.duplicated > 0) return 'a message was duplicated';
-  if (ledger.cut > 0) return 'a message was dropped because a network link was down';
-  if (ledger.blocked > 0) return 'a message was blocked';
-  if (ledger.byHand > 0) return 'messages or timers were scheduled manually';
+function findUnmetAssumption(faultStats: FaultStats, { ackWaitUs }: RingParams): string {
+  if (faultStats.crashes > 0) return 'a node crashed';
+  if (faultStats.lost > 0) return 'a message was lost';
+  if (faultStats.duplicated > 0) return 'a message was duplicated';
+  if (faultStats.cut > 0) return 'a message was dropped because a network link was down';
+  if (faultStats.blocked > 0) return 'a message was blocked';
+  if (faultStats.byHand > 0) return 'messages or timers were scheduled manually';
   if (ackWaitUs === null) return '';
-  if (ledger.pauseUsMax > 0) return 'a node paused';
-  if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';
+  if (faultStats.pauseUsMax > 0) return 'a node paused';
+  if (faultStats.fastestPpm !== faultStats.slowestPpm) return 'clocks ran at different rates';
   // The comparison is strict to leave a small margin for clocks that all run slow.
-  if (ledger.delayUsMax * 2 >= ackWaitUs)
+  if (faultStats.delayUsMax * 2 >= ackWaitUs)
     return 'an acknowledgment can arrive after the ACK timeout';
   return '';
 }
 
 /** Reports whether the assumptions of G2, G3 and G4 have held so far. */
-export function assumedOf(
-  run: RunFacts,
-  ledger: Ledger,
+export function checkAssumptions(
+  run: RunInfo,
+  faultStats: FaultStats,
   world: WorldView,
-  { spoilt, behind }: Round,
-): Assumed {
+  { unfinishedElection, lateStart }: ElectionTracker,
+): AssumptionStatus {
   // The ring consists of all nodes, even if only some of them are being checked.
   const ring = world.candidates;
   const down = ring.find((id) => !world.node(id).up);
-  const isWhole = ring.every((a) => ring.every((b) => a === b || world.linked(a, b)));
+  const areAllLinksUp = ring.every((a) => ring.every((b) => a === b || world.linked(a, b)));
   const params = run.params as RingParams;
   const why =
-    failing(ledger, params) ||
+    findUnmetAssumption(faultStats, params) ||
     (down === undefined ? '' : `${down} is down, so the ring is broken`) ||
-    (isWhole ? '' : 'a network link is down') ||
+    (areAllLinksUp ? '' : 'a network link is down') ||
     (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
-    spoilt() ||
+    unfinishedElection() ||
     // In the passive variant the best candidate wins, and a circulating announcement does not
     // account for a later candidate.
-    (params.variant === 'passive' ? behind() : '') ||
+    (params.variant === 'passive' ? lateStart() : '') ||
     // An election message that overtakes the announcement is discarded as part of the previous election.
-    (ledger.reordered > 0 && behind() !== '' ? `${behind()}, and messages were reordered` : '');
+    (faultStats.reordered > 0 && lateStart() !== '' ? `${lateStart()}, and messages were reordered` : '');
   return { held: why === '', why };
 }

@@ -5,23 +5,23 @@
 import type { RingParams, RingState } from '../protocol/types';
 import type { AnyMessage, Step } from '../../../engine/protocol';
 import { readStep } from '../../../properties/steps';
-import type { Stepped as SteppedNode } from '../../../properties/steps';
+import type { NodeTransition as SteppedNode } from '../../../properties/steps';
 
 /** A node with its state before and after a step. */
-export type Stepped = SteppedNode<RingState>;
+export type NodeTransition = SteppedNode<RingState>;
 
 /** Returns null if no node ran in this step. */
-export const stepped = readStep<RingState>;
+export const getNodeTransition = readStep<RingState>;
 
-export function paramsOf(step: Step): RingParams {
+export function getRingParams(step: Step): RingParams {
   return step.params as RingParams;
 }
 
-const TOKENS: readonly string[] = ['ELECTION', 'ELECTED', 'COORDINATOR', 'PROBE', 'REPLY'];
+const RING_MESSAGE_TYPES: readonly string[] = ['ELECTION', 'ELECTED', 'COORDINATOR', 'PROBE', 'REPLY'];
 
 /** True for messages that travel around the ring, and false for ACK, PING and PONG. */
-export function isToken(message: AnyMessage | null): boolean {
-  return message !== null && TOKENS.includes(message.type);
+export function isRingMessage(message: AnyMessage | null): boolean {
+  return message !== null && RING_MESSAGE_TYPES.includes(message.type);
 }
 
 /** True for a message that announces the leader. */
@@ -30,26 +30,26 @@ export function isAnnouncement({ type }: AnyMessage): boolean {
 }
 
 /** The ring messages sent in this step, excluding duplicates created by the network. */
-export function sent(step: Step): readonly AnyMessage[] {
+export function getSentRingMessages(step: Step): readonly AnyMessage[] {
   const found: AnyMessage[] = [];
   for (const effect of step.effects) {
-    if (effect.do !== 'send' || !isToken(effect.message)) continue;
+    if (effect.do !== 'send' || !isRingMessage(effect.message)) continue;
     if (!found.includes(effect.message)) found.push(effect.message);
   }
   return found;
 }
 
 /** Returns null if the step did not handle a ring message. */
-export function handled(step: Step): AnyMessage | null {
+export function getReceivedRingMessage(step: Step): AnyMessage | null {
   const { event, message, node } = step;
-  return event.kind !== 'drop' && node !== null && isToken(message) ? message : null;
+  return event.kind !== 'drop' && node !== null && isRingMessage(message) ? message : null;
 }
 
 /** True if the node started an election in this step. */
-export function began(step: Step): boolean {
+export function hasStartedElection(step: Step): boolean {
   return step.effects.some((effect) => effect.do === 'attempt');
 }
 
-export function takesPart({ status }: RingState): boolean {
+export function isParticipant({ status }: RingState): boolean {
   return status === 'running' || status === 'outbid';
 }

@@ -2,17 +2,17 @@
  * Maps each message and timer to its handler, for each ring protocol. Start reading here, then
  * continue with Chang-Roberts.
  */
-import type { MessageMap, Part } from '../../../engine/protocol';
+import type { MessageMap, ProtocolLayer } from '../../../engine/protocol';
 import { onPing, onPingDue, onPong } from '../../shared/pinging';
 import * as changRoberts from './changRoberts';
 import * as hirschbergSinclair from './hirschbergSinclair';
 import * as list from './list';
-import { CHANG_ROBERTS, HIRSCHBERG_SINCLAIR, LIST, PETERSON } from './messages';
+import { CHANG_ROBERTS_SCHEMAS, HIRSCHBERG_SINCLAIR_SCHEMAS, LIST_SCHEMAS, PETERSON_SCHEMAS } from './messages';
 import { onAck, onAckWait } from './passing';
 import * as peterson from './peterson';
-import { beginnings } from './starting';
-import type { Begin } from './starting';
-import { copyState, init } from './state';
+import { createStartHandlers } from './starting';
+import type { ElectionStarter } from './starting';
+import { copyState, createState } from './state';
 import type {
   ChangRobertsMessages,
   HirschbergSinclairMessages,
@@ -23,70 +23,70 @@ import type {
   RingTimer,
 } from './types';
 
-type RingPart<M extends MessageMap, T extends string = RingTimer> = Part<
+type RingLayer<M extends MessageMap, T extends string = RingTimer> = ProtocolLayer<
   RingState,
   M,
   T,
   RingParams
 >;
-type Signs = 'ping' | 'pingWait';
+type PingTimer = 'ping' | 'pingWait';
 
-const onSigns = { PING: onPing, PONG: onPong };
-const onCommon = { ACK: onAck, ...onSigns };
+const pingHandlers = { PING: onPing, PONG: onPong };
+const sharedHandlers = { ACK: onAck, ...pingHandlers };
 
 /** The state, timers and startup handlers of a protocol that requires an intact ring. */
-function around(begin: Begin) {
-  const { onStart, onRestart, onSeat, onSuspect } = beginnings(begin);
+function createBaseLayer(startElection: ElectionStarter) {
+  const { onStart, onRestart, onInitialState, onSuspect } = createStartHandlers(startElection);
   return {
     timers: ['ping', 'pingWait'] as const,
     suspect: 'pingWait' as const,
-    init,
+    init: createState,
     copyState,
     onStart,
     onRestart,
-    onSeat,
+    onInitialState,
     timeouts: { ping: onPingDue, pingWait: onSuspect },
   };
 }
 
 /** Extends the base layer with the timers needed to skip crashed nodes and retry an election. */
-function closing(begin: Begin) {
-  const whole = around(begin);
-  const { onNoResult } = beginnings(begin);
+function createRecoveringLayer(startElection: ElectionStarter) {
+  const base = createBaseLayer(startElection);
+  const { onNoResult } = createStartHandlers(startElection);
   return {
-    ...whole,
-    timers: [...whole.timers, 'ackWait', 'restart'] as const,
-    timeouts: { ...whole.timeouts, ackWait: onAckWait, restart: onNoResult },
+    ...base,
+    timers: [...base.timers, 'ackWait', 'restart'] as const,
+    timeouts: { ...base.timeouts, ackWait: onAckWait, restart: onNoResult },
   };
 }
 
-export const changRobertsPart: RingPart<ChangRobertsMessages> = {
-  ...closing(changRoberts.begin),
-  messages: CHANG_ROBERTS,
-  on: { ELECTION: changRoberts.onElection, ELECTED: changRoberts.onElected, ...onCommon },
+export const changRobertsLayer: RingLayer<ChangRobertsMessages> = {
+  ...createRecoveringLayer(changRoberts.startElection),
+  messages: CHANG_ROBERTS_SCHEMAS,
+  on: { ELECTION: changRoberts.onElection, ELECTED: changRoberts.onElected, ...sharedHandlers },
 };
 
-export const listPart: RingPart<ListMessages> = {
-  ...closing(list.begin),
-  messages: LIST,
-  on: { ELECTION: list.onElection, COORDINATOR: list.onCoordinator, ...onCommon },
+export const listLayer: RingLayer<ListMessages> = {
+  ...createRecoveringLayer(list.startElection),
+  messages: LIST_SCHEMAS,
+  on: { ELECTION: list.onElection, COORDINATOR: list.onCoordinator, ...sharedHandlers },
 };
 
-export const hirschbergSinclairPart: RingPart<HirschbergSinclairMessages, Signs> = {
-  ...around(hirschbergSinclair.begin),
-  messages: HIRSCHBERG_SINCLAIR,
+export const hirschbergSinclairLayer: RingLayer<HirschbergSinclairMessages, PingTimer> = {
+  ...createBaseLayer(hirschbergSinclair.startElection),
+  messages: HIRSCHBERG_SINCLAIR_SCHEMAS,
   on: {
     PROBE: hirschbergSinclair.onProbe,
     REPLY: hirschbergSinclair.onReply,
     ELECTED: hirschbergSinclair.onElected,
-    ...onSigns,
+    ...pingHandlers,
   },
 };
 
-export const petersonPart: RingPart<PetersonMessages, Signs> = {
-  ...around(peterson.begin),
-  messages: PETERSON,
+export const petersonLayer: RingLayer<PetersonMessages, PingTimer> = {
+  ...createBaseLayer(peterson.startElection),
+  messages: PETERSON_SCHEMAS,
   // Peterson needs FIFO links, because it compares the first message of a phase with the second.
   ordered: true,
-  on: { ELECTION: peterson.onElection, ELECTED: peterson.onElected, ...onSigns },
+  on: { ELECTION: peterson.onElection, ELECTED: peterson.onElected, ...pingHandlers },
 };

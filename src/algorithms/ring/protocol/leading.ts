@@ -3,17 +3,17 @@
  * adopting a leader. Each protocol decides for itself which node wins.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { unwatch, watch } from '../../shared/pinging';
-import { holderOf } from './order';
+import { stopPinging, startPinging } from '../../shared/pinging';
+import { findNodeById } from './order';
 import type { RingContext, RingState } from './types';
 
 /**
  * Joins the election with the node's own ID. `why` is the reason that the UI shows for the role
  * change.
  */
-export function run(s: RingState, why: string, ctx: RingContext): void {
-  openBid(s, ctx);
-  unwatch(s, ctx);
+export function becomeCandidate(s: RingState, why: string, ctx: RingContext): void {
+  recordAttempt(s, ctx);
+  stopPinging(s, ctx);
   s.status = 'running';
   s.leader = null;
   ctx.becomes('running', why);
@@ -22,9 +22,9 @@ export function run(s: RingState, why: string, ctx: RingContext): void {
 }
 
 /** Makes the node a participant that forwards messages but does not compete. */
-export function giveWay(s: RingState, why: string, ctx: RingContext): void {
+export function becomeRelay(s: RingState, why: string, ctx: RingContext): void {
   if (s.status === 'outbid') return;
-  unwatch(s, ctx);
+  stopPinging(s, ctx);
   s.status = 'outbid';
   s.leader = null;
   ctx.becomes('outbid', why);
@@ -32,36 +32,36 @@ export function giveWay(s: RingState, why: string, ctx: RingContext): void {
 }
 
 /** Ends the node's part in the election and makes it the leader or a follower. */
-export function settle(s: RingState, leader: NodeId | null, why: string, ctx: RingContext): void {
-  unwatch(s, ctx);
+export function adoptLeader(s: RingState, leader: NodeId | null, why: string, ctx: RingContext): void {
+  stopPinging(s, ctx);
   if (ctx.params.restartUs !== null) ctx.cancelTimer('restart');
   s.status = 'settled';
   s.leader = leader;
   s.answered = [];
   s.tid = null;
   s.ntid = null;
-  const leads = leader === ctx.self;
-  ctx.becomes(leads ? 'leader' : 'follower', why);
+  const isLeader = leader === ctx.self;
+  ctx.becomes(isLeader ? 'leader' : 'follower', why);
   ctx.believes(leader, leader === null ? null : ctx.rank(leader));
-  if (!leads) watch(ctx);
+  if (!isLeader) startPinging(ctx);
 }
 
 /** Like `adoptLeader`, but takes the leader's numeric ID. */
-export function settleOn(s: RingState, id: number, why: string, ctx: RingContext): void {
-  settle(s, holderOf(id, ctx), why, ctx);
+export function adoptLeaderById(s: RingState, id: number, why: string, ctx: RingContext): void {
+  adoptLeader(s, findNodeById(id, ctx), why, ctx);
 }
 
 /**
  * Called when no other node acknowledges a message, so this node assumes that it is alone on the
  * ring.
  */
-export function settleAlone(s: RingState, ctx: RingContext): void {
+export function becomeLeaderAlone(s: RingState, ctx: RingContext): void {
   s.members = [ctx.self];
-  settle(s, ctx.self, 'alone', ctx);
+  adoptLeader(s, ctx.self, 'alone', ctx);
 }
 
 /** True while the node is a candidate or a relay in an election. */
-export function takesPart(s: RingState): boolean {
+export function isParticipant(s: RingState): boolean {
   return s.status === 'running' || s.status === 'outbid';
 }
 
@@ -70,7 +70,7 @@ export function takesPart(s: RingState): boolean {
  * derived from the node's index and its election count. It is unique across nodes and is never
  * sent.
  */
-function openBid(s: RingState, ctx: RingContext): void {
+function recordAttempt(s: RingState, ctx: RingContext): void {
   ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
   s.bids += 1;
 }

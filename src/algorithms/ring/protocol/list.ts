@@ -3,27 +3,27 @@
  * the top-ranked node when the list returns. A. Tanenbaum, M. van Steen, "Distributed Systems",
  * ring election, based on G. Le Lann, "Distributed systems: towards a formal approach", 1977.
  */
-import { giveWay, run, settle } from './leading';
-import { best } from './order';
-import { acknowledge, isNew, passOn, receive, send } from './passing';
+import { becomeRelay, becomeCandidate, adoptLeader } from './leading';
+import { findTopRankedNode } from './order';
+import { sendAck, recordIfUnseen, forwardMessage, acknowledgeAndDeduplicate, sendNewMessage } from './passing';
 import type {
-  ListCoordinator,
-  ListElection,
+  ListCoordinatorMessage,
+  ListElectionMessage,
   RingContext,
   RingMessageContext,
   RingState,
 } from './types';
 
 /** Sends the successor a list that contains only this node. */
-export function begin(s: RingState, why: string, ctx: RingContext): void {
+export function startElection(s: RingState, why: string, ctx: RingContext): void {
   ctx.rule('LI1');
-  run(s, why, ctx);
-  send(s, { type: 'ELECTION', initiator: ctx.self, list: [ctx.self] }, 'right', ctx);
+  becomeCandidate(s, why, ctx);
+  sendNewMessage(s, { type: 'ELECTION', initiator: ctx.self, list: [ctx.self] }, 'right', ctx);
 }
 
-export function onElection(s: RingState, m: ListElection, ctx: RingMessageContext): void {
+export function onElection(s: RingState, m: ListElectionMessage, ctx: RingMessageContext): void {
   const { initiator, list } = m;
-  acknowledge(m, ctx);
+  sendAck(m, ctx);
   // Discard a list that has skipped its crashed or slow initiator, because no other node can
   // complete that election.
   if (
@@ -31,25 +31,25 @@ export function onElection(s: RingState, m: ListElection, ctx: RingMessageContex
     ctx.when('LI4', list.includes(ctx.self), { members: list })
   )
     return;
-  if (!isNew(s, m, ctx)) return;
+  if (!recordIfUnseen(s, m, ctx)) return;
   if (ctx.when('LI3', initiator === ctx.self, { initiator })) {
-    const leader = best(list, ctx);
+    const leader = findTopRankedNode(list, ctx);
     s.members = list;
-    settle(s, leader, leader === ctx.self ? 'best' : 'counted', ctx);
-    send(s, { type: 'COORDINATOR', initiator, leader, list }, 'right', ctx);
+    adoptLeader(s, leader, leader === ctx.self ? 'best' : 'counted', ctx);
+    sendNewMessage(s, { type: 'COORDINATOR', initiator, leader, list }, 'right', ctx);
     return;
   }
   ctx.rule('LI2');
-  if (s.status !== 'running') giveWay(s, 'asked', ctx);
-  passOn(s, { type: 'ELECTION', initiator, list: [...list, ctx.self] }, m, 'right', ctx);
+  if (s.status !== 'running') becomeRelay(s, 'asked', ctx);
+  forwardMessage(s, { type: 'ELECTION', initiator, list: [...list, ctx.self] }, m, 'right', ctx);
 }
 
-export function onCoordinator(s: RingState, m: ListCoordinator, ctx: RingMessageContext): void {
-  if (!receive(s, m, ctx)) return;
+export function onCoordinator(s: RingState, m: ListCoordinatorMessage, ctx: RingMessageContext): void {
+  if (!acknowledgeAndDeduplicate(s, m, ctx)) return;
   const { initiator, leader, list } = m;
   if (ctx.when('LI6', initiator === ctx.self, { initiator })) return;
   ctx.rule('LI5');
   s.members = list;
-  settle(s, leader, leader === ctx.self ? 'best' : 'announced', ctx);
-  passOn(s, { type: 'COORDINATOR', initiator, leader, list }, m, 'right', ctx);
+  adoptLeader(s, leader, leader === ctx.self ? 'best' : 'announced', ctx);
+  forwardMessage(s, { type: 'COORDINATOR', initiator, leader, list }, m, 'right', ctx);
 }

@@ -10,31 +10,31 @@ import { idOrNull, intOrNull } from '../../../lib/orNull';
  * detection. The tag is kept when the message is forwarded. Both fields are null if acknowledgments
  * are off.
  */
-export const MARK = { origin: idOrNull, number: intOrNull } as const;
-const SIGNS = { PING: {}, PONG: {} } as const;
-const COMMON = { ACK: { origin: 'id', number: 'int' }, ...SIGNS } as const;
+export const MESSAGE_TAG_FIELDS = { origin: idOrNull, number: intOrNull } as const;
+const PING_SCHEMAS = { PING: {}, PONG: {} } as const;
+const SHARED_SCHEMAS = { ACK: { origin: 'id', number: 'int' }, ...PING_SCHEMAS } as const;
 
-export const CHANG_ROBERTS = {
-  ELECTION: { id: 'int', ...MARK },
-  ELECTED: { id: 'int', ...MARK },
-  ...COMMON,
+export const CHANG_ROBERTS_SCHEMAS = {
+  ELECTION: { id: 'int', ...MESSAGE_TAG_FIELDS },
+  ELECTED: { id: 'int', ...MESSAGE_TAG_FIELDS },
+  ...SHARED_SCHEMAS,
 } as const;
 
-export const LIST = {
-  ELECTION: { initiator: 'id', list: { list: 'id' }, ...MARK },
-  COORDINATOR: { initiator: 'id', leader: 'id', list: { list: 'id' }, ...MARK },
-  ...COMMON,
+export const LIST_SCHEMAS = {
+  ELECTION: { initiator: 'id', list: { list: 'id' }, ...MESSAGE_TAG_FIELDS },
+  COORDINATOR: { initiator: 'id', leader: 'id', list: { list: 'id' }, ...MESSAGE_TAG_FIELDS },
+  ...SHARED_SCHEMAS,
 } as const;
 
-export const HIRSCHBERG_SINCLAIR = {
+export const HIRSCHBERG_SINCLAIR_SCHEMAS = {
   /** `right` is true if the message travels in the order of the node list. */
   PROBE: { id: 'int', phase: 'int', hopsLeft: 'int', right: 'bool' },
   REPLY: { id: 'int', phase: 'int', right: 'bool' },
   ELECTED: { id: 'int' },
-  ...SIGNS,
+  ...PING_SCHEMAS,
 } as const;
 
-export const PETERSON = {
+export const PETERSON_SCHEMAS = {
   /**
    * `second` is true for the second message of a phase, which forwards the ID received in the
    * first.
@@ -45,12 +45,12 @@ export const PETERSON = {
    * node.
    */
   ELECTED: { id: 'int', by: 'id' },
-  ...SIGNS,
+  ...PING_SCHEMAS,
 } as const;
 
 /** The message types that count as election messages, across all variants. */
 export const ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof CHANG_ROBERTS | keyof typeof LIST | keyof typeof HIRSCHBERG_SINCLAIR
+  keyof typeof CHANG_ROBERTS_SCHEMAS | keyof typeof LIST_SCHEMAS | keyof typeof HIRSCHBERG_SINCLAIR_SCHEMAS
 > = {
   ELECTION: 'always',
   ELECTED: 'always',

@@ -2,36 +2,36 @@
  * Ring topology and ID comparison. Nodes are arranged in the order of the scenario's node list. A
  * node's ID is its rank, which is independent of its position.
  */
-import type { Env, NodeId } from '../../../engine/protocol';
-import type { RingParams, Way } from './types';
+import type { NodeEnv, NodeId } from '../../../engine/protocol';
+import type { RingParams, RingDirection } from './types';
 
-type Place = Pick<Env<RingParams>, 'self' | 'all' | 'rank' | 'params'>;
+type RingEnv = Pick<NodeEnv<RingParams>, 'self' | 'all' | 'rank' | 'params'>;
 
 /** Returns the node after or before `node` on the ring, or `node` itself if it is the only one. */
-export function neighbour(all: readonly NodeId[], node: NodeId, way: Way): NodeId {
-  const step = way === 'right' ? 1 : all.length - 1;
+export function getNeighbor(all: readonly NodeId[], node: NodeId, direction: RingDirection): NodeId {
+  const step = direction === 'right' ? 1 : all.length - 1;
   return all[(all.indexOf(node) + step) % all.length] as NodeId;
 }
 
-export function opposite(way: Way): Way {
-  return way === 'right' ? 'left' : 'right';
+export function getOppositeDirection(direction: RingDirection): RingDirection {
+  return direction === 'right' ? 'left' : 'right';
 }
 
 /** The numeric ID with which this node competes. */
-export function ownId(at: Place): number {
-  return at.rank(at.self);
+export function getOwnId(env: RingEnv): number {
+  return env.rank(env.self);
 }
 
 /** True if ID `a` wins against ID `b`, according to the `winner` parameter. */
-export function beats(a: number, b: number, at: Place): boolean {
-  return at.params.winner === 'max' ? a > b : a < b;
+export function outranks(a: number, b: number, env: RingEnv): boolean {
+  return env.params.winner === 'max' ? a > b : a < b;
 }
 
 /** Returns null if no node has this ID. */
-export function holderOf(id: number, at: Place): NodeId | null {
-  return at.all.find((node) => at.rank(node) === id) ?? null;
+export function findNodeById(id: number, env: RingEnv): NodeId | null {
+  return env.all.find((node) => env.rank(node) === id) ?? null;
 }
 
-export function best(nodes: readonly NodeId[], at: Place): NodeId {
-  return nodes.reduce((found, node) => (beats(at.rank(node), at.rank(found), at) ? node : found));
+export function findTopRankedNode(nodes: readonly NodeId[], env: RingEnv): NodeId {
+  return nodes.reduce((found, node) => (outranks(env.rank(node), env.rank(found), env) ? node : found));
 }

@@ -6,17 +6,17 @@ import type { Json, ParamSpec } from '../../../engine/protocol';
 import type { RingParams } from './types';
 
 /** Four hours, the longest duration that a scenario may specify. */
-const LONGEST_MS = 14_400_000;
-const OURS = 'Conclave’s default. The algorithms do not specify a failure detector';
+const MAX_DURATION_MS = 14_400_000;
+const CONCLAVE_SOURCE = 'Conclave’s default. The algorithms do not specify a failure detector';
 
-function time(name: string, ms: number | null, source: string, typical?: number): ParamSpec {
+function createDurationParam(name: string, ms: number | null, source: string, typical?: number): ParamSpec {
   return {
     name,
     unit: 'ms',
     shape: typical === undefined ? 'number' : 'numberOrNull',
     default: ms,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     live: typical === undefined,
     source,
     help: `param.${name}`,
@@ -33,17 +33,17 @@ const RESTART_MS = 2000;
  * The parameters for skipping crashed nodes and retrying. They are on by default only in the list
  * variant.
  */
-function repair(on: boolean): readonly ParamSpec[] {
+function createRecoveryParams(isOnByDefault: boolean): readonly ParamSpec[] {
   return [
-    time(
+    createDurationParam(
       'ackWaitMs',
-      on ? ACK_WAIT_MS : null,
+      isOnByDefault ? ACK_WAIT_MS : null,
       'Tanenbaum and van Steen: a node that does not acknowledge a message is skipped. Use twice the maximum delay plus a margin',
       ACK_WAIT_MS,
     ),
-    time(
+    createDurationParam(
       'restartMs',
-      on ? RESTART_MS : null,
+      isOnByDefault ? RESTART_MS : null,
       'At least n × delay, plus one ACK timeout per crashed node. Two seconds is ample for 25 nodes with 15 ms delays',
       RESTART_MS,
     ),
@@ -56,7 +56,7 @@ function repair(on: boolean): readonly ParamSpec[] {
  * a slow node would deliver a message to two nodes, and each would keep generating new messages
  * forever.
  */
-export function paramsOf(closesUp: 'always' | 'can' | 'never'): readonly ParamSpec[] {
+export function createParamSpecs(skipsCrashedNodes: 'always' | 'can' | 'never'): readonly ParamSpec[] {
   return [
     {
       name: 'winner',
@@ -86,32 +86,32 @@ export function paramsOf(closesUp: 'always' | 'can' | 'never'): readonly ParamSp
       source: 'Chang and Roberts 1979: the average case is taken over all arrangements of the IDs',
       help: 'param.placement',
     },
-    ...(closesUp === 'never' ? [] : repair(closesUp === 'always')),
-    time('pingEveryMs', 1000, OURS),
-    time('pingWaitMs', 50, OURS),
+    ...(skipsCrashedNodes === 'never' ? [] : createRecoveryParams(skipsCrashedNodes === 'always')),
+    createDurationParam('pingEveryMs', 1000, CONCLAVE_SOURCE),
+    createDurationParam('pingWaitMs', 50, CONCLAVE_SOURCE),
   ];
 }
 
 /** Converts validated parameters from milliseconds to microseconds and fills in defaults. */
-export function resolveParams(given: { readonly [name: string]: Json }): RingParams {
-  const us = (name: string, usual: number): number =>
-    Math.round(Number(given[name] ?? usual) * 1000);
-  const usOrNull = (name: string): number | null => {
-    const ms = given[name];
+export function resolveParams(values: { readonly [name: string]: Json }): RingParams {
+  const toMicros = (name: string, defaultMs: number): number =>
+    Math.round(Number(values[name] ?? defaultMs) * 1000);
+  const toMicrosOrNull = (name: string): number | null => {
+    const ms = values[name];
     return typeof ms === 'number' ? Math.round(ms * 1000) : null;
   };
-  const { initiators } = given;
+  const { initiators } = values;
   return {
-    variant: (given['variant'] ?? 'chang-roberts') as RingParams['variant'],
-    winner: given['winner'] === 'min' ? 'min' : 'max',
+    variant: (values['variant'] ?? 'chang-roberts') as RingParams['variant'],
+    winner: values['winner'] === 'min' ? 'min' : 'max',
     initiators: Array.isArray(initiators)
       ? (initiators as readonly string[])
       : initiators === 'detector'
         ? 'detector'
         : 'all',
-    ackWaitUs: usOrNull('ackWaitMs'),
-    restartUs: usOrNull('restartMs'),
-    pingEveryUs: us('pingEveryMs', 1000),
-    pingWaitUs: us('pingWaitMs', 50),
+    ackWaitUs: toMicrosOrNull('ackWaitMs'),
+    restartUs: toMicrosOrNull('restartMs'),
+    pingEveryUs: toMicros('pingEveryMs', 1000),
+    pingWaitUs: toMicros('pingWaitMs', 50),
   };
 }

@@ -5,78 +5,78 @@
  * unidirectional algorithm for the circular extrema problem", TOPLAS 4(4), 1982; D. Dolev, M.
  * Klawe, M. Rodeh, Journal of Algorithms 3(3), 1982.
  */
-import { giveWay, run, settleOn, takesPart } from './leading';
-import { beats, ownId } from './order';
-import { toNext } from './passing';
+import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './leading';
+import { outranks, getOwnId } from './order';
+import { sendToNeighbor } from './passing';
 import type {
-  PetersonElected,
-  PetersonElection,
+  PetersonElectedMessage,
+  PetersonElectionMessage,
   RingContext,
   RingMessageContext,
   RingState,
 } from './types';
 
 /** Becomes a candidate with the node's own ID as its temporary ID. */
-export function begin(s: RingState, why: string, ctx: RingContext): void {
+export function startElection(s: RingState, why: string, ctx: RingContext): void {
   ctx.rule('PD1');
-  run(s, why, ctx);
-  standFor(s, ownId(ctx), ctx);
+  becomeCandidate(s, why, ctx);
+  startPhase(s, getOwnId(ctx), ctx);
 }
 
 /** Starts a phase by sending the temporary ID `tid` to the successor. */
-function standFor(s: RingState, tid: number, ctx: RingContext): void {
+function startPhase(s: RingState, tid: number, ctx: RingContext): void {
   s.tid = tid;
   s.ntid = null;
-  toNext({ type: 'ELECTION', id: tid, second: false }, 'right', ctx);
+  sendToNeighbor({ type: 'ELECTION', id: tid, second: false }, 'right', ctx);
 }
 
-export function onElection(s: RingState, m: PetersonElection, ctx: RingMessageContext): void {
+export function onElection(s: RingState, m: PetersonElectionMessage, ctx: RingMessageContext): void {
   // A non-participant joins the election before it handles its first message.
-  if (!takesPart(s)) begin(s, 'asked', ctx);
+  if (!isParticipant(s)) startElection(s, 'asked', ctx);
   const { id, second } = m;
   if (ctx.when('PD5', s.status === 'outbid', { status: s.status })) {
-    toNext({ type: 'ELECTION', id, second }, 'right', ctx);
+    sendToNeighbor({ type: 'ELECTION', id, second }, 'right', ctx);
     return;
   }
   if (second) {
-    compare(s, id, ctx);
+    advanceOrDropOut(s, id, ctx);
     return;
   }
   if (ctx.when('PD6', id === s.tid, { id, tid: s.tid })) {
-    settleOn(s, id, id === ownId(ctx) ? 'ownId' : 'idReturned', ctx);
-    toNext({ type: 'ELECTED', id, by: ctx.self }, 'right', ctx);
+    adoptLeaderById(s, id, id === getOwnId(ctx) ? 'ownId' : 'idReturned', ctx);
+    sendToNeighbor({ type: 'ELECTED', id, by: ctx.self }, 'right', ctx);
     return;
   }
   ctx.rule('PD2');
   s.ntid = id;
-  toNext({ type: 'ELECTION', id, second: true }, 'right', ctx);
+  sendToNeighbor({ type: 'ELECTION', id, second: true }, 'right', ctx);
 }
 
 /**
  * The node advances to the next phase only if the previous candidate's ID outranks both its own
  * temporary ID and `nntid`, the ID before that.
  */
-function compare(s: RingState, nntid: number, ctx: RingMessageContext): void {
+function advanceOrDropOut(s: RingState, nntid: number, ctx: RingMessageContext): void {
   const { tid, ntid } = s;
   const isUnexpected = tid === null || ntid === null;
   ctx.when('PD8', isUnexpected, { ntid });
   if (isUnexpected) return;
-  const isWorse = beats(tid, ntid, ctx) || beats(nntid, ntid, ctx);
+  const isWorse = outranks(tid, ntid, ctx) || outranks(nntid, ntid, ctx);
   if (ctx.when('PD3', !isWorse, { ntid, tid, x: nntid })) {
-    standFor(s, ntid, ctx);
+    startPhase(s, ntid, ctx);
     return;
   }
   ctx.rule('PD4');
   s.swallowed = tid;
   s.tid = null;
   s.ntid = null;
-  giveWay(s, 'better', ctx);
+  becomeRelay(s, 'better', ctx);
 }
 
-export function onElected(s: RingState, m: PetersonElected, ctx: RingMessageContext): void {
+export function onElected(s: RingState, m: PetersonElectedMessage, ctx: RingMessageContext): void {
   const { id, by } = m;
   if (ctx.when('PD9', by === ctx.self, { by })) return;
   ctx.rule('PD7');
-  settleOn(s, id, id === ownId(ctx) ? 'ownId' : 'announced', ctx);
-  toNext({ type: 'ELECTED', id, by }, 'right', ctx);
+  adoptLeaderById(s, id, id === getOwnId(ctx) ? 'ownId' : 'announced', ctx);
+  sendToNeighbor({ type: 'ELECTED', id, by }, 'right', ctx);
 }

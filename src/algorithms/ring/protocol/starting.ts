@@ -2,17 +2,17 @@
  * Handlers for the events that can start a ring election: startup, restart, a suspected leader
  * failure and the election timeout. Each protocol supplies its own `startElection`.
  */
-import type { Seating } from '../../../engine/protocol';
-import { settle, takesPart } from './leading';
+import type { InitialState } from '../../../engine/protocol';
+import { adoptLeader, isParticipant } from './leading';
 import type { RingContext, RingState } from './types';
 
 /** A protocol's function for starting an election at this node. */
-export type Begin = (s: RingState, why: string, ctx: RingContext) => void;
+export type ElectionStarter = (s: RingState, why: string, ctx: RingContext) => void;
 
-export interface Beginnings {
+export interface StartHandlers {
   onStart(s: RingState, ctx: RingContext): void;
   onRestart(s: RingState, ctx: RingContext): void;
-  onSeat(s: RingState, seating: Seating, ctx: RingContext): void;
+  onInitialState(s: RingState, initialState: InitialState, ctx: RingContext): void;
   /**
    * Runs when the node suspects its leader, because a PING timed out or the user fired the timeout
    * manually.
@@ -22,15 +22,15 @@ export interface Beginnings {
   onNoResult(s: RingState, ctx: RingContext): void;
 }
 
-function beginsAtStart({ params, self }: RingContext): boolean {
+function isInitiator({ params, self }: RingContext): boolean {
   const { initiators } = params;
   return initiators === 'all' || (initiators !== 'detector' && initiators.includes(self));
 }
 
-export function beginnings(begin: Begin): Beginnings {
+export function createStartHandlers(startElection: ElectionStarter): StartHandlers {
   const onStart = (s: RingState, ctx: RingContext): void => {
-    if (ctx.when('ST1', beginsAtStart(ctx), { initiators: ctx.params.initiators })) {
-      begin(s, 'started', ctx);
+    if (ctx.when('ST1', isInitiator(ctx), { initiators: ctx.params.initiators })) {
+      startElection(s, 'started', ctx);
       return;
     }
     ctx.rule('ST2');
@@ -41,24 +41,24 @@ export function beginnings(begin: Begin): Beginnings {
     // A restarted node has no state and no other way to find the leader, so it starts an election.
     onRestart: (s, ctx) => {
       ctx.rule('ST3');
-      begin(s, 'returned', ctx);
+      startElection(s, 'returned', ctx);
     },
-    onSeat: (s, { leader }, ctx) => {
+    onInitialState: (s, { leader }, ctx) => {
       ctx.when('ST4', leader !== null);
       if (leader === null) {
         onStart(s, ctx);
         return;
       }
-      settle(s, leader, 'seated', ctx);
+      adoptLeader(s, leader, 'seated', ctx);
     },
     onSuspect: (s, ctx) => {
       s.awaitingPong = false;
-      if (ctx.when('SU2', takesPart(s), { status: s.status })) return;
+      if (ctx.when('SU2', isParticipant(s), { status: s.status })) return;
       ctx.rule('SU1');
-      begin(s, 'suspects', ctx);
+      startElection(s, 'suspects', ctx);
     },
     onNoResult: (s, ctx) => {
-      if (ctx.when('SU3', takesPart(s), { status: s.status })) begin(s, 'noResult', ctx);
+      if (ctx.when('SU3', isParticipant(s), { status: s.status })) startElection(s, 'noResult', ctx);
     },
   };
 }

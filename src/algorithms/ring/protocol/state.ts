@@ -1,9 +1,9 @@
 /** Creates and copies the state of a ring node. */
-import type { Env } from '../../../engine/protocol';
+import type { NodeEnv } from '../../../engine/protocol';
 import type { RingParams, RingState } from './types';
 
 /** A new node knows its own ID and has no leader. */
-export function init(env: Env<RingParams>): RingState {
+export function createState(env: NodeEnv<RingParams>): RingState {
   return {
     stable: { id: env.self },
     status: 'idle',

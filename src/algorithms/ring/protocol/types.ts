@@ -11,31 +11,31 @@ import type {
   Micros,
   NodeId,
 } from '../../../engine/protocol';
-import type { CHANG_ROBERTS, HIRSCHBERG_SINCLAIR, LIST, MARK, PETERSON } from './messages';
-import type { PingParams, Pinging } from '../../shared/pinging';
+import type { CHANG_ROBERTS_SCHEMAS, HIRSCHBERG_SINCLAIR_SCHEMAS, LIST_SCHEMAS, MESSAGE_TAG_FIELDS, PETERSON_SCHEMAS } from './messages';
+import type { PingParams, PingState } from '../../shared/pinging';
 
 /**
  * `idle`: the node knows no leader and is not a participant. `running`: it is a candidate.
  * `outbid`: it is a participant that has seen a better ID or only relays messages. `settled`: it
  * knows the leader.
  */
-export type Status = 'idle' | 'running' | 'outbid' | 'settled';
+export type ElectionStatus = 'idle' | 'running' | 'outbid' | 'settled';
 
 /** `right` follows the order of the node list, and `left` is the reverse. */
-export type Way = 'right' | 'left';
+export type RingDirection = 'right' | 'left';
 
 /** A message that has been sent but not yet acknowledged. */
-export interface Unacked {
+export interface UnackedMessage {
   readonly to: NodeId;
-  readonly way: Way;
-  readonly token: Token;
+  readonly way: RingDirection;
+  readonly token: TaggedRingMessage;
 }
 
 /** The state of a ring node. Everything outside `stable` is lost in a crash. */
-export interface RingState extends Pinging {
+export interface RingState extends PingState {
   /** The node's own ID is the only state that the algorithms need on disk. */
   stable: { readonly id: NodeId };
-  status: Status;
+  status: ElectionStatus;
   /**
    * The number of elections that this node has started since it started up. Used only to number
    * attempts in the UI.
@@ -46,7 +46,7 @@ export interface RingState extends Pinging {
    * messages awaiting an ACK.
    */
   serial: number;
-  unacked: readonly Unacked[];
+  unacked: readonly UnackedMessage[];
   /** The tags of recently received messages, so that none is forwarded twice. */
   seen: readonly string[];
   /** The last ID that this node discarded. Used only for display. */
@@ -58,44 +58,44 @@ export interface RingState extends Pinging {
    * current phase.
    */
   phase: number;
-  answered: readonly Way[];
+  answered: readonly RingDirection[];
   /** Peterson: the node's temporary ID, and the first ID that it received in the current phase. */
   tid: number | null;
   ntid: number | null;
 }
 
-export type Marked = FieldsOf<typeof MARK>;
+export type MessageTag = FieldsOf<typeof MESSAGE_TAG_FIELDS>;
 
-export type ChangRobertsMessages = MessagesOf<typeof CHANG_ROBERTS>;
-export type Election = ChangRobertsMessages['ELECTION'];
-export type Elected = ChangRobertsMessages['ELECTED'];
-export type Ack = ChangRobertsMessages['ACK'];
+export type ChangRobertsMessages = MessagesOf<typeof CHANG_ROBERTS_SCHEMAS>;
+export type ElectionMessage = ChangRobertsMessages['ELECTION'];
+export type ElectedMessage = ChangRobertsMessages['ELECTED'];
+export type AckMessage = ChangRobertsMessages['ACK'];
 
-export type ListMessages = MessagesOf<typeof LIST>;
-export type ListElection = ListMessages['ELECTION'];
-export type ListCoordinator = ListMessages['COORDINATOR'];
+export type ListMessages = MessagesOf<typeof LIST_SCHEMAS>;
+export type ListElectionMessage = ListMessages['ELECTION'];
+export type ListCoordinatorMessage = ListMessages['COORDINATOR'];
 
-export type HirschbergSinclairMessages = MessagesOf<typeof HIRSCHBERG_SINCLAIR>;
-export type Probe = HirschbergSinclairMessages['PROBE'];
-export type Reply = HirschbergSinclairMessages['REPLY'];
-export type PlainElected = HirschbergSinclairMessages['ELECTED'];
+export type HirschbergSinclairMessages = MessagesOf<typeof HIRSCHBERG_SINCLAIR_SCHEMAS>;
+export type ProbeMessage = HirschbergSinclairMessages['PROBE'];
+export type ProbeReplyMessage = HirschbergSinclairMessages['REPLY'];
+export type HirschbergSinclairElectedMessage = HirschbergSinclairMessages['ELECTED'];
 
-export type PetersonMessages = MessagesOf<typeof PETERSON>;
-export type PetersonElection = PetersonMessages['ELECTION'];
-export type PetersonElected = PetersonMessages['ELECTED'];
+export type PetersonMessages = MessagesOf<typeof PETERSON_SCHEMAS>;
+export type PetersonElectionMessage = PetersonMessages['ELECTION'];
+export type PetersonElectedMessage = PetersonMessages['ELECTED'];
 
 /** A message of a protocol that can skip crashed nodes (Chang-Roberts or the circulating list). */
-export type Token =
-  | ({ readonly type: 'ELECTION' } & (Election | ListElection))
-  | ({ readonly type: 'ELECTED' } & Elected)
-  | ({ readonly type: 'COORDINATOR' } & ListCoordinator);
+export type TaggedRingMessage =
+  | ({ readonly type: 'ELECTION' } & (ElectionMessage | ListElectionMessage))
+  | ({ readonly type: 'ELECTED' } & ElectedMessage)
+  | ({ readonly type: 'COORDINATOR' } & ListCoordinatorMessage);
 
 /** A message of a protocol that requires an intact ring (Hirschberg-Sinclair or Peterson). */
-export type PlainToken =
-  | ({ readonly type: 'PROBE' } & Probe)
-  | ({ readonly type: 'REPLY' } & Reply)
-  | ({ readonly type: 'ELECTION' } & PetersonElection)
-  | ({ readonly type: 'ELECTED' } & (PlainElected | PetersonElected));
+export type PlainRingMessage =
+  | ({ readonly type: 'PROBE' } & ProbeMessage)
+  | ({ readonly type: 'REPLY' } & ProbeReplyMessage)
+  | ({ readonly type: 'ELECTION' } & PetersonElectionMessage)
+  | ({ readonly type: 'ELECTED' } & (HirschbergSinclairElectedMessage | PetersonElectedMessage));
 
 /** When `pingWait` fires, the node suspects that the leader has crashed. */
 export type RingTimer = 'ping' | 'pingWait' | 'ackWait' | 'restart';

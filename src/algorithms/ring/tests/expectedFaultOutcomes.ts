@@ -2,16 +2,16 @@
  * The outcome that theory predicts for the ring elections under each fault, and the reasons why
  * some observed outcomes differ.
  */
-import type { Expected, Reason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
 
-export const expected: readonly Expected[] = [
+export const expected: readonly ExpectedFaultResults[] = [
   // A ring that cannot skip crashed nodes stalls, but never has split brain.
   ['ring', 'H S, H S, H S, H, H S, V, H, H S, H S, H, H, H, H, X'],
   // A ring that skips suspected nodes can split into two rings.
   ['ring list', 'H, H, H, H, V, H, V, V, V, V, H, V, H, X'],
 ];
 
-export const reasons: readonly Reason[] = [
+export const reasons: readonly DeviationReason[] = [
   {
     columns: 'ring',
     row: 'crash-restart',

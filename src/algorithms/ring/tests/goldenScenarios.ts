@@ -2,18 +2,18 @@
  * Golden scenarios for the ring elections. They cover every variant, skipping crashed nodes, a
  * partitioned ring and random ID placement.
  */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
 /** IDs from 10 to 70, in neither ascending nor descending order around the ring. */
-const MIXED: Trouble['nodes'] = [40, 10, 70, 30, 60, 20, 50].map((priority, index) => ({
+const UNSORTED_NODES: GoldenScenarioTemplate['nodes'] = [40, 10, 70, 30, 60, 20, 50].map((priority, index) => ({
   id: `n${index + 1}`,
   priority,
 }));
 
-export const golden: readonly Trouble[] = [
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'chang-roberts closes up over the dead',
-    nodes: MIXED,
+    nodes: UNSORTED_NODES,
     seed: '81',
     params: { ackWaitMs: 50, restartMs: 600, pingEveryMs: 300 },
     commands: [
@@ -34,7 +34,7 @@ export const golden: readonly Trouble[] = [
   },
   {
     name: 'passive, two begin',
-    nodes: MIXED,
+    nodes: UNSORTED_NODES,
     seed: '83',
     params: { variant: 'passive', initiators: ['n2', 'n5'] },
     commands: [
@@ -59,7 +59,7 @@ export const golden: readonly Trouble[] = [
   },
   {
     name: 'hirschberg-sinclair',
-    nodes: MIXED,
+    nodes: UNSORTED_NODES,
     seed: '85',
     params: { variant: 'hirschberg-sinclair', pingEveryMs: 300 },
     network: { delayMs: [1, 30] },
@@ -72,7 +72,7 @@ export const golden: readonly Trouble[] = [
   },
   {
     name: 'peterson',
-    nodes: MIXED,
+    nodes: UNSORTED_NODES,
     seed: '86',
     params: { variant: 'peterson', pingEveryMs: 300 },
     network: { delayMs: [1, 30] },

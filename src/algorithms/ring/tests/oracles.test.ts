@@ -4,15 +4,15 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
-import { ringOf, rising } from './runs';
+import { startRing, getAscendingIds } from './runs';
 
 const SIZES = [1, 2, 3, 4, 5, 6, 7, 8, 12];
-const falling = (n: number): readonly number[] => [...rising(n)].reverse();
+const getDescendingIds = (n: number): readonly number[] => [...getAscendingIds(n)].reverse();
 
 /** All permutations of 1 to n. */
-function orders(n: number): readonly (readonly number[])[] {
+function getPermutations(n: number): readonly (readonly number[])[] {
   if (n === 0) return [[]];
-  return orders(n - 1).flatMap((rest) =>
+  return getPermutations(n - 1).flatMap((rest) =>
     Array.from({ length: n }, (_, at) => [...rest.slice(0, at), n, ...rest.slice(at)]),
   );
 }
@@ -21,20 +21,20 @@ function orders(n: number): readonly (readonly number[])[] {
  * The number of ELECTION messages if all nodes are initiators: each ID travels until it meets a
  * better one.
  */
-function hops(ids: readonly number[]): number {
+function countElectionMessages(ids: readonly number[]): number {
   const n = ids.length;
-  let all = 0;
+  let total = 0;
   for (const [at, id] of ids.entries()) {
-    let way = 1;
-    while (way < n && (ids[(at + way) % n] ?? 0) < id) way += 1;
-    all += way;
+    let distance = 1;
+    while (distance < n && (ids[(at + distance) % n] ?? 0) < id) distance += 1;
+    total += distance;
   }
-  return all;
+  return total;
 }
 
 describe('O-R1: Chang-Roberts, best case', () => {
   it.each(SIZES.slice(1))('n = %i: 2n - 1', (n) => {
-    const run = ringOf({ ids: rising(n) }).to(900);
+    const run = startRing({ ids: getAscendingIds(n) }).to(900);
     expect(run.counts()).toEqual({ ELECTION: 2 * n - 1, ELECTED: n });
     expect(new Set(run.beliefs())).toEqual(new Set([`n${n}`]));
   });
@@ -42,7 +42,7 @@ describe('O-R1: Chang-Roberts, best case', () => {
 
 describe('O-R2: Chang-Roberts, worst case', () => {
   it.each(SIZES.slice(1))('n = %i: n(n + 1) / 2', (n) => {
-    const run = ringOf({ ids: falling(n) }).to(900);
+    const run = startRing({ ids: getDescendingIds(n) }).to(900);
     expect(run.counts()).toEqual({ ELECTION: (n * (n + 1)) / 2, ELECTED: n });
     expect(new Set(run.beliefs())).toEqual(new Set(['n1']));
   });
@@ -52,11 +52,11 @@ describe("O-R1, O-R2, O-R8: every permutation of up to six IDs", () => {
   it.each([2, 3, 4, 5, 6])("n = %i: message counts match the hop count, regardless of delays", (n) => {
     let fewest = Infinity;
     let most = 0;
-    for (const [index, ids] of orders(n).entries()) {
+    for (const [index, ids] of getPermutations(n).entries()) {
       const delayMs = index % 2 === 0 ? ([1, 40] as const) : 10;
-      const run = ringOf({ ids, delayMs, seed: String(index) }).to(900);
+      const run = startRing({ ids, delayMs, seed: String(index) }).to(900);
       const { ELECTION = 0, ELECTED } = run.counts();
-      expect(ELECTION).toBe(hops(ids));
+      expect(ELECTION).toBe(countElectionMessages(ids));
       expect(ELECTED).toBe(n);
       fewest = Math.min(fewest, ELECTION);
       most = Math.max(most, ELECTION);
@@ -68,8 +68,8 @@ describe("O-R1, O-R2, O-R8: every permutation of up to six IDs", () => {
 describe("O-R5, O-R6: one initiator, with ID substitution", () => {
   const cases = [3, 5, 8].flatMap((n) => Array.from({ length: n }, (_, x) => [n, x] as const));
   it.each(cases)("n = %i, initiator at index %i: n ELECTION messages plus the distance to the highest ID, and n ELECTED", (n, x) => {
-    const ids = rising(n);
-    const run = ringOf({ ids, params: { initiators: [`n${x + 1}`] } }).to(900);
+    const ids = getAscendingIds(n);
+    const run = startRing({ ids, params: { initiators: [`n${x + 1}`] } }).to(900);
     const toBest = (n - 1 - x + n) % n;
     expect(run.counts()).toEqual({ ELECTION: n + toBest, ELECTED: n });
     // O-R6: the worst case is 3n - 1 messages, when the highest node is the initiator's
@@ -81,13 +81,13 @@ describe("O-R5, O-R6: one initiator, with ID substitution", () => {
 describe("O-R7: election time with a constant delay d", () => {
   it.each(SIZES.slice(1))("n = %i: the winner knows after nd, all nodes after (2n - 1)d, and the announcement returns after 2nd", (n) => {
     const d = 10;
-    const run = ringOf({ ids: rising(n), delayMs: d }).to(2 * n * d);
+    const run = startRing({ ids: getAscendingIds(n), delayMs: d }).to(2 * n * d);
     const best: NodeId = `n${n}`;
-    const learnt = run.learnt(best);
-    expect(learnt.get(best)).toBe(n * d);
-    expect(Math.max(...learnt.values())).toBe((2 * n - 1) * d);
-    const home = run.steps.findLast(({ message }) => message?.type === 'ELECTED');
-    expect([home?.node, (home?.event.us ?? 0) / 1000]).toEqual([best, 2 * n * d]);
+    const learnedAt = run.learnedAt(best);
+    expect(learnedAt.get(best)).toBe(n * d);
+    expect(Math.max(...learnedAt.values())).toBe((2 * n - 1) * d);
+    const lastAnnouncement = run.steps.findLast(({ message }) => message?.type === 'ELECTED');
+    expect([lastAnnouncement?.node, (lastAnnouncement?.event.us ?? 0) / 1000]).toEqual([best, 2 * n * d]);
   });
 });
 
@@ -99,7 +99,7 @@ describe("O-R9: circulating list", () => {
     [4, ['n1', 'n2', 'n3', 'n4']],
   ] as const;
   it.each(cases)("a = %i live nodes and r initiators %j send 2ar messages", (a, initiators) => {
-    const run = ringOf({ variant: 'list', ids: rising(a), params: { initiators } }).to(900);
+    const run = startRing({ variant: 'list', ids: getAscendingIds(a), params: { initiators } }).to(900);
     const each = a * initiators.length;
     expect(run.counts()).toEqual({ ELECTION: each, COORDINATOR: each });
     expect(new Set(run.beliefs())).toEqual(new Set([`n${a}`]));
@@ -111,9 +111,9 @@ describe("O-R10: k consecutive crashed nodes", () => {
     const n = 7;
     const T = 50;
     const dead = Array.from({ length: k }, (_, i) => `n${4 + i}`);
-    const run = ringOf({
+    const run = startRing({
       variant: 'list',
-      ids: rising(n),
+      ids: getAscendingIds(n),
       leader: 'n7',
       params: { ackWaitMs: T },
       commands: [
@@ -121,13 +121,13 @@ describe("O-R10: k consecutive crashed nodes", () => {
         { atMs: 100, do: 'timeout', node: 'n1' },
       ],
     }).to(4000);
-    const gone = Math.max(k, 1);
-    const alive = n - gone;
-    expect(run.counts()).toEqual({ ELECTION: alive + gone, COORDINATOR: alive + gone });
+    const crashedCount = Math.max(k, 1);
+    const alive = n - crashedCount;
+    expect(run.counts()).toEqual({ ELECTION: alive + crashedCount, COORDINATOR: alive + crashedCount });
     const sent = run.steps.find(({ effects }) =>
       effects.some((effect) => effect.do === 'send' && effect.message.type === 'COORDINATOR'),
     );
-    expect((sent?.event.us ?? 0) / 1000).toBe(100 + alive * 10 + gone * T);
+    expect((sent?.event.us ?? 0) / 1000).toBe(100 + alive * 10 + crashedCount * T);
   });
 });
 
@@ -135,8 +135,8 @@ describe('O-R11: Hirschberg-Sinclair', () => {
   it.each([1, 2, 3, 4, 5, 8, 13, 16, 25])("n = %i: at most 8n(1 + ceil(log2 n)) messages", (n) => {
     let phases = 0;
     for (let reach = 1; reach < n; reach *= 2) phases += 1;
-    for (const ids of [rising(n), falling(n), shuffled(n)]) {
-      const run = ringOf({ variant: 'hirschberg-sinclair', ids }).to(3000);
+    for (const ids of [getAscendingIds(n), getDescendingIds(n), getShuffledIds(n)]) {
+      const run = startRing({ variant: 'hirschberg-sinclair', ids }).to(3000);
       const { PROBE = 0, REPLY = 0, ELECTED = 0 } = run.counts();
       expect(PROBE + REPLY).toBeLessThanOrEqual(8 * n * (1 + phases));
       expect(ELECTED).toBe(n === 1 ? 0 : n);
@@ -149,8 +149,8 @@ describe('Peterson', () => {
   it.each([1, 2, 3, 4, 5, 8, 13, 16, 25])("n = %i: the highest ID wins with O(n log n) messages", (n) => {
     let phases = 0;
     for (let reach = 1; reach < n; reach *= 2) phases += 1;
-    for (const ids of [rising(n), falling(n), shuffled(n)]) {
-      const run = ringOf({ variant: 'peterson', ids, delayMs: [1, 40] }).to(9000);
+    for (const ids of [getAscendingIds(n), getDescendingIds(n), getShuffledIds(n)]) {
+      const run = startRing({ variant: 'peterson', ids, delayMs: [1, 40] }).to(9000);
       const { ELECTION = 0, ELECTED = 0 } = run.counts();
       // Peterson 1982: two messages per node and phase, at most log2 n phases, and one more round
       // to detect the winner.
@@ -164,14 +164,14 @@ describe('Peterson', () => {
 describe("the lowest ID wins if winner is \"min\"", () => {
   const VARIANTS = ['chang-roberts', 'passive', 'list', 'hirschberg-sinclair', 'peterson'];
   it.each(VARIANTS)('%s', (variant) => {
-    const ids = shuffled(7);
-    const run = ringOf({ variant, ids, params: { winner: 'min' } }).to(3000);
+    const ids = getShuffledIds(7);
+    const run = startRing({ variant, ids, params: { winner: 'min' } }).to(3000);
     expect(new Set(run.beliefs())).toEqual(new Set([`n${ids.indexOf(1) + 1}`]));
   });
 });
 
 /** A deterministic order of 1 to n that is neither ascending nor descending. */
-function shuffled(n: number): readonly number[] {
-  const step = [7, 5, 3, 2].find((one) => n % one !== 0 && one < n) ?? 1;
+function getShuffledIds(n: number): readonly number[] {
+  const step = [7, 5, 3, 2].find((stride) => n % stride !== 0 && stride < n) ?? 1;
   return Array.from({ length: n }, (_, i) => ((i * step) % n) + 1);
 }

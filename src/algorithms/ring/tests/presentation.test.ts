@@ -3,26 +3,26 @@
  * ID that a message carries.
  */
 import { describe, expect, it } from 'vitest';
-import type { Played } from './runs';
-import { ringOf, rising } from './runs';
+import type { TestRun } from './runs';
+import { startRing, getAscendingIds } from './runs';
 import { algorithm } from '../index';
-import { variantsOf } from '../../../engine/variants';
-import type { NodeId, PartState } from '../../../engine/protocol';
+import { listVariants } from '../../../engine/variants';
+import type { NodeId, LayerState } from '../../../engine/protocol';
 
 /** Each live node and its current successor, formatted as `n1>n2`. */
-function arrows({ kernel }: Played): readonly string[] {
+function listSuccessors({ kernel }: TestRun): readonly string[] {
   const { view } = kernel;
-  const next = algorithm.face.ring?.next;
+  const next = algorithm.presentation.ring?.next;
   return view.candidates
     .filter((id) => view.node(id).up)
     .map((id) => `${id}>${next?.(view.node(id).state, view, id) ?? 'nobody'}`);
 }
 
 /** The ID shown on a node, or null if none is shown. */
-function worn(variant: string, { kernel }: Played, node: NodeId): unknown {
-  const played = algorithm.variants?.[variant];
+function getDisplayedId(variant: string, { kernel }: TestRun, node: NodeId): unknown {
+  const definition = algorithm.variants?.[variant];
   const { state } = kernel.view.node(node);
-  const [token] = played?.face?.ornaments(state as PartState, kernel.view, node) ?? [];
+  const [token] = definition?.presentation?.decorations(state as LayerState, kernel.view, node) ?? [];
   return token?.kind === 'token' ? token.value : null;
 }
 
@@ -31,33 +31,33 @@ const suspect = { atMs: 100, do: 'timeout', node: 'n1' } as const;
 
 describe("the displayed successor", () => {
   it("is the next node, even a crashed one, when acknowledgments are off", () => {
-    const run = ringOf({ ids: rising(4), leader: 'n4', commands: [crash] }).to(60);
-    expect(arrows(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
+    const run = startRing({ ids: getAscendingIds(4), leader: 'n4', commands: [crash] }).to(60);
+    expect(listSuccessors(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
   });
 
   it("is the crashed node until it is skipped, and then the node after it", () => {
-    const given = { variant: 'list', ids: rising(4), leader: 'n4', commands: [crash, suspect] };
-    const run = ringOf(given).to(115);
-    expect(arrows(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
-    expect(arrows(run.to(165))).toEqual(['n1>n2', 'n2>n4', 'n4>n1']);
+    const options = { variant: 'list', ids: getAscendingIds(4), leader: 'n4', commands: [crash, suspect] };
+    const run = startRing(options).to(115);
+    expect(listSuccessors(run)).toEqual(['n1>n2', 'n2>n3', 'n4>n1']);
+    expect(listSuccessors(run.to(165))).toEqual(['n1>n2', 'n2>n4', 'n4>n1']);
   });
 });
 
 describe("the ID shown on a node", () => {
   it("is the temporary ID in Peterson, and is hidden on relays", () => {
-    const run = ringOf({ variant: 'peterson', ids: [3, 8, 1, 5, 2, 7, 4, 6] }).to(35);
-    const ids = run.kernel.view.candidates.map((id) => worn('peterson', run, id));
-    const standing = ids.filter((id) => id !== null);
-    expect(standing.length).toBeLessThan(8);
-    expect(new Set(standing).size).toBe(standing.length);
+    const run = startRing({ variant: 'peterson', ids: [3, 8, 1, 5, 2, 7, 4, 6] }).to(35);
+    const ids = run.kernel.view.candidates.map((id) => getDisplayedId('peterson', run, id));
+    const displayedIds = ids.filter((id) => id !== null);
+    expect(displayedIds.length).toBeLessThan(8);
+    expect(new Set(displayedIds).size).toBe(displayedIds.length);
   });
 });
 
 it("every variant labels its messages with the ID that they carry", () => {
-  const carried = variantsOf(algorithm).map(({ face }) =>
-    Object.entries(face.messages).map(
-      ([type, look]) =>
-        `${type} ${look({ type, id: 7, list: ['n1'], leader: 'n2' }).carries ?? ''}`,
+  const carried = listVariants(algorithm).map(({ presentation }) =>
+    Object.entries(presentation.messages).map(
+      ([type, getStyle]) =>
+        `${type} ${getStyle({ type, id: 7, list: ['n1'], leader: 'n2' }).carries ?? ''}`,
     ),
   );
   expect(carried[0]).toEqual(['ELECTION 7', 'ELECTED 7', 'ACK ', 'PING ', 'PONG ']);

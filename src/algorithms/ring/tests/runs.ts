@@ -5,14 +5,14 @@
 import { Kernel } from '../../../engine/kernel';
 import type { Fact, Json, NodeId, Step } from '../../../engine/protocol';
 import { Trace } from '../../../engine/trace';
-import { assemble } from '../../../scenario/assemble';
-import { validate } from '../../../scenario/schema';
+import { buildRunSpec } from '../../../scenario/assemble';
+import { validateScenario } from '../../../scenario/schema';
 import type { Command, Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
 import type { RingState } from '../protocol/types';
 
 /** Options for a test ring. `ids` are listed in ring order. */
-export interface Given {
+export interface RingRunOptions {
   readonly variant?: string;
   readonly ids: readonly number[];
   readonly params?: { readonly [name: string]: Json };
@@ -22,41 +22,41 @@ export interface Given {
   readonly commands?: readonly Command[];
 }
 
-export interface Played {
+export interface TestRun {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
-  to(ms: number): Played;
+  to(ms: number): TestRun;
   state(node: NodeId): RingState;
   /** The number of messages sent so far by type, excluding PING, PONG and ACK. */
   counts(): { readonly [type: string]: number };
   /** The leader according to each live node. */
   beliefs(): readonly (NodeId | null)[];
   /** The time in ms at which each node first recognized this leader. */
-  learnt(leader: NodeId): ReadonlyMap<NodeId, number>;
+  learnedAt(leader: NodeId): ReadonlyMap<NodeId, number>;
 }
 
-const QUIET = ['PING', 'PONG', 'ACK'];
+const UNCOUNTED_TYPES = ['PING', 'PONG', 'ACK'];
 
 /**
  * Creates a run from a scenario document, after applying the strict validation used for share
  * links.
  */
-export function playDocument(document: unknown): Played {
-  const checked = validate(document, algorithm, 'link');
+export function validateAndStartScenario(document: unknown): TestRun {
+  const checked = validateScenario(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
-  return playScenario(checked.value);
+  return startScenario(checked.value);
 }
 
-export function playScenario(scenario: Scenario): Played {
-  const spec = assemble(scenario, algorithm);
+export function startScenario(scenario: Scenario): TestRun {
+  const spec = buildRunSpec(scenario, algorithm);
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
   const facts: Fact[] = [];
   const trace = new Trace(spec.actors.map(({ id }) => id));
   kernel.observe({ trace, facts, onStep: (step) => void steps.push(step) });
   const { view } = kernel;
-  const played: Played = {
+  const run: TestRun = {
     kernel,
     steps,
     facts,
@@ -64,7 +64,7 @@ export function playScenario(scenario: Scenario): Played {
       for (let next = kernel.nextUs(); next !== null && next <= ms * 1000; next = kernel.nextUs()) {
         kernel.step();
       }
-      return played;
+      return run;
     },
     state: (node) => view.node(node).state as RingState,
     counts: () => {
@@ -73,14 +73,14 @@ export function playScenario(scenario: Scenario): Played {
         for (const effect of effects) {
           if (effect.do !== 'send' || effect.to === node) continue;
           const { type } = effect.message;
-          if (!QUIET.includes(type)) counts[type] = (counts[type] ?? 0) + 1;
+          if (!UNCOUNTED_TYPES.includes(type)) counts[type] = (counts[type] ?? 0) + 1;
         }
       }
       return counts;
     },
     beliefs: () =>
       view.candidates.filter((id) => view.node(id).up).map((id) => view.node(id).belief.leader),
-    learnt: (leader) => {
+    learnedAt: (leader) => {
       const found = new Map<NodeId, number>();
       for (const fact of facts) {
         if (fact.fact !== 'belief' || fact.leader !== leader || found.has(fact.node)) continue;
@@ -89,13 +89,13 @@ export function playScenario(scenario: Scenario): Played {
       return found;
     },
   };
-  return played;
+  return run;
 }
 
 /** Creates a run on a ring with the given IDs. */
-export function ringOf(given: Given): Played {
-  const { ids, variant = 'chang-roberts', params, delayMs = 10, seed = '7' } = given;
-  return playDocument({
+export function startRing(options: RingRunOptions): TestRun {
+  const { ids, variant = 'chang-roberts', params, delayMs = 10, seed = '7' } = options;
+  return validateAndStartScenario({
     v: 2,
     algorithm: 'ring',
     nodes: ids.map((priority, index) => ({ id: `n${index + 1}`, priority })),
@@ -106,12 +106,12 @@ export function ringOf(given: Given): Played {
     // The long ping interval prevents pings, so that only the elections that the scenario starts
     // are counted.
     params: { variant, pingEveryMs: 1_000_000, ...params },
-    ...(given.leader !== undefined && { initial: { leader: given.leader } }),
-    ...(given.commands !== undefined && { commands: given.commands }),
+    ...(options.leader !== undefined && { initial: { leader: options.leader } }),
+    ...(options.commands !== undefined && { commands: options.commands }),
   });
 }
 
 /** Returns the IDs 1 to n. */
-export function rising(n: number): readonly number[] {
+export function getAscendingIds(n: number): readonly number[] {
   return Array.from({ length: n }, (_, i) => i + 1);
 }

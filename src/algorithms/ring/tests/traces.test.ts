@@ -3,38 +3,38 @@
  * behavior shows up as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { goldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/golden';
 import type { Json } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { playScenario } from './runs';
+import { startScenario } from './runs';
 
-const placed = (ids: readonly number[]): Scenario['nodes'] =>
+const createRingNodes = (ids: readonly number[]): Scenario['nodes'] =>
   ids.map((priority, index) => ({ id: `n${index + 1}`, priority }));
 
-function ring(variant: string, rest: Partial<Scenario> = {}): Scenario {
-  const { params, ...more } = rest;
-  const all: { readonly [name: string]: Json } = { variant, pingEveryMs: 10_000, ...params };
+function createRingScenario(variant: string, rest: Partial<Scenario> = {}): Scenario {
+  const { params, ...overrides } = rest;
+  const allParams: { readonly [name: string]: Json } = { variant, pingEveryMs: 10_000, ...params };
   return {
     v: 2,
     algorithm: 'ring',
     nodes: 4,
     seed: '7',
     network: { delayMs: 10 },
-    ...more,
-    params: all,
+    ...overrides,
+    params: allParams,
   };
 }
 
 const TRACES: readonly (readonly [string, Scenario, number])[] = [
-  ['chang-roberts', ring('chang-roberts', { nodes: placed([3, 1, 4, 2]) }), 400],
+  ['chang-roberts', createRingScenario('chang-roberts', { nodes: createRingNodes([3, 1, 4, 2]) }), 400],
   [
     'passive-two-candidates',
-    ring('passive', { nodes: placed([3, 1, 4, 2]), params: { initiators: ['n1', 'n4'] } }),
+    createRingScenario('passive', { nodes: createRingNodes([3, 1, 4, 2]), params: { initiators: ['n1', 'n4'] } }),
     400,
   ],
   [
     'list-skips-the-dead',
-    ring('list', {
+    createRingScenario('list', {
       initial: { leader: 'n4' },
       commands: [
         { atMs: 100, do: 'crash', node: ['n3', 'n4'] },
@@ -45,7 +45,7 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
   ],
   [
     'list-slow-acknowledgement',
-    ring('list', {
+    createRingScenario('list', {
       nodes: 3,
       initial: { leader: 'n3' },
       network: { delayMs: 10, links: { 'n2>n1': { delayMs: 60 } } },
@@ -53,18 +53,18 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
     }),
     600,
   ],
-  ['hirschberg-sinclair', ring('hirschberg-sinclair', { nodes: placed([3, 1, 4, 2]) }), 400],
+  ['hirschberg-sinclair', createRingScenario('hirschberg-sinclair', { nodes: createRingNodes([3, 1, 4, 2]) }), 400],
   [
     'peterson',
-    ring('peterson', { nodes: placed([3, 1, 4, 2]), network: { delayMs: 10, fifo: true } }),
+    createRingScenario('peterson', { nodes: createRingNodes([3, 1, 4, 2]), network: { delayMs: 10, fifo: true } }),
     400,
   ],
 ];
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const run = playScenario(scenario).to(untilMs);
+    const run = startScenario(scenario).to(untilMs);
 
-    await expect(goldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
+    await expect(formatGoldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -5,18 +5,18 @@
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step, WorldView } from '../../../engine/protocol';
 import { Trace } from '../../../engine/trace';
-import { assemble } from '../../../scenario/assemble';
-import { validate } from '../../../scenario/schema';
+import { buildRunSpec } from '../../../scenario/assemble';
+import { validateScenario } from '../../../scenario/schema';
 import type { Scenario } from '../../../scenario/types';
 
 /** Applies the strict validation used for share links. */
-export function scenarioOf(document: unknown, algorithm: Algorithm): Scenario {
-  const checked = validate(document, algorithm, 'link');
+export function parseScenarioOrThrow(document: unknown, algorithm: Algorithm): Scenario {
+  const checked = validateScenario(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
   return checked.value;
 }
 
-export class Playing {
+export class ServiceTestRun {
   readonly kernel: Kernel;
   readonly trace: Trace;
   readonly steps: readonly Step[];
@@ -24,7 +24,7 @@ export class Playing {
   readonly view: WorldView;
 
   constructor(scenario: Scenario, algorithm: Algorithm) {
-    const spec = assemble(scenario, algorithm);
+    const spec = buildRunSpec(scenario, algorithm);
     const steps: Step[] = [];
     const facts: Fact[] = [];
     this.kernel = new Kernel(spec);
@@ -103,15 +103,15 @@ export class Playing {
 }
 
 /** The largest number of nodes that had the leader role at the same time. */
-export function leadersAtOnce({ facts }: Playing): number {
+export function countMaxConcurrentLeaders({ facts }: ServiceTestRun): number {
   const leaders = new Set<string>();
-  let most = 0;
+  let max = 0;
   for (const fact of facts) {
     if (fact.fact === 'crashed') leaders.delete(fact.node);
     if (fact.fact !== 'role') continue;
     if (fact.role === 'leader') leaders.add(fact.node);
     else leaders.delete(fact.node);
-    most = Math.max(most, leaders.size);
+    max = Math.max(max, leaders.size);
   }
-  return most;
+  return max;
 }

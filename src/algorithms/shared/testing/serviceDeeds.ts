@@ -2,10 +2,10 @@
  * The faults that the conformance suite injects into a service's replicas: leader crashes,
  * partitions and a lagging replica.
  */
-import type { Deed } from '../../../scenario/types';
+import type { CommandAction } from '../../../scenario/types';
 
 /** Pairs of time in ms and command. */
-export const SERVICE_DEEDS: readonly (readonly [number, Deed])[] = [
+export const SERVICE_FAULT_SCHEDULE: readonly (readonly [number, CommandAction])[] = [
   [100, { do: 'timeout', node: ['s1', 's2'] }],
   [3000, { do: 'crash', node: 'store-leader' }],
   [5000, { do: 'restart', node: 'crashed' }],

@@ -2,16 +2,16 @@
  * Swarm coverage goals for ZooKeeper FLE: two simultaneous leaders, and a follower whose log is
  * ahead of the elected server's.
  */
-import { sight, together } from '../../../fuzz/coverage/lookouts';
-import type { Sights } from '../../../fuzz/coverage/types';
-import { aheadOfElected, oldLeaderIsSlow } from './faultExperiments';
+import { createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/lookouts';
+import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import { createPrematureElectionScenario, createSlowLeaderClockScenario } from './faultExperiments';
 
-export const sights: Sights = {
-  lookouts: [together],
+export const coverageGoals: AlgorithmCoverage = {
+  lookouts: [observeTwoLeaders],
   own: [
-    sight('two-leaders', 'Two simultaneous leaders in different epochs, caused by a slow clock', {
-      where: oldLeaderIsSlow,
+    createCoverageGoal('two-leaders', 'Two simultaneous leaders in different epochs, caused by a slow clock', {
+      where: createSlowLeaderClockScenario,
     }),
   ],
-  elsewhere: { 'rule:AE2': aheadOfElected },
+  elsewhere: { 'rule:AE2': createPrematureElectionScenario },
 };

@@ -7,50 +7,50 @@ import type { NodeId } from '../../../engine/protocol';
 import type { ObservedRun } from '../../../fuzz/observed';
 import type { Command, Scenario } from '../../../scenario/types';
 import {
-  breaks,
-  depositions,
+  violatesProperty,
+  countStepDowns,
   isLeaderless,
-  leadersNow,
-  ledTogether,
+  getSelfDeclaredLeaders,
+  hadSplitBrain,
 } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
-import type { Stepped } from '../properties/view';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
+import type { StateTransition } from '../properties/view';
 
-type FleState = Stepped['after'];
+type FleState = StateTransition['after'];
 
-const SAFE = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F8', 'F9', 'F10', 'F11'];
+const SAFETY_PROPERTIES = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F8', 'F9', 'F10', 'F11'];
 
-type More = Partial<Pick<Scenario, 'params' | 'network' | 'initial' | 'nodes' | 'clocks'>>;
+type ScenarioOverrides = Partial<Pick<Scenario, 'params' | 'network' | 'initial' | 'nodes' | 'clocks'>>;
 
 /** Creates a scenario in which five servers start without a leader. */
-function five(
+function createScenario(
   seed: string,
   untilMs: number,
   commands: readonly Command[],
-  more: More = {},
+  overrides: ScenarioOverrides = {},
 ): Scenario {
-  return { v: 2, algorithm: 'zookeeper-fle', nodes: 5, seed, commands, untilMs, ...more };
+  return { v: 2, algorithm: 'zookeeper-fle', nodes: 5, seed, commands, untilMs, ...overrides };
 }
 
 /** Creates a five-server scenario with n5 as the initial leader. */
-function led(
+function createScenarioWithLeader(
   seed: string,
   untilMs: number,
   commands: readonly Command[],
-  more: More = {},
+  overrides: ScenarioOverrides = {},
 ): Scenario {
-  return five(seed, untilMs, commands, { initial: { leader: 'n5' }, ...more });
+  return createScenario(seed, untilMs, commands, { initial: { leader: 'n5' }, ...overrides });
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'> & Partial<Cell>): Cell {
-  return { algorithm: 'zookeeper-fle', properties: SAFE, unbroken: SAFE, ...rest };
+function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'zookeeper-fle', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
 /**
  * True if two live servers were ever LEADING at the same time, whether only elected or already
  * active.
  */
-function elected(run: ObservedRun): boolean {
+function hadTwoElectedServers(run: ObservedRun): boolean {
   const leading = new Set<NodeId>();
   return run.facts.some((fact) => {
     if (fact.fact === 'crashed') leading.delete(fact.node);
@@ -62,7 +62,7 @@ function elected(run: ObservedRun): boolean {
 }
 
 /** True if any server decided to follow n5 while n5 was down. */
-function followedTheDead(run: ObservedRun): boolean {
+function didFollowCrashedServer(run: ObservedRun): boolean {
   let isDown = false;
   return run.facts.some((fact) => {
     if (fact.fact === 'crashed' && fact.node === 'n5') isDown = true;
@@ -70,20 +70,20 @@ function followedTheDead(run: ObservedRun): boolean {
   });
 }
 
-const electedDies = cell({
+const electedServerCrashes = createExperiment({
   id: 'zookeeper-fle/elected-dies',
   what: 'The servers elect a server that has already crashed, so leader activation never completes.',
   fault: 'n5 crashes while the others wait for better votes',
   scenario: (seed, isFaulty) =>
-    five(seed, 1500, isFaulty ? [{ atMs: [60, 180], do: 'crash', node: 'n5' }] : []),
-  isSeen: followedTheDead,
+    createScenario(seed, 1500, isFaulty ? [{ atMs: [60, 180], do: 'crash', node: 'n5' }] : []),
+  isSeen: didFollowCrashedServer,
 });
 
 /**
  * Link delays under which n4 quickly receives the votes of n1 and n2, which hear from n5 soon
  * afterward. Messages from n5 to n4, and between n1 and n2, are slow.
  */
-const UNEVEN: NonNullable<Scenario['network']> = {
+const UNEVEN_NETWORK: NonNullable<Scenario['network']> = {
   delayMs: [9, 11],
   links: {
     'n1>n2': { delayMs: [90, 110] },
@@ -97,21 +97,21 @@ const UNEVEN: NonNullable<Scenario['network']> = {
   },
 };
 
-const twoElected = cell({
+const twoElected = createExperiment({
   id: 'zookeeper-fle/two-elected',
   what: 'Two servers are elected at the same time, but only one can gather a quorum for its epoch.',
   fault: 'servers wait 1 ms for better votes (control: 200 ms)',
   scenario: (seed, isFaulty) =>
-    five(seed, 1500, [], { params: { finalizeWaitMs: isFaulty ? 1 : 200 }, network: UNEVEN }),
-  isSeen: elected,
+    createScenario(seed, 1500, [], { params: { finalizeWaitMs: isFaulty ? 1 : 200 }, network: UNEVEN_NETWORK }),
+  isSeen: hadTwoElectedServers,
 });
 
 /**
  * The server with the longest log is heard from too late, and the elected server rejects its
  * connection.
  */
-export function aheadOfElected(seed: string, finalizeWaitMs = 1): Scenario {
-  return five(seed, 2500, [{ atMs: 200, do: 'pause', node: 'n2', forMs: 500 }], {
+export function createPrematureElectionScenario(seed: string, finalizeWaitMs = 1): Scenario {
+  return createScenario(seed, 2500, [{ atMs: 200, do: 'pause', node: 'n2', forMs: 500 }], {
     nodes: 3,
     params: { finalizeWaitMs },
     network: {
@@ -126,22 +126,22 @@ export function aheadOfElected(seed: string, finalizeWaitMs = 1): Scenario {
   });
 }
 
-const worseElected = cell({
+const staleLogElected = createExperiment({
   id: 'zookeeper-fle/worse-elected',
   what: 'The elected server does not have the most recent log, which leader activation detects.',
   fault: 'servers wait 1 ms for better votes (control: 200 ms)',
-  scenario: (seed, isFaulty) => aheadOfElected(seed, isFaulty ? 1 : 200),
+  scenario: (seed, isFaulty) => createPrematureElectionScenario(seed, isFaulty ? 1 : 200),
   isSeen: (run) => run.rules.has('AE2'),
 });
 
-const diskLost = cell({
+const diskWiped = createExperiment({
   id: 'zookeeper-fle/disk-lost',
   what: 'A server with a wiped disk helps elect a leader that is missing a committed transaction (F8).',
   fault: 'a server’s disk is wiped before it restarts',
   properties: ['F8'],
   unbroken: [],
   scenario: (seed, isFaulty) =>
-    led(
+    createScenarioWithLeader(
       seed,
       2500,
       [
@@ -153,26 +153,26 @@ const diskLost = cell({
       ],
       { nodes: 3, initial: { leader: 'n3' } },
     ),
-  isSeen: (run) => breaks(run, 'F8'),
+  isSeen: (run) => violatesProperty(run, 'F8'),
 });
 
-const majorityDown = cell({
+const majorityDown = createExperiment({
   id: 'zookeeper-fle/majority-down',
   what: 'There is no leader, because too few servers remain to form a quorum.',
   fault: 'three of five servers crash (control: two)',
   scenario: (seed, isFaulty) =>
-    led(seed, 4500, [
+    createScenarioWithLeader(seed, 4500, [
       { atMs: [200, 400], do: 'crash', node: isFaulty ? ['n5', 'n4', 'n3'] : ['n5', 'n4'] },
     ]),
   isSeen: isLeaderless,
 });
 
-const minorityWaits = cell({
+const minorityLeader = createExperiment({
   id: 'zookeeper-fle/minority-waits',
   what: 'A request sent to a leader without a quorum is never committed and is lost.',
   fault: 'the leader is partitioned with one follower before it receives the request',
   scenario: (seed, isFaulty) =>
-    led(seed, 3000, [
+    createScenarioWithLeader(seed, 3000, [
       ...(isFaulty
         ? [{ atMs: [300, 400], do: 'partition', groups: [['n5', 'n1'], ['rest']] } as const]
         : []),
@@ -187,46 +187,46 @@ const minorityWaits = cell({
 /**
  * The leader is partitioned, and its clock runs at a different rate from the other servers' clocks.
  */
-export function oldLeaderIsSlow(seed: string, ppm = -500_000): Scenario {
+export function createSlowLeaderClockScenario(seed: string, ppm = -500_000): Scenario {
   const commands = [{ atMs: [300, 400], do: 'partition', groups: [['n5'], ['rest']] }] as const;
-  return led(seed, 3500, commands, { clocks: { n5: { ppm } } });
+  return createScenarioWithLeader(seed, 3500, commands, { clocks: { n5: { ppm } } });
 }
 
-const slowClock = cell({
+const slowClock = createExperiment({
   id: 'zookeeper-fle/slow-clock',
   what: 'Two servers act as leader in different epochs, because the old leader times out too late.',
   fault: 'the partitioned leader’s clock runs at half speed',
-  scenario: (seed, isFaulty) => oldLeaderIsSlow(seed, isFaulty ? -500_000 : 0),
-  isSeen: (run) => ledTogether(run),
+  scenario: (seed, isFaulty) => createSlowLeaderClockScenario(seed, isFaulty ? -500_000 : 0),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const pausedLeader = cell({
+const pausedLeader = createExperiment({
   id: 'zookeeper-fle/paused-leader',
   what: 'The paused leader resumes and still believes it is the leader, although it has been replaced.',
   fault: 'the leader pauses for two seconds',
   scenario: (seed, isFaulty) =>
-    led(seed, 3000, isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n5', forMs: 2000 }] : []),
-  isSeen: (run) => ledTogether(run) && leadersNow(run).length === 1,
+    createScenarioWithLeader(seed, 3000, isFaulty ? [{ atMs: [200, 300], do: 'pause', node: 'n5', forMs: 2000 }] : []),
+  isSeen: (run) => hadSplitBrain(run) && getSelfDeclaredLeaders(run).length === 1,
 });
 
-const slowMessages = cell({
+const slowMessages = createExperiment({
   id: 'zookeeper-fle/slow-messages',
   what: 'Followers abandon a healthy leader because its pings arrive too late.',
   fault: 'message delays rise to between one and two seconds, while syncLimit is one second',
   scenario: (seed, isFaulty) =>
-    led(seed, 4000, [
+    createScenarioWithLeader(seed, 4000, [
       ...(isFaulty ? [{ atMs: 500, do: 'set', network: { delayMs: [1000, 2000] } } as const] : []),
     ]),
-  isSeen: (run) => depositions(run) > 0 || isLeaderless(run),
+  isSeen: (run) => countStepDowns(run) > 0 || isLeaderless(run),
 });
 
-export const cells: readonly Cell[] = [
-  electedDies,
+export const faultExperiments: readonly FaultExperiment[] = [
+  electedServerCrashes,
   twoElected,
-  worseElected,
-  diskLost,
+  staleLogElected,
+  diskWiped,
   majorityDown,
-  minorityWaits,
+  minorityLeader,
   slowClock,
   pausedLeader,
   slowMessages,

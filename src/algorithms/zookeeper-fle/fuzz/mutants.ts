@@ -3,45 +3,45 @@
  * broadcast.
  */
 import type { Context, MessageContext } from '../../../engine/protocol';
-import type { Stepped } from '../properties/view';
+import type { StateTransition } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { as, disguised, everywhere, onMessage } from '../../../fuzz/mutation/wrap';
+import { castState, overrideContext, wrapHandlerContexts, wrapMessageHandler } from '../../../fuzz/mutation/wrap';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-type FleState = Stepped['after'];
+type FleState = StateTransition['after'];
 type Votes = FleState['recvset'];
-type Heard = Votes[string];
+type ReceivedVote = Votes[string];
 
-const mutant = createMutantFactory('zookeeper-fle');
+const createMutant = createMutantFactory('zookeeper-fle');
 
 /** Reads a field from a message whose type is unknown to the handler wrapper. */
-function field(message: object, name: string): unknown {
+function getField(message: object, name: string): unknown {
   return (message as { readonly [name: string]: unknown })[name];
 }
 
-const hardlyWaits = everywhere(['NOTIFICATION'], (ctx) =>
-  disguised<Context>(ctx, {
+const skipsFinalizeWait = wrapHandlerContexts(['NOTIFICATION'], (ctx) =>
+  overrideContext<Context>(ctx, {
     setTimer: (name, us, key) =>
       ctx.setTimer(name, name === 'finalize' ? Math.min(us, 1) : us, key),
   }),
 );
 
 /** Treats the leader named in a vote as if it had itself reported that it is LEADING. */
-const noCheckLeader = onMessage('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = as<FleState>(state);
-  const leader = String(field(m, 'leader'));
-  const round = Number(field(m, 'round'));
-  if (s.state === 'LOOKING' && field(m, 'state') !== 'LOOKING' && s.recvset[leader] === undefined) {
-    const peerEpoch = Number(field(m, 'peerEpoch'));
-    const said: Heard = { leader, zxid: 0, peerEpoch, round, state: 'LEADING' };
-    s.recvset = { ...s.recvset, [leader]: said };
-    s.outofelection = { ...s.outofelection, [leader]: said };
+const noCheckLeader = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
+  const s = castState<FleState>(state);
+  const leader = String(getField(m, 'leader'));
+  const round = Number(getField(m, 'round'));
+  if (s.state === 'LOOKING' && getField(m, 'state') !== 'LOOKING' && s.recvset[leader] === undefined) {
+    const peerEpoch = Number(getField(m, 'peerEpoch'));
+    const forgedVote: ReceivedVote = { leader, zxid: 0, peerEpoch, round, state: 'LEADING' };
+    s.recvset = { ...s.recvset, [leader]: forgedVote };
+    s.outofelection = { ...s.outofelection, [leader]: forgedVote };
   }
   handle(s, m, ctx);
 });
 
-const keepsOldVotes = onMessage('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = as<FleState>(state);
+const keepsOldVotes = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
+  const s = castState<FleState>(state);
   const kept: Votes = s.recvset;
   const { round } = s;
   handle(s, m, ctx);
@@ -49,13 +49,13 @@ const keepsOldVotes = onMessage('NOTIFICATION', (handle) => (state, m, ctx) => {
 });
 
 /** Compares votes as if all zxids were equal, but records the zxid that was actually received. */
-const ignoresZxid = onMessage('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = as<FleState>(state);
-  if (s.state !== 'LOOKING' || field(m, 'state') !== 'LOOKING') {
+const ignoresZxid = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
+  const s = castState<FleState>(state);
+  if (s.state !== 'LOOKING' || getField(m, 'state') !== 'LOOKING') {
     handle(s, m, ctx);
     return;
   }
-  const zxid = Number(field(m, 'zxid'));
+  const zxid = Number(getField(m, 'zxid'));
   const { vote } = s;
   handle(s, { ...m, zxid: vote.zxid }, ctx);
   const kept = s.recvset[ctx.from];
@@ -65,13 +65,13 @@ const ignoresZxid = onMessage('NOTIFICATION', (handle) => (state, m, ctx) => {
 });
 
 /** Acknowledges an already accepted epoch again, to any server that proposes it. */
-const acknowledgesTwice = onMessage('LEADERINFO', (handle) => (state, m, ctx) => {
-  const s = as<FleState>(state);
+const acknowledgesTwice = wrapMessageHandler('LEADERINFO', (handle) => (state, m, ctx) => {
+  const s = castState<FleState>(state);
   const { currentEpoch } = s.stable;
   handle(
     s,
     m,
-    disguised<MessageContext>(ctx, {
+    overrideContext<MessageContext>(ctx, {
       reply: (message) => {
         const isAck = message.type === 'ACKEPOCH';
         ctx.reply(isAck ? Object.assign({ ...message }, { currentEpoch }) : message);
@@ -80,12 +80,12 @@ const acknowledgesTwice = onMessage('LEADERINFO', (handle) => (state, m, ctx) =>
   );
 });
 
-const epochNotWritten = onMessage('LEADERINFO', (handle) => (s, m, ctx) => {
-  handle(s, m, disguised<MessageContext>(ctx, { persist: () => undefined }));
+const epochNotWritten = wrapMessageHandler('LEADERINFO', (handle) => (s, m, ctx) => {
+  handle(s, m, overrideContext<MessageContext>(ctx, { persist: () => undefined }));
 });
 
-const servesAtOnce = onMessage('ACKEPOCH', (handle) => (state, m, ctx) => {
-  const s = as<FleState>(state);
+const servesBeforeSync = wrapMessageHandler('ACKEPOCH', (handle) => (state, m, ctx) => {
+  const s = castState<FleState>(state);
   handle(s, m, ctx);
   if (s.state !== 'LEADING' || s.zab !== 'SYNCHRONIZATION') return;
   s.zab = 'BROADCAST';
@@ -94,78 +94,78 @@ const servesAtOnce = onMessage('ACKEPOCH', (handle) => (state, m, ctx) => {
 });
 
 /** A follower appends the leader's entries without truncating its own log first. */
-const cutsNothing = onMessage('NEWLEADER', (handle) => (state, m, ctx) => {
-  const s = as<FleState>(state);
+const neverTruncatesLog = wrapMessageHandler('NEWLEADER', (handle) => (state, m, ctx) => {
+  const s = castState<FleState>(state);
   const last = s.stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0;
   handle(s, { ...m, after: last }, ctx);
 });
 
-const answersNobody = onMessage('NOTIFICATION', (handle) => (state, m, ctx) => {
-  const s = as<FleState>(state);
+const ignoresLookingServers = wrapMessageHandler('NOTIFICATION', (handle) => (state, m, ctx) => {
+  const s = castState<FleState>(state);
   if (s.state === 'LOOKING') handle(s, m, ctx);
 });
 
-const commitsAlone = onMessage('ACK', (handle) => (state, m, ctx) => {
-  const s = as<FleState>(state);
+const commitsWithoutQuorum = wrapMessageHandler('ACK', (handle) => (state, m, ctx) => {
+  const s = castState<FleState>(state);
   handle(s, m, ctx);
-  const zxid = Number(field(m, 'zxid'));
+  const zxid = Number(getField(m, 'zxid'));
   if (s.state === 'LEADING' && s.zab === 'BROADCAST') s.committed = Math.max(s.committed, zxid);
 });
 
 export const mutants: readonly Mutant[] = [
-  mutant(
+  createMutant(
     'hardly-settles',
     'A server waits only one microsecond for better votes.',
     ['F7'],
-    hardlyWaits,
+    skipsFinalizeWait,
   ),
-  mutant(
+  createMutant(
     'no-check-leader',
     'A server joins a leader without confirmation from that leader.',
     ['F6'],
     noCheckLeader,
   ),
-  mutant(
+  createMutant(
     'keeps-old-votes',
     'A server keeps the votes from its old round after moving to a newer one.',
     ['F5'],
     keepsOldVotes,
   ),
-  mutant('ignores-zxid', 'A server ignores the zxid when comparing votes.', ['F5'], ignoresZxid),
-  mutant(
+  createMutant('ignores-zxid', 'A server ignores the zxid when comparing votes.', ['F5'], ignoresZxid),
+  createMutant(
     'acknowledges-twice',
     'A server acknowledges an epoch to a second leader.',
     ['F1', 'F3'],
     acknowledgesTwice,
   ),
-  mutant(
+  createMutant(
     'epoch-not-written',
     'A server acknowledges an epoch without writing it to disk.',
     ['F1', 'F2', 'F3'],
     epochNotWritten,
   ),
-  mutant(
+  createMutant(
     'serves-at-once',
     'An elected server starts serving before a quorum has synchronized with its log.',
     ['F4'],
-    servesAtOnce,
+    servesBeforeSync,
   ),
-  mutant(
+  createMutant(
     'cuts-nothing',
     'A follower keeps transactions that its new leader does not have.',
     ['F9', 'F10'],
-    cutsNothing,
+    neverTruncatesLog,
   ),
-  mutant(
+  createMutant(
     'answers-nobody',
     'A FOLLOWING or LEADING server does not reply to LOOKING servers.',
     ['F12', 'liveness'],
-    answersNobody,
+    ignoresLookingServers,
   ),
-  mutant(
+  createMutant(
     'commits-alone',
     'A leader commits a transaction that only one server has stored.',
     ['F8', 'F11'],
-    commitsAlone,
+    commitsWithoutQuorum,
   ),
 ];

@@ -2,9 +2,9 @@
  * Pseudocode and captions for leader activation, from the election result to an active leader.
  * Source: ZooKeeper Internals, Leader Activation.
  */
-import type { Rules } from '../../../sdk/ruleTable';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
 import type { FleParams, FleState } from '../protocol/types';
-import { shownZxid } from '../protocol/zxid';
+import { formatZxid } from '../protocol/zxid';
 
 const INTERNALS = 'ZooKeeper Internals, Leader Activation';
 const LEADER = 'Leader.java';
@@ -19,7 +19,7 @@ const connecting = {
     source: LEARNER,
     if: 'not LEADING',
     do: 'refuse the connection with CLOSE',
-    say: '{{from}} sends FOLLOWERINFO, but {{node}} has not been elected and closes the connection.',
+    caption: '{{from}} sends FOLLOWERINFO, but {{node}} has not been elected and closes the connection.',
   },
   FI2: {
     ...onInfo,
@@ -27,13 +27,13 @@ const connecting = {
       'if LEADING: add the sender to learners',
       '  if an epoch has been proposed: reply LEADERINFO(epoch)',
     ],
-    say: {
+    caption: {
       by: 'who',
       itself: '{{node}} counts itself toward the quorum it needs.',
       early: '{{from}} has connected to {{node}}, which is still waiting for a quorum.',
       late: '{{from}} has connected to {{node}}, which replies with LEADERINFO for epoch {{epoch}}.',
     },
-    tell: ({ after, step }) => ({
+    getValues: ({ after, step }) => ({
       who: step.from === step.node ? 'itself' : after.epoch > 0 ? 'late' : 'early',
     }),
   },
@@ -46,14 +46,14 @@ const connecting = {
       '    acceptedEpoch := epoch; persist; send LEADERINFO(epoch) to all learners',
       '    restart the initLimit timer',
     ],
-    say: 'With {{majority}} of {{voters}} servers connected, {{node}} proposes epoch {{epoch}}, one higher than any of them has accepted.',
+    caption: 'With {{majority}} of {{voters}} servers connected, {{node}} proposes epoch {{epoch}}, one higher than any of them has accepted.',
   },
   LI2: {
     ...onLeaderInfo,
     source: LEARNER,
     if: 'epoch = acceptedEpoch',
     do: 'reply with an ACKEPOCH that does not count toward the quorum',
-    say: '{{node}} has already accepted epoch {{epoch}}, so its ACKEPOCH to {{from}} does not count toward the quorum.',
+    caption: '{{node}} has already accepted epoch {{epoch}}, so its ACKEPOCH to {{from}} does not count toward the quorum.',
   },
   LI1: {
     ...onLeaderInfo,
@@ -62,9 +62,9 @@ const connecting = {
       'if epoch > acceptedEpoch: acceptedEpoch := epoch; persist',
       '  reply ACKEPOCH(currentEpoch, last zxid); restart the initLimit timer',
     ],
-    say: '{{node}} accepts epoch {{epoch}} from {{from}} and will not accept that epoch from any other server.',
+    caption: '{{node}} accepts epoch {{epoch}} from {{from}} and will not accept that epoch from any other server.',
   },
-} satisfies Rules<FleState, FleParams>;
+} satisfies TypedRuleTable<FleState, FleParams>;
 
 const onAckEpoch = { group: 'On ACKEPOCH from a connected server', source: INTERNALS };
 
@@ -78,24 +78,24 @@ const agreeing = {
       'sender’s log > my log (epoch, last zxid)',
     ],
     do: 'reply CLOSE',
-    say: '{{from}}’s log is ahead of {{node}}’s, so {{node}} should not have been elected. It closes the connection.',
+    caption: '{{from}}’s log is ahead of {{node}}’s, so {{node}} should not have been elected. It closes the connection.',
   },
   AE1: {
     ...onAckEpoch,
     do: 'else: record the sender’s last zxid; count the ACKEPOCH unless it is a repeat',
-    say: {
+    caption: {
       by: 'counts',
       true: '{{from}} has accepted epoch {{epoch}} from {{node}}.',
       false:
         '{{from}} had already accepted epoch {{epoch}}, so {{node}} does not count its ACKEPOCH.',
     },
-    tell: ({ message }) => ({ counts: message['currentEpoch'] !== null }),
+    getValues: ({ message }) => ({ counts: message['currentEpoch'] !== null }),
   },
   AE4: {
     ...onAckEpoch,
     if: 'NEWLEADER has already been sent',
     do: 'send NEWLEADER to this follower too',
-    say: '{{node}} sends NEWLEADER to {{from}} to synchronize its log for epoch {{epoch}}.',
+    caption: '{{node}} sends NEWLEADER to {{from}} to synchronize its log for epoch {{epoch}}.',
   },
   AE3: {
     ...onAckEpoch,
@@ -104,9 +104,9 @@ const agreeing = {
       'currentEpoch := epoch; persist',
       'send each follower NEWLEADER with its missing transactions; restart the initLimit timer',
     ],
-    say: '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node}} sends NEWLEADER to synchronize their logs.',
+    caption: '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node}} sends NEWLEADER to synchronize their logs.',
   },
-} satisfies Rules<FleState, FleParams>;
+} satisfies TypedRuleTable<FleState, FleParams>;
 
 const onAck = { group: 'On ACK', source: LEADER };
 
@@ -118,14 +118,14 @@ const synchronizing = {
       'log := the leader’s log; currentEpoch := epoch; persist',
       '  reply ACK; restart the initLimit timer',
     ],
-    say: {
+    caption: {
       by: 'what',
       entries_one:
         '{{node}} synchronizes with {{from}}’s log, receiving {{count}} transaction, and enters epoch {{epoch}}.',
       entries_other:
         '{{node}} synchronizes with {{from}}’s log, receiving {{count}} transactions, and enters epoch {{epoch}}.',
     },
-    tell: ({ message }) => ({
+    getValues: ({ message }) => ({
       what: 'entries',
       count: (message['entries'] as readonly unknown[]).length,
     }),
@@ -133,15 +133,15 @@ const synchronizing = {
   AK1: {
     ...onAck,
     do: 'record the last zxid that the sender has stored',
-    say: {
+    caption: {
       by: 'whose',
       own: '{{node}} has written its own log to disk in epoch {{epoch}} (last zxid: {{stored}}).',
       other:
         '{{from}} acknowledges that it has stored {{node}}’s log in epoch {{epoch}} (last zxid: {{stored}}).',
     },
-    tell: ({ step, message }) => ({
+    getValues: ({ step, message }) => ({
       whose: step.from === step.node ? 'own' : 'other',
-      stored: shownZxid(Number(message['zxid'])),
+      stored: formatZxid(Number(message['zxid'])),
     }),
   },
   AK2: {
@@ -149,21 +149,21 @@ const synchronizing = {
     source: INTERNALS,
     if: 'ACKs for NEWLEADER >= quorum',
     do: 'start serving; send UPTODATE to those followers',
-    say: '{{majority}} of {{voters}} servers have synchronized, so {{node}} becomes the leader in epoch {{epoch}} and starts serving.',
+    caption: '{{majority}} of {{voters}} servers have synchronized, so {{node}} becomes the leader in epoch {{epoch}} and starts serving.',
   },
   AK3: {
     ...onAck,
     if: 'this is a follower’s first ACK while serving',
     do: 'reply UPTODATE',
-    news: 1,
-    say: '{{from}} has joined {{node}} in epoch {{epoch}}.',
+    priority: 1,
+    caption: '{{from}} has joined {{node}} in epoch {{epoch}}.',
   },
   UD1: {
     group: 'On UPTODATE from the leader',
     source: INTERNALS,
     do: 'start serving; become LOOKING if the leader is silent for syncLimit',
-    say: '{{node}} has caught up with {{from}} and follows it in epoch {{epoch}}.',
+    caption: '{{node}} has caught up with {{from}} and follows it in epoch {{epoch}}.',
   },
-} satisfies Rules<FleState, FleParams>;
+} satisfies TypedRuleTable<FleState, FleParams>;
 
 export const activationRules = { ...connecting, ...agreeing, ...synchronizing };

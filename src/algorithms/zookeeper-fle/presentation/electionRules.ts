@@ -2,19 +2,19 @@
  * Pseudocode and captions for Fast Leader Election, in execution order from server start to the
  * decision. `activationRules` covers the steps after the decision.
  */
-import type { Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../../sdk/ruleTable';
+import type { ConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
 import type { FleParams, FleState } from '../protocol/types';
 
 const FLE = 'FastLeaderElection.java, lookForLeader';
 const WORKER = 'FastLeaderElection.java, WorkerReceiver';
 const RUN = 'QuorumPeer.java, run';
 
-type Step = Told<FleState, FleParams>;
+type RuleStep = RuleContext<FleState, FleParams>;
 
-const isOwn = ({ step }: Step): boolean => step.from === step.node;
+const isFromSelf = ({ step }: RuleStep): boolean => step.from === step.node;
 /** Selects the caption variant by whether the server elected itself or another server. */
-const forWhom = ({ step, after }: Step): Values => ({
+const classifyDecision = ({ step, after }: RuleStep): ConditionValues => ({
   whom: after.vote.leader === step.node ? 'self' : 'other',
 });
 
@@ -23,7 +23,7 @@ const starting = {
     group: 'On start',
     source: RUN,
     do: 'acceptedEpoch, currentEpoch := 0; become LOOKING',
-    say: '{{node}} starts in the LOOKING state and votes for itself in round {{round}}.',
+    caption: '{{node}} starts in the LOOKING state and votes for itself in round {{round}}.',
   },
   ST2: {
     group: 'On start',
@@ -35,7 +35,7 @@ const starting = {
       '  any other server starts connected to the leader and waits for NEWLEADER',
       '  the leader sends the missing transactions before its first broadcast',
     ],
-    say: {
+    caption: {
       by: 'as',
       looking:
         '{{node}} starts with its initial log in the LOOKING state and votes for itself in round {{round}}.',
@@ -43,7 +43,7 @@ const starting = {
       following: '{{node}} starts as a follower of {{leader}} in epoch {{epoch}}.',
       joining: '{{node}} is connected to {{leader}} and is waiting to synchronize its log.',
     },
-    tell: ({ after }) => {
+    getValues: ({ after }) => {
       if (after.state === 'FOLLOWING') return { as: after.synced ? 'following' : 'joining' };
       return { as: after.state === 'LEADING' ? 'leading' : 'looking' };
     },
@@ -52,7 +52,7 @@ const starting = {
     group: 'On restart',
     source: RUN,
     do: ['load acceptedEpoch, currentEpoch and log from disk', 'become LOOKING'],
-    say: '{{node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
+    caption: '{{node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
   },
   LK1: {
     group: 'On becoming LOOKING',
@@ -72,7 +72,7 @@ const starting = {
       '  notTimeout := min(2 x notTimeout, 60 s)',
       '  send NOTIFICATION to all servers, including self',
     ],
-    say: '{{node}} times out waiting for notifications and resends its vote for {{leader}}. The next timeout is {{silenceMs}} ms.',
+    caption: '{{node}} times out waiting for notifications and resends its vote for {{leader}}. The next timeout is {{silenceMs}} ms.',
   },
   LK3: {
     group: 'On a new connection',
@@ -80,7 +80,7 @@ const starting = {
     if: 'LOOKING',
     do: 'resend my vote, in case it was lost with the old connection',
   },
-} satisfies Rules<FleState, FleParams>;
+} satisfies TypedRuleTable<FleState, FleParams>;
 
 const onAny = { group: 'On NOTIFICATION n, in any state', source: WORKER };
 const onFinalizing = { group: 'On NOTIFICATION n, while finalizing', source: FLE };
@@ -90,12 +90,12 @@ const waiting = {
     ...onAny,
     if: ['state is not LOOKING', 'the sender is LOOKING'],
     do: 'reply with my vote and state',
-    say: {
+    caption: {
       by: 'as',
       LEADING: '{{from}} is LOOKING, so {{node}} replies that it is the leader.',
       other: '{{from}} is LOOKING, so {{node}} replies that it follows {{leader}}.',
     },
-    tell: ({ after }) => ({ as: after.state }),
+    getValues: ({ after }) => ({ as: after.state }),
   },
   WR2: {
     ...onAny,
@@ -106,24 +106,24 @@ const waiting = {
     ...onFinalizing,
     if: 'n.vote <= vote (epoch, zxid, ID)',
     do: ['discard the notification', 'restart the finalizeWait timer'],
-    say: {
+    caption: {
       by: 'whose',
       own: '{{node}} receives its own vote for {{named}} and waits another {{finalizeMs}} ms.',
       same: '{{from}} also votes for {{named}}, which already has a quorum, so {{node}} waits another {{finalizeMs}} ms for a better vote.',
       worse:
         '{{from}} votes for {{named}}, but {{node}} keeps its vote for {{leader}} and waits another {{finalizeMs}} ms for a better one.',
     },
-    tell: (told) => ({ whose: counted(told)['vote'] ?? '' }),
+    getValues: (ruleStep) => ({ whose: classifyVote(ruleStep)['vote'] ?? '' }),
   },
   FW2: { ...onFinalizing, do: 'else: stop finalizing and process the notification as below' },
-} satisfies Rules<FleState, FleParams>;
+} satisfies TypedRuleTable<FleState, FleParams>;
 
 const onLooking = { group: 'On NOTIFICATION n from a LOOKING server, while LOOKING', source: FLE };
 
 /** Classifies a received vote as the server's own, the same as its current vote, or worse. */
-function counted(told: Step): Values {
-  if (isOwn(told)) return { vote: 'own' };
-  return { vote: told.message['leader'] === told.after.vote.leader ? 'same' : 'worse' };
+function classifyVote(ruleStep: RuleStep): ConditionValues {
+  if (isFromSelf(ruleStep)) return { vote: 'own' };
+  return { vote: ruleStep.message['leader'] === ruleStep.after.vote.leader ? 'same' : 'worse' };
 }
 
 const reading = {
@@ -131,14 +131,14 @@ const reading = {
     ...onLooking,
     if: 'n.round < round',
     do: 'ignore the vote',
-    say: {
+    caption: {
       by: 'while',
       looking:
         '{{from}} is still in round {{its}}, so {{node}} replies with its own vote from round {{round}}.',
       finalizing:
         '{{from}} has a better vote but is still in round {{its}}, so {{node}} replies with its own vote from round {{round}} and stops waiting.',
     },
-    tell: ({ before }) => ({ while: before.finalizing ? 'finalizing' : 'looking' }),
+    getValues: ({ before }) => ({ while: before.finalizing ? 'finalizing' : 'looking' }),
   },
   NO1: {
     ...onLooking,
@@ -147,7 +147,7 @@ const reading = {
       'round := n.round; recvset := empty',
       'vote := the better of n.vote and my initial vote; broadcast vote',
     ],
-    say: '{{from}} is already in round {{round}}, so {{node}} discards the votes from its older round and votes for {{leader}}.',
+    caption: '{{from}} is already in round {{round}}, so {{node}} discards the votes from its older round and votes for {{leader}}.',
   },
   NO2: {
     ...onLooking,
@@ -156,37 +156,37 @@ const reading = {
       'if n.round = round and n.vote > vote (epoch, zxid, ID):',
       '  vote := n.vote; broadcast vote',
     ],
-    say: '{{from}} sends a better vote, so {{node}} now votes for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
+    caption: '{{from}} sends a better vote, so {{node}} now votes for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
   },
   NO4: {
     ...onLooking,
     do: 'recvset[sender] := n.vote',
-    news: -1,
-    say: {
+    priority: -1,
+    caption: {
       by: 'vote',
       own: '{{node}} counts its own vote for {{named}}. Votes are ranked by epoch, then zxid, then server ID.',
       same: '{{from}} votes for {{named}}, which matches {{node}}’s vote.',
       worse:
         '{{from}} votes for {{named}}, but {{node}} keeps its vote for {{leader}}. Votes are ranked by epoch, then zxid, then server ID.',
     },
-    tell: counted,
+    getValues: classifyVote,
   },
   NO5: {
     ...onLooking,
     if: 'matching votes in recvset >= quorum',
     do: 'start the finalizeWait timer',
-    say: '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
+    caption: '{{count}} of {{voters}} servers vote for {{leader}}, forming a quorum. Before deciding, {{node}} waits {{finalizeMs}} ms for a better vote.',
   },
-} satisfies Rules<FleState, FleParams>;
+} satisfies TypedRuleTable<FleState, FleParams>;
 
-const onSettled = {
+const onFollowingOrLeading = {
   group: 'On NOTIFICATION n from a FOLLOWING or LEADING server, while LOOKING',
   source: FLE,
 };
 
 const deciding = {
   NO6: {
-    ...onSettled,
+    ...onFollowingOrLeading,
     if: [
       'n.round = round',
       'votes matching n.vote in recvset >= quorum',
@@ -196,28 +196,28 @@ const deciding = {
       'if n.round = round: recvset[sender] := n.vote',
       '  if a quorum in recvset agrees and checkLeader passes: decide on n.vote',
     ],
-    say: {
+    caption: {
       by: 'whom',
       self: 'A quorum votes for {{leader}} in this round. It is elected, but becomes the leader only after a quorum joins it.',
       other:
         'A quorum has elected {{leader}} in this round and {{leader}} confirms it, so {{node}} sends FOLLOWERINFO to join {{leader}}.',
     },
-    tell: forWhom,
+    getValues: classifyDecision,
   },
   NO7: {
-    ...onSettled,
+    ...onFollowingOrLeading,
     do: 'else: outofelection[sender] := n.vote',
-    say: {
+    caption: {
       by: 'state',
       LEADING:
         '{{from}} reports that it is the leader, but {{node}} still needs confirmation from a quorum.',
       other:
         '{{from}} reports that it follows {{named}}, but {{node}} needs more confirmation before joining.',
     },
-    tell: ({ message }) => ({ state: message['state'] as string }),
+    getValues: ({ message }) => ({ state: message['state'] as string }),
   },
   NO8: {
-    ...onSettled,
+    ...onFollowingOrLeading,
     if: [
       'votes matching n.vote in outofelection >= quorum',
       'the proposed leader reports LEADING (checkLeader)',
@@ -226,19 +226,19 @@ const deciding = {
       '  if a quorum in outofelection agrees and checkLeader passes:',
       '    round := n.round; decide on n.vote',
     ],
-    say: {
+    caption: {
       by: 'whom',
       self: 'A quorum already follows {{leader}}. It is elected, but becomes the leader only after a quorum joins it.',
       other:
         'A quorum has elected {{leader}} and {{leader}} confirms it, so {{node}} sends FOLLOWERINFO to join {{leader}}.',
     },
-    tell: forWhom,
+    getValues: classifyDecision,
   },
   FW3: {
     group: 'When finalizeWait expires',
     source: FLE,
     do: 'if still finalizing: decide on my vote',
-    say: {
+    caption: {
       by: 'how',
       other:
         'No better vote arrived in time, so {{node}} settles on {{leader}} and sends it FOLLOWERINFO.',
@@ -248,9 +248,9 @@ const deciding = {
       'self, by hand':
         '{{node}} is forced to decide early. It is elected, but becomes the leader only after a quorum joins it.',
     },
-    tell: (told) => {
-      const { whom = '' } = forWhom(told);
-      return { how: told.step.byHand ? `${String(whom)}, by hand` : whom };
+    getValues: (ruleStep) => {
+      const { whom = '' } = classifyDecision(ruleStep);
+      return { how: ruleStep.step.byHand ? `${String(whom)}, by hand` : whom };
     },
   },
   DE1: {
@@ -270,6 +270,6 @@ const deciding = {
       '  become LOOKING if no reply arrives within initLimit',
     ],
   },
-} satisfies Rules<FleState, FleParams>;
+} satisfies TypedRuleTable<FleState, FleParams>;
 
 export const electionRules = { ...starting, ...waiting, ...reading, ...deciding };

@@ -1,5 +1,5 @@
 /** Pseudocode and captions for transaction broadcast, pings and lost connections. */
-import type { Rules } from '../../../sdk/ruleTable';
+import type { TypedRuleTable } from '../../../sdk/ruleTable';
 import type { FleParams, FleState } from '../protocol/types';
 
 const MESSAGING = 'ZooKeeper Internals, Active Messaging';
@@ -15,12 +15,12 @@ const broadcasting = {
     source: 'added for this simulation',
     if: 'not the active leader',
     do: 'reject the request and name the leader, if known',
-    say: {
+    caption: {
       by: 'knows',
       true: '{{node}} is not the leader, so it rejects the request and refers the client to {{leader}}.',
       false: '{{node}} is not serving yet, so it rejects the request.',
     },
-    tell: ({ before }) => ({ knows: before.state === 'FOLLOWING' && before.synced }),
+    getValues: ({ before }) => ({ knows: before.state === 'FOLLOWING' && before.synced }),
   },
   RQ1: {
     ...onRequest,
@@ -29,26 +29,26 @@ const broadcasting = {
       'else: append the request to the log; persist',
       '  send PROPOSAL to every follower that has been sent NEWLEADER',
     ],
-    say: '{{node}} logs the request as transaction {{zxid}} and proposes it to its followers.',
+    caption: '{{node}} logs the request as transaction {{zxid}} and proposes it to its followers.',
   },
   PR1: {
     group: 'On PROPOSAL from the leader',
     source: MESSAGING,
     do: 'if its zxid is the next in sequence: append it to the log; persist; reply ACK',
-    say: '{{node}} appends transaction {{zxid}} from {{from}} to its log.',
+    caption: '{{node}} appends transaction {{zxid}} from {{from}} to its log.',
   },
   CO1: {
     group: 'On ACK or a reply to PING',
     source: MESSAGING,
     if: 'zxid stored by a quorum > committed',
     do: 'commit up to that zxid; send COMMIT',
-    say: '{{majority}} of {{voters}} servers have stored transaction {{committed}}, so {{node}} commits it.',
+    caption: '{{majority}} of {{voters}} servers have stored transaction {{committed}}, so {{node}} commits it.',
   },
   CM1: {
     group: 'On COMMIT from the leader',
     source: LEARNER,
     do: 'commit the transaction locally',
-    say: '{{node}} learns from {{from}} that transaction {{committed}} is committed.',
+    caption: '{{node}} learns from {{from}} that transaction {{committed}} is committed.',
   },
   PI2: {
     ...onPingDue,
@@ -57,14 +57,14 @@ const broadcasting = {
       'responsive = heard from within syncLimit (initLimit until it acknowledges NEWLEADER)',
       'if responsive servers < quorum: become LOOKING',
     ],
-    say: '{{node}} has lost contact with a quorum ({{majority}} of {{voters}} servers), so it steps down and returns to LOOKING in round {{round}}.',
+    caption: '{{node}} has lost contact with a quorum ({{majority}} of {{voters}} servers), so it steps down and returns to LOOKING in round {{round}}.',
   },
   PI1: {
     ...onPingDue,
     do: 'else: send PING to every follower that has acknowledged NEWLEADER',
-    say: '{{node}} sends PING to its followers so that they do not start a new election.',
+    caption: '{{node}} sends PING to its followers so that they do not start a new election.',
   },
-} satisfies Rules<FleState, FleParams>;
+} satisfies TypedRuleTable<FleState, FleParams>;
 
 const onClose = { group: 'On CLOSE', source: LEARNER };
 
@@ -73,27 +73,27 @@ const contact = {
     group: 'On PING from the leader',
     source: LEARNER,
     do: 'reply PING; restart the syncLimit timer',
-    say: '{{node}} receives PING from {{from}} and replies to confirm that it is still following.',
+    caption: '{{node}} receives PING from {{from}} and replies to confirm that it is still following.',
   },
   PO1: {
     group: 'On PING from a follower',
     source: LEADER,
     do: 'mark the follower as responsive; record the last zxid it has stored',
-    say: '{{node}} receives a reply to its PING, which confirms that {{from}} is still following.',
+    caption: '{{node}} receives a reply to its PING, which confirms that {{from}} is still following.',
   },
   BR1: {
     group: 'On any message from the leader',
     source: 'Learner.java; gap detection added for this simulation',
     if: 'its epoch is older than acceptedEpoch or an earlier message is missing',
     do: ['become LOOKING'],
-    say: {
+    caption: {
       by: 'what',
       LEADERINFO:
         '{{from}} proposes epoch {{proposed}}, but {{node}} has already accepted epoch {{accepted}}, so it returns to LOOKING in round {{round}}.',
       other:
         'An earlier message from {{from}} never reached {{node}}, so {{node}} drops the connection and returns to LOOKING in round {{round}}.',
     },
-    tell: ({ step, message, before }) => ({
+    getValues: ({ step, message, before }) => ({
       what: step.message?.type ?? '',
       proposed: Number(message['epoch']),
       accepted: before.stable.acceptedEpoch,
@@ -103,32 +103,32 @@ const contact = {
     group: 'When the leader is silent for syncLimit',
     source: LEARNER,
     do: 'if FOLLOWING: become LOOKING',
-    say: {
+    caption: {
       by: 'isSilent',
       true: '{{node}} times out waiting to hear from {{lost}} and returns to LOOKING in round {{round}}.',
       false: '{{node}} stops following {{lost}} and returns to LOOKING in round {{round}}.',
     },
-    tell: ({ step }) => ({ isSilent: step.event.kind === 'timer' && !step.byHand }),
+    getValues: ({ step }) => ({ isSilent: step.event.kind === 'timer' && !step.byHand }),
   },
   IL1: {
     group: 'When initLimit expires',
     source: LEADER,
     do: 'if not yet serving: become LOOKING',
-    say: {
+    caption: {
       by: 'was',
       LEADING:
         '{{node}} was elected, but too few servers responded in time, so it returns to LOOKING in round {{round}}.',
       other:
         '{{node}} times out while trying to join {{lost}} and returns to LOOKING in round {{round}}.',
     },
-    tell: ({ before }) => ({ was: before.state }),
+    getValues: ({ before }) => ({ was: before.state }),
   },
   CL1: {
     ...onClose,
     source: LEADER,
     if: 'LEADING and the sender is in learners',
     do: 'remove the sender from learners',
-    say: '{{from}} is no longer following {{node}}.',
+    caption: '{{from}} is no longer following {{node}}.',
   },
   CL2: {
     ...onClose,
@@ -137,19 +137,19 @@ const contact = {
       'if the leader sent it in reply to FOLLOWERINFO:',
       '  retry after a delay, up to five attempts in total',
     ],
-    say: '{{from}} refuses the connection, so {{node}} will retry in {{connectMs}} ms.',
+    caption: '{{from}} refuses the connection, so {{node}} will retry in {{connectMs}} ms.',
   },
   CL3: {
     ...onClose,
     do: 'if the leader sent it at any other time: become LOOKING',
-    say: '{{from}} has closed the connection, so {{node}} returns to LOOKING in round {{round}}.',
+    caption: '{{from}} has closed the connection, so {{node}} returns to LOOKING in round {{round}}.',
   },
   CN1: {
     group: 'When the connection retry timer fires',
     source: LEARNER,
     do: 'send FOLLOWERINFO again',
-    say: '{{node}} tries again to join {{leader}} by resending FOLLOWERINFO.',
+    caption: '{{node}} tries again to join {{leader}} by resending FOLLOWERINFO.',
   },
-} satisfies Rules<FleState, FleParams>;
+} satisfies TypedRuleTable<FleState, FleParams>;
 
 export const servingRules = { ...broadcasting, ...contact };

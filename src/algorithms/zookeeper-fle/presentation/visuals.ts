@@ -4,77 +4,77 @@
  */
 import type {
   AnyMessage,
-  Awaited,
-  Face,
+  LeaderlessExplanation,
+  Presentation,
   Json,
-  MessageFace,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
+  Decoration,
+  LayerState,
   WorldView,
 } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { at } from '../../../lib/list';
-import { majority } from '../../shared/quorum';
-import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
+import { getItem } from '../../../lib/list';
+import { getMajoritySize } from '../../shared/quorum';
+import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { blocksOnDisk } from '../../shared/deviations';
-import { common, table } from './rules';
+import { getCommonCaptionValues, ruleTable } from './rules';
 import { en } from './texts';
 import type { AckEpoch, FleParams, FleState, Log, Notification } from '../protocol/types';
-import { isSame } from '../protocol/votes';
-import { epochOf, lengthUpTo, shownZxid } from '../protocol/zxid';
+import { isSameVote } from '../protocol/votes';
+import { getZxidEpoch, getPrefixLength, formatZxid } from '../protocol/zxid';
 
 /** The number of log entries that fit beside a node. */
-const CELLS = 8;
+const MAX_LOG_CELLS = 8;
 /** The maximum number of transactions listed in the Node panel. */
-const LISTED = 12;
+const MAX_LISTED_ENTRIES = 12;
 
-function look(
+function createMessageStyle(
   word: string,
   initial: string,
-  shape: MessageFace['shape'],
-  colour: MessageFace['colour'],
-): MessageFace {
-  return { word: `word.${word}`, initial, shape, colour };
+  shape: MessageStyle['shape'],
+  color: MessageStyle['color'],
+): MessageStyle {
+  return { word: `word.${word}`, initial, shape, color };
 }
 
-const VOTES: { readonly [state: string]: MessageFace } = {
-  LOOKING: look('looking', 'N', 'request', 'ask'),
-  FOLLOWING: look('following', 'N', 'answer', 'quiet'),
-  LEADING: look('leading', 'N', 'announce', 'lead'),
+const VOTE_STYLES: { readonly [state: string]: MessageStyle } = {
+  LOOKING: createMessageStyle('looking', 'N', 'request', 'ask'),
+  FOLLOWING: createMessageStyle('following', 'N', 'answer', 'quiet'),
+  LEADING: createMessageStyle('leading', 'N', 'announce', 'lead'),
 };
-const JOIN = look('followerInfo', 'FI', 'request', 'ask');
-const EPOCH = look('leaderInfo', 'LI', 'announce', 'lead');
-const AGREED = look('ackEpoch', 'AE', 'grant', 'yes');
-const KNOWN = look('ackEpochAgain', 'AE', 'answer', 'quiet');
-const NEW_LEADER = look('newLeader', 'NL', 'announce', 'lead');
-const STORED = look('ack', 'A', 'grant', 'yes');
-const UP_TO_DATE = look('upToDate', 'UTD', 'announce', 'lead');
-const PROPOSAL = look('proposal', 'PR', 'announce', 'lead');
-const COMMIT = look('commit', 'CM', 'announce', 'lead');
-const PING = look('ping', 'P', 'routine', 'quiet');
-const CLOSED = look('close', 'CL', 'refusal', 'no');
+const JOIN = createMessageStyle('followerInfo', 'FI', 'request', 'ask');
+const EPOCH = createMessageStyle('leaderInfo', 'LI', 'announce', 'lead');
+const AGREED = createMessageStyle('ackEpoch', 'AE', 'grant', 'yes');
+const ALREADY_ACCEPTED = createMessageStyle('ackEpochAgain', 'AE', 'answer', 'quiet');
+const NEW_LEADER = createMessageStyle('newLeader', 'NL', 'announce', 'lead');
+const STORED = createMessageStyle('ack', 'A', 'grant', 'yes');
+const UP_TO_DATE = createMessageStyle('upToDate', 'UTD', 'announce', 'lead');
+const PROPOSAL = createMessageStyle('proposal', 'PR', 'announce', 'lead');
+const COMMIT = createMessageStyle('commit', 'CM', 'announce', 'lead');
+const PING = createMessageStyle('ping', 'P', 'routine', 'quiet');
+const CLOSED = createMessageStyle('close', 'CL', 'refusal', 'no');
 
 /** A vote message shows only its candidate. The panel shows the epoch and zxid. */
-function vote(message: AnyMessage): MessageFace {
+function vote(message: AnyMessage): MessageStyle {
   const { leader, state } = message as AnyMessage & Notification;
-  return { ...(VOTES[state] ?? CLOSED), carries: leader };
+  return { ...(VOTE_STYLES[state] ?? CLOSED), carries: leader };
 }
 
-const numbered =
-  (face: MessageFace) =>
-  ({ epoch }: AnyMessage): MessageFace => ({ ...face, carries: Number(epoch) });
+const withEpoch =
+  (presentation: MessageStyle) =>
+  ({ epoch }: AnyMessage): MessageStyle => ({ ...presentation, carries: Number(epoch) });
 
 /** Shows for each server whether its vote matches this server's, differs, or has not arrived. */
-function voters(s: FleState, world: WorldView): Ornament {
+function createVotesDecoration(s: FleState, world: WorldView): Decoration {
   const wanted = { ...s.vote, round: s.round, state: s.state };
   return {
     kind: 'voters',
-    notch: majority(world.candidates.length),
+    notch: getMajoritySize(world.candidates.length),
     label: 'fle.votes',
     voters: world.candidates.map((node) => {
-      const said = getOwn(s.recvset, node);
-      return { node, vote: said === undefined ? 'pending' : isSame(said, wanted) ? 'yes' : 'no' };
+      const received = getOwn(s.recvset, node);
+      return { node, vote: received === undefined ? 'pending' : isSameVote(received, wanted) ? 'yes' : 'no' };
     }),
   };
 }
@@ -83,95 +83,95 @@ function voters(s: FleState, world: WorldView): Ornament {
  * Shows which servers have joined an elected server: first by accepting its epoch, then by
  * synchronizing their logs.
  */
-function joined(s: FleState, world: WorldView): Ornament {
-  const isIn = (node: NodeId): boolean => {
+function createJoinedDecoration(s: FleState, world: WorldView): Decoration {
+  const hasJoined = (node: NodeId): boolean => {
     const learner = getOwn(s.learners, node);
     if (s.zab === 'SYNCHRONIZATION') return learner !== undefined && learner.acked !== null;
     return s.epoch > 0 ? learner?.counts === true : learner !== undefined;
   };
   return {
     kind: 'voters',
-    notch: majority(world.candidates.length),
+    notch: getMajoritySize(world.candidates.length),
     label: 'fle.joined',
-    voters: world.candidates.map((node) => ({ node, vote: isIn(node) ? 'yes' : 'pending' })),
+    voters: world.candidates.map((node) => ({ node, vote: hasJoined(node) ? 'yes' : 'pending' })),
   };
 }
 
 /** Shows the last log entries, each labeled with its epoch. */
-function cells({ stable: { log }, committed }: FleState): Ornament {
-  const from = Math.max(0, log.length - CELLS);
+function createLogDecoration({ stable: { log }, committed }: FleState): Decoration {
+  const from = Math.max(0, log.length - MAX_LOG_CELLS);
   const shown: number[] = [];
-  for (let i = from; i < log.length; i++) shown.push(epochOf(at(log, i)?.zxid ?? 0));
+  for (let i = from; i < log.length; i++) shown.push(getZxidEpoch(getItem(log, i)?.zxid ?? 0));
   return {
     kind: 'log',
     first: from + 1,
     cells: shown,
-    committed: Math.max(0, lengthUpTo(log, committed)),
+    committed: Math.max(0, getPrefixLength(log, committed)),
   };
 }
 
-function ornaments(state: PartState, world: WorldView): readonly Ornament[] {
+function getDecorations(state: LayerState, world: WorldView): readonly Decoration[] {
   const s = state as FleState;
-  const worn: Ornament[] = [];
+  const decorations: Decoration[] = [];
   // Once a quorum agrees, the finalize timer replaces the votes on the ring around the node.
-  if (s.finalizing) worn.push({ kind: 'window', timer: 'finalize', label: 'until.finalize' });
-  else if (s.state === 'LOOKING') worn.push(voters(s, world));
-  if (s.state === 'LEADING' && s.zab !== 'BROADCAST') worn.push(joined(s, world));
-  if (s.stable.log.length > 0) worn.push(cells(s));
-  return worn;
+  if (s.finalizing) decorations.push({ kind: 'window', timer: 'finalize', label: 'until.finalize' });
+  else if (s.state === 'LOOKING') decorations.push(createVotesDecoration(s, world));
+  if (s.state === 'LEADING' && s.zab !== 'BROADCAST') decorations.push(createJoinedDecoration(s, world));
+  if (s.stable.log.length > 0) decorations.push(createLogDecoration(s));
+  return decorations;
 }
 
-function requestText(command: string | null): string {
+function formatRequest(command: string | null): string {
   if (command === null) return 'initial entry';
   const op = JSON.parse(command) as { put?: readonly [string, string]; get?: string };
   if (op.put !== undefined) return `${op.put[0]} = ${op.put[1]}`;
   return op.get === undefined ? command : `read ${op.get}`;
 }
 
-function listed(log: Log): Json {
-  const from = Math.max(0, log.length - LISTED);
+function formatLog(log: Log): Json {
+  const from = Math.max(0, log.length - MAX_LISTED_ENTRIES);
   const lines: string[] = from > 0 ? [`... ${from} more`] : [];
   for (let i = from; i < log.length; i++) {
-    const entry = at(log, i);
-    if (entry !== undefined) lines.push(`${shownZxid(entry.zxid)}: ${requestText(entry.command)}`);
+    const entry = getItem(log, i);
+    if (entry !== undefined) lines.push(`${formatZxid(entry.zxid)}: ${formatRequest(entry.command)}`);
   }
   return lines;
 }
 
 /** Formats a vote as its candidate, epoch and last zxid. */
-function voteText({ leader, peerEpoch, zxid }: FleState['vote']): string {
-  return `${leader} (epoch ${peerEpoch}, zxid ${shownZxid(zxid)})`;
+function formatVote({ leader, peerEpoch, zxid }: FleState['vote']): string {
+  return `${leader} (epoch ${peerEpoch}, zxid ${formatZxid(zxid)})`;
 }
 
-function votesText(votes: FleState['recvset'], world: readonly NodeId[]): Json {
+function formatVotes(votes: FleState['recvset'], world: readonly NodeId[]): Json {
   return world.flatMap((node) => {
     const vote = getOwn(votes, node);
-    return vote === undefined ? [] : [`${node}, ${vote.state}: ${voteText(vote)}`];
+    return vote === undefined ? [] : [`${node}, ${vote.state}: ${formatVote(vote)}`];
   });
 }
 
-function variables(state: PartState): ReturnType<Face['variables']> {
+function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as FleState;
-  const one = (name: string, value: Json, durable = false) => {
+  const createVariable = (name: string, value: Json, durable = false) => {
     return { name, value, durable, help: `var.${name}` };
   };
   const all = [
-    one('acceptedEpoch', s.stable.acceptedEpoch, true),
-    one('currentEpoch', s.stable.currentEpoch, true),
-    one('log', listed(s.stable.log), true),
-    one('state', s.state),
-    one('zab', s.zab),
-    one('round', s.round),
-    one('vote', voteText(s.vote)),
-    one('committed', shownZxid(s.committed)),
+    createVariable('acceptedEpoch', s.stable.acceptedEpoch, true),
+    createVariable('currentEpoch', s.stable.currentEpoch, true),
+    createVariable('log', formatLog(s.stable.log), true),
+    createVariable('state', s.state),
+    createVariable('zab', s.zab),
+    createVariable('round', s.round),
+    createVariable('vote', formatVote(s.vote)),
+    createVariable('committed', formatZxid(s.committed)),
   ];
   if (s.state === 'LOOKING') {
     // The keys are in arrival order, which affects only the display.
-    all.push(one('recvset', votesText(s.recvset, Object.keys(s.recvset))));
-    all.push(one('outofelection', votesText(s.outofelection, Object.keys(s.outofelection))));
+    all.push(createVariable('recvset', formatVotes(s.recvset, Object.keys(s.recvset))));
+    all.push(createVariable('outofelection', formatVotes(s.outofelection, Object.keys(s.outofelection))));
   }
   if (s.state === 'LEADING') {
-    all.push(one('epoch', s.epoch), one('learners', Object.keys(s.learners)));
+    all.push(createVariable('epoch', s.epoch), createVariable('learners', Object.keys(s.learners)));
   }
   return all;
 }
@@ -180,13 +180,13 @@ function variables(state: PartState): ReturnType<Face['variables']> {
  * Reports the elected server that is still waiting for a quorum to join it. Returns null unless
  * exactly one live server is in that state.
  */
-function awaits({ candidates, node }: WorldView): Awaited | null {
+function getAwaitedQuorum({ candidates, node }: WorldView): LeaderlessExplanation | null {
   const [elected, second] = candidates.filter((id) => node(id).up && node(id).role === 'elected');
   if (elected === undefined || second !== undefined) return null;
   return { key: 'awaits.joined', values: { node: elected } };
 }
 
-export const face: Face = {
+export const presentation: Presentation = {
   roles: {
     looking: { glyph: 'waiting', word: 'role.looking', does: 'mark.looking' },
     joining: { glyph: 'plain', word: 'role.joining' },
@@ -197,11 +197,11 @@ export const face: Face = {
   messages: {
     NOTIFICATION: vote,
     FOLLOWERINFO: () => JOIN,
-    LEADERINFO: numbered(EPOCH),
-    ACKEPOCH: (m) => ((m as AnyMessage & AckEpoch).currentEpoch === null ? KNOWN : AGREED),
-    NEWLEADER: numbered(NEW_LEADER),
+    LEADERINFO: withEpoch(EPOCH),
+    ACKEPOCH: (m) => ((m as AnyMessage & AckEpoch).currentEpoch === null ? ALREADY_ACCEPTED : AGREED),
+    NEWLEADER: withEpoch(NEW_LEADER),
     ACK: () => STORED,
-    UPTODATE: numbered(UP_TO_DATE),
+    UPTODATE: withEpoch(UP_TO_DATE),
     PROPOSAL: () => PROPOSAL,
     COMMIT: () => COMMIT,
     PING: () => PING,
@@ -221,11 +221,11 @@ export const face: Face = {
     return { routineUs: pingEveryUs, detectionUs: syncLimitUs };
   },
   electedBy: ({ began }) => (began ? null : 'why.joined'),
-  awaits,
+  awaits: getAwaitedQuorum,
   badge: (state) => ({ word: 'badge.epoch', value: (state as FleState).stable.acceptedEpoch }),
-  sentences: sentencesOf(table, common),
-  variables,
-  ornaments,
+  sentences: buildCaptionFunctions(ruleTable, getCommonCaptionValues),
+  variables: getVariables,
+  decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: [
@@ -245,5 +245,5 @@ export const face: Face = {
     },
   ],
   layout: 'circle',
-  texts: { en: { ...en, ...textsOf(table) } },
+  texts: { en: { ...en, ...buildCaptionTexts(ruleTable) } },
 };

@@ -1,57 +1,57 @@
 /** Properties F1 to F4: epochs and their leaders, checked over the whole run history. */
 import type { NodeId } from '../../../engine/protocol';
-import { breach, history, remembering, stateless } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
 import type { Property } from '../../../properties/types';
-import { DURABLE, activated, forgotten, onDisk, stepped } from './view';
-import { majorityOf } from '../../../properties/steps';
+import { DURABLE_DISK_ASSUMPTION, getLeaderActivation, describeDiskWipe, getDurableState, getTransition } from './view';
+import { getMajoritySize } from '../../../properties/steps';
 
 export const oneLeaderPerEpoch: Property = {
   id: 'F1',
   kind: 'MUST',
   claim: 'Each epoch has at most one leader.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Leader Activation',
   start: () => {
-    const leaders = history<number, NodeId>();
-    return remembering([leaders], {
+    const leaders = createRewindableMap<number, NodeId>();
+    return createStatefulChecker([leaders], {
       see: (step) => {
-        const seen = activated(step);
-        if (seen === null) return null;
-        const { node, after } = seen;
+        const transition = getLeaderActivation(step);
+        if (transition === null) return null;
+        const { node, after } = transition;
         const first = leaders.get(after.epoch);
         if (first === undefined) leaders.set(after.epoch, node);
         if (first === undefined || first === node) return null;
         const why = `${node} became the leader in epoch ${after.epoch}, in which ${first} was already the leader`;
-        return breach(step, why, [first, node]);
+        return createViolation(step, why, [first, node]);
       },
     });
   },
 };
 
-export const risingEpochs: Property = {
+export const epochsNeverDecrease: Property = {
   id: 'F2',
   kind: 'MUST',
   claim: 'A server’s epoch never decreases.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskWipe,
   source: 'QuorumPeer.java, acceptedEpoch and currentEpoch',
   start: () => {
-    const kept = history<NodeId, { readonly accepted: number; readonly current: number }>();
-    return remembering([kept], {
+    const kept = createRewindableMap<NodeId, { readonly accepted: number; readonly current: number }>();
+    return createStatefulChecker([kept], {
       see: (step) => {
         if (step.node === null || step.after === null) return null;
-        const { acceptedEpoch: accepted, currentEpoch: current } = onDisk(step.world, step.node);
+        const { acceptedEpoch: accepted, currentEpoch: current } = getDurableState(step.world, step.node);
         const before = kept.get(step.node);
         if (before?.accepted === accepted && before.current === current) return null;
         kept.set(step.node, { accepted, current });
-        const isBack =
+        const hasDecreased =
           before !== undefined && (accepted < before.accepted || current < before.current);
-        if (!isBack && current <= accepted) return null;
-        const why = isBack
+        if (!hasDecreased && current <= accepted) return null;
+        const why = hasDecreased
           ? `${step.node} has gone back to epoch ${Math.min(accepted, current)}`
           : `${step.node} is in epoch ${current}, but has only accepted epoch ${accepted}`;
-        return breach(step, why, [step.node]);
+        return createViolation(step, why, [step.node]);
       },
     });
   },
@@ -61,16 +61,16 @@ export const oneAckPerEpoch: Property = {
   id: 'F3',
   kind: 'MUST',
   claim: 'A server accepts each epoch from at most one leader.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Leader Activation: a follower acknowledges one server per epoch',
   start: () => {
-    const acked = history<string, NodeId>();
-    return remembering([acked], {
+    const acked = createRewindableMap<string, NodeId>();
+    return createStatefulChecker([acked], {
       see: (step) => {
-        const seen = stepped(step);
-        if (seen === null) return null;
-        const { node, after } = seen;
+        const transition = getTransition(step);
+        if (transition === null) return null;
+        const { node, after } = transition;
         for (const effect of step.effects) {
           if (effect.do !== 'send' || effect.message.type !== 'ACKEPOCH') continue;
           if (effect.message['currentEpoch'] === null) continue;
@@ -80,11 +80,11 @@ export const oneAckPerEpoch: Property = {
           acked.set(key, effect.to);
           if (first !== undefined) {
             const why = `${node} acknowledged epoch ${epoch} to ${effect.to} after already acknowledging it to ${first}`;
-            return breach(step, why, [node]);
+            return createViolation(step, why, [node]);
           }
-          if (onDisk(step.world, node).acceptedEpoch < epoch) {
+          if (getDurableState(step.world, node).acceptedEpoch < epoch) {
             const why = `${node} acknowledged epoch ${epoch} before writing it to disk`;
-            return breach(step, why, [node]);
+            return createViolation(step, why, [node]);
           }
         }
         return null;
@@ -97,20 +97,20 @@ export const activatedByQuorum: Property = {
   id: 'F4',
   kind: 'MUST',
   claim: 'A leader serves only after a quorum has accepted its epoch.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Leader Activation: a quorum has acknowledged NEWLEADER',
   start: ({ candidates }) =>
-    stateless((step) => {
-      const seen = activated(step);
+    createStatelessChecker((step) => {
+      const transition = getLeaderActivation(step);
       // An initial leader set by the scenario is assumed to have a quorum.
-      if (seen === null || step.event.kind === 'start') return null;
-      const { node, after } = seen;
+      if (transition === null || step.event.kind === 'start') return null;
+      const { node, after } = transition;
       const have = candidates.filter(
-        (id) => onDisk(step.world, id).currentEpoch >= after.epoch,
+        (id) => getDurableState(step.world, id).currentEpoch >= after.epoch,
       ).length;
-      if (have >= majorityOf(candidates)) return null;
+      if (have >= getMajoritySize(candidates)) return null;
       const why = `${node} started serving in epoch ${after.epoch}, which is on disk on only ${have} of ${candidates.length} servers`;
-      return breach(step, why, [node]);
+      return createViolation(step, why, [node]);
     }),
 };

@@ -4,19 +4,19 @@
  */
 import type { FleParams, FleState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { breach, cell, history, remembering } from '../../../properties/history';
-import type { Breach, Ledger, Property } from '../../../properties/types';
-import { majorityOf } from '../../../properties/steps';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import type { Violation, FaultStats, Property } from '../../../properties/types';
+import { getMajoritySize } from '../../../properties/steps';
 
 /**
  * The shortest timeout must be at least this many times the longest message delay or disk write.
  */
-const MARGIN = 10;
+const TIMEOUT_MARGIN = 10;
 /** The number of failed elections tolerated before a leader must exist. */
-const ELECTIONS = 4;
+const MAX_FAILED_ELECTIONS = 4;
 
 /** Returns the running servers of the connected group that has the most of them. */
-function largestCore(world: WorldView): readonly NodeId[] {
+function findLargestLiveGroup(world: WorldView): readonly NodeId[] {
   let largest: readonly NodeId[] = [];
   for (const group of world.groups) {
     const live = group.filter((id) => {
@@ -31,9 +31,9 @@ function largestCore(world: WorldView): readonly NodeId[] {
 /**
  * Returns the reason why no group can be expected to keep a leader, or an empty string if one can.
  */
-function unfit(world: WorldView, voters: readonly NodeId[]): string {
-  const core = largestCore(world);
-  if (core.length < majorityOf(voters))
+function findConnectivityProblem(world: WorldView, voters: readonly NodeId[]): string {
+  const core = findLargestLiveGroup(world);
+  if (core.length < getMajoritySize(voters))
     return 'there is no majority of running servers that can reach each other';
   for (const id of voters) {
     if (!world.node(id).up || world.node(id).paused) continue;
@@ -50,15 +50,15 @@ function unfit(world: WorldView, voters: readonly NodeId[]): string {
 }
 
 /** Returns the violated timing assumption, or an empty string if all hold. */
-function tooSlow({ finalizeWaitUs, syncLimitUs, initLimitUs }: FleParams, ledger: Ledger): string {
+function findTimingProblem({ finalizeWaitUs, syncLimitUs, initLimitUs }: FleParams, faultStats: FaultStats): string {
   const shortest = Math.min(finalizeWaitUs, syncLimitUs, initLimitUs);
-  if (ledger.delayUsMax * MARGIN > shortest) {
+  if (faultStats.delayUsMax * TIMEOUT_MARGIN > shortest) {
     return 'a message took longer than one tenth of the shortest timeout';
   }
-  if (ledger.writeUsMax * MARGIN > shortest) {
+  if (faultStats.writeUsMax * TIMEOUT_MARGIN > shortest) {
     return 'a disk write took longer than one tenth of the shortest timeout';
   }
-  if (ledger.fastestPpm * 10 > ledger.slowestPpm * 11) return 'clocks ran at different rates';
+  if (faultStats.fastestPpm * 10 > faultStats.slowestPpm * 11) return 'clocks ran at different rates';
   return '';
 }
 
@@ -77,16 +77,16 @@ function isDisturbed(step: Step, facts: readonly Fact[]): boolean {
  * Returns how long the cluster may be leaderless, allowing for failed elections and the longest
  * resend timeout.
  */
-function patience(params: FleParams, world: WorldView, voters: readonly NodeId[]): Micros {
+function computeElectionDeadline(params: FleParams, world: WorldView, voters: readonly NodeId[]): Micros {
   const { finalizeWaitUs, initLimitUs, syncLimitUs } = params;
   let silence = 0;
   for (const id of voters) {
     silence = Math.max(silence, (world.node(id).state as FleState).notTimeoutUs);
   }
-  return ELECTIONS * (finalizeWaitUs + initLimitUs + syncLimitUs) + 2 * silence;
+  return MAX_FAILED_ELECTIONS * (finalizeWaitUs + initLimitUs + syncLimitUs) + 2 * silence;
 }
 
-export const liveness: Property = {
+export const eventualStableLeader: Property = {
   id: 'F12',
   kind: 'IF',
   liveness: true,
@@ -95,11 +95,11 @@ export const liveness: Property = {
     'A majority of the servers are up and can reach each other, no messages are lost or held back, and message delays are short.',
   source: 'ZooKeeper Internals, Leader Activation',
   start: (run) => {
-    const quietSince = cell<Micros>(0);
-    const versions = cell<readonly FleParams[]>([run.params as FleParams]);
-    const seated = history<NodeId, Micros>();
-    const deposed = cell<Breach | null>(null);
-    return remembering([quietSince, versions, seated, deposed], {
+    const quietSince = createRewindableValue<Micros>(0);
+    const versions = createRewindableValue<readonly FleParams[]>([run.params as FleParams]);
+    const leaderSince = createRewindableMap<NodeId, Micros>();
+    const stepDownViolation = createRewindableValue<Violation | null>(null);
+    return createStatefulChecker([quietSince, versions, leaderSince, stepDownViolation], {
       see: (step, facts) => {
         const { us } = step.event;
         if (versions.now.at(-1) !== step.params) {
@@ -107,40 +107,40 @@ export const liveness: Property = {
         }
         if (isDisturbed(step, facts)) quietSince.now = us;
         for (const fact of facts) {
-          if (fact.fact === 'seated') seated.set(fact.node, us);
+          if (fact.fact === 'seated') leaderSince.set(fact.node, us);
           if (fact.fact !== 'unseated' || fact.why !== 'steppedDown') continue;
-          const from = seated.get(fact.node) ?? us;
+          const from = leaderSince.get(fact.node) ?? us;
           const isQuiet = quietSince.now < from && us > from;
-          if (deposed.now !== null || !isQuiet || unfit(step.world, run.candidates) !== '')
+          if (stepDownViolation.now !== null || !isQuiet || findConnectivityProblem(step.world, run.candidates) !== '')
             continue;
           const why = `${fact.node} stepped down in epoch ${fact.attempt} after ${(us - from) / 1000} ms without any fault`;
-          deposed.now = breach(step, why, [fact.node]);
+          stepDownViolation.now = createViolation(step, why, [fact.node]);
         }
         return null;
       },
-      judge: (world, ledger) => {
-        if (deposed.now !== null) return deposed.now;
-        if (unfit(world, run.candidates) !== '' || world.seats.length > 0) return null;
-        const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, quietSince.now);
+      judge: (world, faultStats) => {
+        if (stepDownViolation.now !== null) return stepDownViolation.now;
+        if (findConnectivityProblem(world, run.candidates) !== '' || world.leaderships.length > 0) return null;
+        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, quietSince.now);
         const longest = Math.max(
-          ...versions.now.map((params) => patience(params, world, run.candidates)),
+          ...versions.now.map((params) => computeElectionDeadline(params, world, run.candidates)),
         );
         if (waitedUs <= longest) return null;
         const why = `there was no leader for ${waitedUs / 1000} ms although a majority was up and connected`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
-      assumed: (ledger, world) => {
-        const hand =
-          world.holding.length > 0 || ledger.byHand > 0
+      assumed: (faultStats, world) => {
+        const manual =
+          world.holding.length > 0 || faultStats.byHand > 0
             ? 'messages or timers were controlled manually'
             : '';
         const slow = versions.now
-          .map((params) => tooSlow(params, ledger))
+          .map((params) => findTimingProblem(params, faultStats))
           .find((why) => why !== '');
-        const why = unfit(world, run.candidates) || hand || (slow ?? '');
+        const why = findConnectivityProblem(world, run.candidates) || manual || (slow ?? '');
         return { held: why === '', why };
       },
-      remark: (world) => unfit(world, run.candidates),
+      remark: (world) => findConnectivityProblem(world, run.candidates),
     });
   },
 };

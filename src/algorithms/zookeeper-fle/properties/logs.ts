@@ -1,177 +1,177 @@
 /** Properties F8 to F11: committed transactions are durable, and all logs agree. */
-import type { Entry, FleState, Log, Zxid } from '../protocol/types';
+import type { LogEntry, FleState, Log, Zxid } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
-import { at } from '../../../lib/list';
-import { breach, history, journal, remembering, stateless } from '../../../properties/history';
+import { getItem } from '../../../lib/list';
+import { createViolation, createRewindableMap, createRewindableList, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
 import { isAfterCommit } from '../../../properties/succession';
 import type { Commit, Leadership } from '../../../properties/succession';
-import type { Breach, Property } from '../../../properties/types';
+import type { Violation, Property } from '../../../properties/types';
 import {
-  DURABLE,
-  activated,
-  deciding,
-  forgotten,
-  leads,
-  lengthTo,
-  named,
-  onDisk,
-  stepped,
+  DURABLE_DISK_ASSUMPTION,
+  getLeaderActivation,
+  getElectionDecision,
+  describeDiskWipe,
+  isActiveLeader,
+  getPrefixLength,
+  formatZxid,
+  getDurableState,
+  getTransition,
 } from './view';
-import type { Stepped } from './view';
-import { majorityOf } from '../../../properties/steps';
+import type { StateTransition } from './view';
+import { getMajoritySize } from '../../../properties/steps';
 
 /** A committed transaction, with the leadership period in which it was committed. */
-interface Committed extends Commit {
+interface CommittedTransaction extends Commit {
   readonly zxid: Zxid;
 }
 
-interface Led extends Leadership {
+interface LeadershipWithLog extends Leadership {
   /** The leader's log when it started serving. A leader never removes entries from its log. */
   readonly log: Log;
 }
 
-function lacks(step: Step, led: Led, committed: Committed, isStillLeading: boolean): Breach | null {
+function checkLeaderHasCommit(step: Step, leadership: LeadershipWithLog, committed: CommittedTransaction, isStillLeading: boolean): Violation | null {
   const { zxid, by } = committed;
-  if (!isAfterCommit(led, committed, isStillLeading) || lengthTo(led.log, zxid) >= 0) return null;
-  const why = `${led.node} became the leader in epoch ${led.term} without transaction ${named(zxid)}, which was committed in epoch ${by.term}`;
-  return breach(step, why, [led.node]);
+  if (!isAfterCommit(leadership, committed, isStillLeading) || getPrefixLength(leadership.log, zxid) >= 0) return null;
+  const why = `${leadership.node} became the leader in epoch ${leadership.term} without transaction ${formatZxid(zxid)}, which was committed in epoch ${by.term}`;
+  return createViolation(step, why, [leadership.node]);
 }
 
 export const leaderCompleteness: Property = {
   id: 'F8',
   kind: 'MUST',
   claim: 'Leader Completeness: every committed transaction is in the log of every later leader.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions',
   start: () => {
-    const commits = journal<Committed>();
-    const leaders = journal<Led>();
-    const campaigns = history<NodeId, number>();
+    const commits = createRewindableList<CommittedTransaction>();
+    const leaders = createRewindableList<LeadershipWithLog>();
+    const campaigns = createRewindableMap<NodeId, number>();
     /** The most recent leadership period of each node. */
-    const latest = history<NodeId, Led>();
-    const activation = (step: Step, { node, after }: Stepped): Breach | null => {
+    const latest = createRewindableMap<NodeId, LeadershipWithLog>();
+    const checkActivation = (step: Step, { node, after }: StateTransition): Violation | null => {
       const electedEvent = step.event.number;
       const campaignEvent = campaigns.get(node) ?? electedEvent;
-      const led: Led = {
+      const leadership: LeadershipWithLog = {
         node,
         term: after.epoch,
         campaignEvent,
         electedEvent,
         log: after.stable.log,
       };
-      latest.set(node, led);
-      leaders.push(led);
+      latest.set(node, leadership);
+      leaders.push(leadership);
       for (let i = commits.items.length - 1; i >= 0; i--) {
-        const wrong = lacks(step, led, commits.items[i] as Committed, true);
-        if (wrong !== null) return wrong;
+        const violation = checkLeaderHasCommit(step, leadership, commits.items[i] as CommittedTransaction, true);
+        if (violation !== null) return violation;
       }
       return null;
     };
-    const commit = (step: Step, { node, after }: Stepped): Breach | null => {
+    const checkCommit = (step: Step, { node, after }: StateTransition): Violation | null => {
       const by = latest.get(node);
       if (by === undefined) return null;
-      const committed: Committed = { zxid: after.committed, by, event: step.event.number };
+      const committed: CommittedTransaction = { zxid: after.committed, by, event: step.event.number };
       commits.push(committed);
-      for (const led of leaders.items) {
-        const { up, state } = step.world.node(led.node);
-        const isStillLeading = latest.get(led.node) === led && up && leads(state as FleState);
-        const wrong = lacks(step, led, committed, isStillLeading);
-        if (wrong !== null) return wrong;
+      for (const leadership of leaders.items) {
+        const { up, state } = step.world.node(leadership.node);
+        const isStillLeading = latest.get(leadership.node) === leadership && up && isActiveLeader(state as FleState);
+        const violation = checkLeaderHasCommit(step, leadership, committed, isStillLeading);
+        if (violation !== null) return violation;
       }
       return null;
     };
-    return remembering([commits, leaders, campaigns, latest], {
+    return createStatefulChecker([commits, leaders, campaigns, latest], {
       see: (step) => {
-        const decided = deciding(step);
+        const decided = getElectionDecision(step);
         if (decided !== null) campaigns.set(decided.node, step.event.number);
-        const leader = activated(step);
-        const wrong = leader === null ? null : activation(step, leader);
-        const seen = stepped(step);
-        if (wrong !== null || seen === null || !leads(seen.after)) return wrong;
-        return seen.after.committed > seen.before.committed ? commit(step, seen) : null;
+        const leader = getLeaderActivation(step);
+        const violation = leader === null ? null : checkActivation(step, leader);
+        const transition = getTransition(step);
+        if (violation !== null || transition === null || !isActiveLeader(transition.after)) return violation;
+        return transition.after.committed > transition.before.committed ? checkCommit(step, transition) : null;
       },
     });
   },
 };
 
 /** A transaction's request and preceding zxid, which must be the same in every log. */
-interface Place {
+interface TransactionRecord {
   readonly command: string | null;
   readonly after: Zxid;
   readonly node: NodeId;
 }
 
-export const oneOrder: Property = {
+export const totalOrder: Property = {
   id: 'F9',
   kind: 'MUST',
   claim: 'Total order: all logs contain the same transactions in the same order.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions: total order',
   start: () => {
-    const places = history<Zxid, Place>();
-    const look = (step: Step, node: NodeId, log: Log, from: number): Breach | null => {
+    const records = createRewindableMap<Zxid, TransactionRecord>();
+    const checkLog = (step: Step, node: NodeId, log: Log, from: number): Violation | null => {
       for (let i = from; i < log.length; i++) {
-        const { zxid, command } = at(log, i) as Entry;
-        const after = at(log, i - 1)?.zxid ?? 0;
-        const first = places.get(zxid);
-        if (first === undefined) places.set(zxid, { command, after, node });
+        const { zxid, command } = getItem(log, i) as LogEntry;
+        const after = getItem(log, i - 1)?.zxid ?? 0;
+        const first = records.get(zxid);
+        if (first === undefined) records.set(zxid, { command, after, node });
         else if (first.command !== command || first.after !== after) {
-          const why = `transaction ${named(zxid)} differs between the logs of ${node} and ${first.node}`;
-          return breach(step, why, [first.node, node]);
+          const why = `transaction ${formatZxid(zxid)} differs between the logs of ${node} and ${first.node}`;
+          return createViolation(step, why, [first.node, node]);
         }
       }
       return null;
     };
-    return remembering([places], {
+    return createStatefulChecker([records], {
       see: (step) => {
-        const seen = stepped(step);
-        if (seen === null) return null;
-        const { node, before, after } = seen;
+        const transition = getTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
         const old = before.stable.log;
         const { log } = after.stable;
         if (old === log) return null;
         // Unchanged entries were checked when they were appended, so start at the first entry that
         // differs.
         let from = Math.min(old.length, log.length);
-        while (from > 0 && at(old, from - 1)?.zxid !== at(log, from - 1)?.zxid) from--;
-        return look(step, node, log, step.event.kind === 'restart' ? 0 : from);
+        while (from > 0 && getItem(old, from - 1)?.zxid !== getItem(log, from - 1)?.zxid) from--;
+        return checkLog(step, node, log, step.event.kind === 'restart' ? 0 : from);
       },
     });
   },
 };
 
-export const sameCommits: Property = {
+export const commitsNeverRolledBack: Property = {
   id: 'F10',
   kind: 'MUST',
   claim: 'A committed transaction is never rolled back.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Guarantees, Properties, and Definitions: reliable delivery',
   start: () => {
-    const committed = history<number, { readonly zxid: Zxid; readonly node: NodeId }>();
-    return remembering([committed], {
+    const committed = createRewindableMap<number, { readonly zxid: Zxid; readonly node: NodeId }>();
+    return createStatefulChecker([committed], {
       see: (step) => {
-        const seen = stepped(step);
-        if (seen === null) return null;
-        const { node, before, after } = seen;
+        const transition = getTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
         const { log } = after.stable;
         if (before.committed === after.committed && before.stable.log === log) return null;
-        const length = lengthTo(log, after.committed);
-        const isBack = step.event.kind !== 'restart' && after.committed < before.committed;
-        if (length < 0 || isBack) {
-          const why = `${node} committed transaction ${named(Math.max(before.committed, after.committed))}, but it is missing from the log`;
-          return breach(step, why, [node]);
+        const length = getPrefixLength(log, after.committed);
+        const hasDecreased = step.event.kind !== 'restart' && after.committed < before.committed;
+        if (length < 0 || hasDecreased) {
+          const why = `${node} committed transaction ${formatZxid(Math.max(before.committed, after.committed))}, but it is missing from the log`;
+          return createViolation(step, why, [node]);
         }
-        const known = Math.max(0, lengthTo(log, before.committed));
+        const known = Math.max(0, getPrefixLength(log, before.committed));
         for (let index = known + 1; index <= length; index++) {
-          const { zxid } = at(log, index - 1) as Entry;
+          const { zxid } = getItem(log, index - 1) as LogEntry;
           const first = committed.get(index);
           if (first === undefined) committed.set(index, { zxid, node });
           else if (first.zxid !== zxid) {
-            const why = `${node} committed transaction ${named(zxid)} at index ${index}, where ${first.node} committed ${named(first.zxid)}`;
-            return breach(step, why, [first.node, node]);
+            const why = `${node} committed transaction ${formatZxid(zxid)} at index ${index}, where ${first.node} committed ${formatZxid(first.zxid)}`;
+            return createViolation(step, why, [first.node, node]);
           }
         }
         return null;
@@ -180,25 +180,25 @@ export const sameCommits: Property = {
   },
 };
 
-export const storedByQuorum: Property = {
+export const commitRequiresQuorum: Property = {
   id: 'F11',
   kind: 'MUST',
   claim: 'A leader commits a transaction only after a quorum has written it to disk.',
-  assumes: DURABLE,
-  unless: forgotten,
+  assumes: DURABLE_DISK_ASSUMPTION,
+  unless: describeDiskWipe,
   source: 'ZooKeeper Internals, Active Messaging: a leader commits once a quorum has acknowledged',
   start: ({ candidates }) =>
-    stateless((step) => {
-      const seen = stepped(step);
+    createStatelessChecker((step) => {
+      const transition = getTransition(step);
       // Entries from the scenario's initial state are assumed to be validly committed.
-      if (seen === null || step.event.kind === 'start' || !leads(seen.after)) return null;
-      const { node, before, after } = seen;
+      if (transition === null || step.event.kind === 'start' || !isActiveLeader(transition.after)) return null;
+      const { node, before, after } = transition;
       if (after.committed <= before.committed) return null;
       const have = candidates.filter(
-        (id) => lengthTo(onDisk(step.world, id).log, after.committed) >= 0,
+        (id) => getPrefixLength(getDurableState(step.world, id).log, after.committed) >= 0,
       ).length;
-      if (have >= majorityOf(candidates)) return null;
-      const why = `${node} committed transaction ${named(after.committed)}, which is on disk on only ${have} of ${candidates.length} servers`;
-      return breach(step, why, [node]);
+      if (have >= getMajoritySize(candidates)) return null;
+      const why = `${node} committed transaction ${formatZxid(after.committed)}, which is on disk on only ${have} of ${candidates.length} servers`;
+      return createViolation(step, why, [node]);
     }),
 };

@@ -3,30 +3,30 @@
  * Source: FastLeaderElection.java, lookForLeader and Messenger. Activation continues in
  * `startLeading` and `startFollowing`.
  */
-import type { Values } from '../../../engine/protocol';
-import { majority } from '../../shared/quorum';
+import type { ConditionValues } from '../../../engine/protocol';
+import { getMajoritySize } from '../../shared/quorum';
 import { getOwn } from '../../../lib/getOwn';
-import { follow } from './following';
-import { lead } from './leading';
-import { notifyAll } from './looking';
+import { startFollowing } from './following';
+import { startLeading } from './leading';
+import { broadcastVote } from './looking';
 import { RESEND_MAX_US } from './params';
 import { NO_VOTES } from './state';
-import { heard, isBetter, leaderIsThere, ownVote, sides, supportersOf, toldVote } from './votes';
-import type { FleContext, FleMessageContext, FleState, Heard, Notification, Votes } from './types';
+import { toReceivedVote, isBetterVote, isLeaderConfirmed, createSelfVote, getVoteComparisonValues, countMatchingVotes, getOutgoingVote } from './votes';
+import type { FleContext, FleMessageContext, FleState, ReceivedVote, Notification, Votes } from './types';
 
 export function onNotification(s: FleState, m: Notification, ctx: FleMessageContext): void {
   const isLooking = m.state === 'LOOKING';
   if (ctx.given('WR1', s.state !== 'LOOKING', { state: s.state })) {
     if (!ctx.when('WR1', isLooking, { state: m.state })) return;
-    ctx.reply({ type: 'NOTIFICATION', ...toldVote(s) });
+    ctx.reply({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
     return;
   }
   const isBehind = ctx.given('WR2', isLooking, { state: m.state });
-  if (isBehind && ctx.when('WR2', m.round < s.round, rounds(s, m))) {
-    ctx.reply({ type: 'NOTIFICATION', ...toldVote(s) });
+  if (isBehind && ctx.when('WR2', m.round < s.round, getRoundValues(s, m))) {
+    ctx.reply({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
   }
   if (s.finalizing) {
-    if (ctx.when('FW1', !isBetter(m, s.vote, ctx.rank), sides(m, s.vote, ctx.rank))) {
+    if (ctx.when('FW1', !isBetterVote(m, s.vote, ctx.rank), getVoteComparisonValues(m, s.vote, ctx.rank))) {
       ctx.setTimer('finalize', ctx.params.finalizeWaitUs);
       return;
     }
@@ -34,30 +34,30 @@ export function onNotification(s: FleState, m: Notification, ctx: FleMessageCont
     s.finalizing = false;
     ctx.cancelTimer('finalize');
   }
-  if (isLooking) readLooking(s, m, ctx);
-  else readSettled(s, m, ctx);
+  if (isLooking) onLookingVote(s, m, ctx);
+  else onFollowingOrLeadingVote(s, m, ctx);
   if (s.state === 'LOOKING' && !s.finalizing) ctx.setTimer('resend', s.notTimeoutUs);
 }
 
-const rounds = (s: FleState, m: Notification): Values => ({ its: m.round, own: s.round });
+const getRoundValues = (s: FleState, m: Notification): ConditionValues => ({ its: m.round, own: s.round });
 
 /** Handles a vote from a server that is also LOOKING. */
-function readLooking(s: FleState, m: Notification, ctx: FleMessageContext): void {
-  if (ctx.when('NO3', m.round < s.round, rounds(s, m))) return;
-  const isNewer = ctx.when('NO1', m.round > s.round, rounds(s, m));
+function onLookingVote(s: FleState, m: Notification, ctx: FleMessageContext): void {
+  if (ctx.when('NO3', m.round < s.round, getRoundValues(s, m))) return;
+  const isNewer = ctx.when('NO1', m.round > s.round, getRoundValues(s, m));
   if (isNewer) {
     s.round = m.round;
     s.recvset = NO_VOTES;
-    s.vote = ownVote(s, ctx.self);
+    s.vote = createSelfVote(s, ctx.self);
   }
-  const isNews = isBetter(m, s.vote, ctx.rank);
-  const isTaken = isNewer ? isNews : ctx.when('NO2', isNews, sides(m, s.vote, ctx.rank));
-  if (isTaken) s.vote = { leader: m.leader, zxid: m.zxid, peerEpoch: m.peerEpoch };
+  const isBetterThanOwn = isBetterVote(m, s.vote, ctx.rank);
+  const isAdopted = isNewer ? isBetterThanOwn : ctx.when('NO2', isBetterThanOwn, getVoteComparisonValues(m, s.vote, ctx.rank));
+  if (isAdopted) s.vote = { leader: m.leader, zxid: m.zxid, peerEpoch: m.peerEpoch };
   ctx.rule('NO4');
-  s.recvset = { ...s.recvset, [ctx.from]: heard(m) };
-  if (isNewer || isTaken) notifyAll(s, ctx);
-  const count = supportersOf(s.recvset, toldVote(s), ctx.all);
-  const quorum = majority(ctx.all.length);
+  s.recvset = { ...s.recvset, [ctx.from]: toReceivedVote(m) };
+  if (isNewer || isAdopted) broadcastVote(s, ctx);
+  const count = countMatchingVotes(s.recvset, getOutgoingVote(s), ctx.all);
+  const quorum = getMajoritySize(ctx.all.length);
   if (!ctx.when('NO5', count >= quorum, { count, quorum })) return;
   s.finalizing = true;
   s.agreedAtUs = ctx.now;
@@ -66,14 +66,14 @@ function readLooking(s: FleState, m: Notification, ctx: FleMessageContext): void
 }
 
 /** Handles a vote from a server that is already FOLLOWING or LEADING. */
-function readSettled(s: FleState, m: Notification, ctx: FleMessageContext): void {
-  const said = heard(m);
-  const isOfRound = ctx.given('NO6', m.round === s.round, rounds(s, m));
-  if (isOfRound) s.recvset = { ...s.recvset, [ctx.from]: said };
-  if (!isOfRound || !isConfirmed('NO6', s.recvset, said, s, ctx)) {
+function onFollowingOrLeadingVote(s: FleState, m: Notification, ctx: FleMessageContext): void {
+  const received = toReceivedVote(m);
+  const isSameRound = ctx.given('NO6', m.round === s.round, getRoundValues(s, m));
+  if (isSameRound) s.recvset = { ...s.recvset, [ctx.from]: received };
+  if (!isSameRound || !isLeaderConfirmedByQuorum('NO6', s.recvset, received, s, ctx)) {
     ctx.rule('NO7');
-    s.outofelection = { ...s.outofelection, [ctx.from]: said };
-    if (!isConfirmed('NO8', s.outofelection, said, s, ctx)) return;
+    s.outofelection = { ...s.outofelection, [ctx.from]: received };
+    if (!isLeaderConfirmedByQuorum('NO8', s.outofelection, received, s, ctx)) return;
     s.round = m.round;
   }
   s.vote = { leader: m.leader, zxid: m.zxid, peerEpoch: m.peerEpoch };
@@ -83,18 +83,18 @@ function readSettled(s: FleState, m: Notification, ctx: FleMessageContext): void
 /**
  * True if a quorum of `votes` matches the received vote and its leader passes the checkLeader test.
  */
-function isConfirmed(
+function isLeaderConfirmedByQuorum(
   rule: 'NO6' | 'NO8',
   votes: Votes,
-  said: Heard,
+  received: ReceivedVote,
   { round }: FleState,
   ctx: FleMessageContext,
 ): boolean {
-  const count = supportersOf(votes, said, ctx.all);
-  const quorum = majority(ctx.all.length);
+  const count = countMatchingVotes(votes, received, ctx.all);
+  const quorum = getMajoritySize(ctx.all.length);
   if (!ctx.given(rule, count >= quorum, { count, quorum })) return false;
-  const state = getOwn(votes, said.leader)?.state ?? null;
-  return ctx.when(rule, leaderIsThere(votes, said, ctx.self, round), { state });
+  const state = getOwn(votes, received.leader)?.state ?? null;
+  return ctx.when(rule, isLeaderConfirmed(votes, received, ctx.self, round), { state });
 }
 
 /** Resends the vote when no notification arrived in time, and doubles the timeout. */
@@ -103,7 +103,7 @@ export function onResend(s: FleState, ctx: FleContext): void {
   ctx.rule('LK2');
   s.notTimeoutUs = Math.min(2 * s.notTimeoutUs, RESEND_MAX_US);
   ctx.setTimer('resend', s.notTimeoutUs);
-  notifyAll(s, ctx);
+  broadcastVote(s, ctx);
 }
 
 /** Decides on the current vote because no better vote arrived during the finalize wait. */
@@ -119,6 +119,6 @@ function decide(s: FleState, ctx: FleContext): void {
   s.finalizing = false;
   ctx.cancelTimer('resend');
   const { leader } = s.vote;
-  if (ctx.when('DE1', leader === ctx.self, { leader })) lead(s, ctx);
-  else follow(s, ctx);
+  if (ctx.when('DE1', leader === ctx.self, { leader })) startLeading(s, ctx);
+  else startFollowing(s, ctx);
 }

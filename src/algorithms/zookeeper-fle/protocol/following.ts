@@ -5,8 +5,8 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { append } from '../../../lib/list';
-import { look } from './looking';
-import { epochOf, lastZxid, lengthUpTo, nextZxid, replaced } from './zxid';
+import { startElection } from './looking';
+import { getZxidEpoch, getLastZxid, getPrefixLength, getNextZxid, replaceLogSuffix } from './zxid';
 import type {
   Commit,
   FleContext,
@@ -23,52 +23,52 @@ import type {
  * The number of times a follower tries to connect before giving up. Source:
  * Learner.connectToLeader.
  */
-export const TRIES = 5;
+export const MAX_CONNECT_ATTEMPTS = 5;
 
 /** DE2: another server was elected, so this server connects to it. */
-export function follow(s: FleState, ctx: FleContext): void {
+export function startFollowing(s: FleState, ctx: FleContext): void {
   ctx.rule('DE2');
   s.state = 'FOLLOWING';
   s.zab = 'DISCOVERY';
   s.tries = 1;
   ctx.becomes('joining', 'decided');
-  sendInfo(s, ctx);
+  sendFollowerInfo(s, ctx);
 }
 
 /**
  * Opens a connection to the leader. Connecting, and each reply while joining, may take up to
  * initLimit.
  */
-function sendInfo(s: FleState, ctx: FleContext): void {
+function sendFollowerInfo(s: FleState, ctx: FleContext): void {
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
   const { acceptedEpoch } = s.stable;
   ctx.send(s.vote.leader, { type: 'FOLLOWERINFO', acceptedEpoch });
 }
 
 /** Retries a refused connection after the retry delay. */
-export function onConnect(s: FleState, ctx: FleContext): void {
+export function onConnectRetry(s: FleState, ctx: FleContext): void {
   if (s.state !== 'FOLLOWING' || s.zab !== 'DISCOVERY') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('CN1');
   s.tries += 1;
-  sendInfo(s, ctx);
+  sendFollowerInfo(s, ctx);
 }
 
 /** True if `from` is this follower's leader and the follower is in the given Zab phase. */
-function isLeaders(s: FleState, from: NodeId, zab: FleState['zab']): boolean {
+function isFromLeaderInPhase(s: FleState, from: NodeId, zab: FleState['zab']): boolean {
   return s.state === 'FOLLOWING' && s.vote.leader === from && s.zab === zab;
 }
 
 export function onLeaderInfo(s: FleState, m: LeaderInfo, ctx: FleMessageContext): void {
-  if (!isLeaders(s, ctx.from, 'DISCOVERY')) return;
+  if (!isFromLeaderInPhase(s, ctx.from, 'DISCOVERY')) return;
   const { acceptedEpoch, currentEpoch, log } = s.stable;
   if (ctx.when('BR1', m.epoch < acceptedEpoch, { epoch: m.epoch, acceptedEpoch })) {
-    look(s, 'oldEpoch', ctx);
+    startElection(s, 'oldEpoch', ctx);
     return;
   }
   s.zab = 'SYNCHRONIZATION';
   ctx.cancelTimer('connect');
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
-  const zxid = lastZxid(log);
+  const zxid = getLastZxid(log);
   if (ctx.when('LI2', m.epoch === acceptedEpoch, { epoch: m.epoch, acceptedEpoch })) {
     ctx.reply({ type: 'ACKEPOCH', currentEpoch: null, zxid });
     return;
@@ -80,8 +80,8 @@ export function onLeaderInfo(s: FleState, m: LeaderInfo, ctx: FleMessageContext)
 }
 
 /** Returns the log after applying NEWLEADER, or null if the log lacks the transaction `m.after`. */
-function logAfter(log: Log, m: NewLeader): Log | null {
-  return replaced(log, m.after, m.entries);
+function computeSyncedLog(log: Log, m: NewLeader): Log | null {
+  return replaceLogSuffix(log, m.after, m.entries);
 }
 
 /**
@@ -89,16 +89,16 @@ function logAfter(log: Log, m: NewLeader): Log | null {
  * stale. This cannot happen on a real connection, but the user can hold a message back.
  */
 function isOutdated(log: Log, m: NewLeader): boolean {
-  const after = logAfter(log, m);
-  return after !== null && epochOf(lastZxid(log)) === m.epoch && after.length < log.length;
+  const after = computeSyncedLog(log, m);
+  return after !== null && getZxidEpoch(getLastZxid(log)) === m.epoch && after.length < log.length;
 }
 
 export function onNewLeader(s: FleState, m: NewLeader, ctx: FleMessageContext): void {
-  if (!isLeaders(s, ctx.from, 'SYNCHRONIZATION') || m.epoch !== s.stable.acceptedEpoch) return;
+  if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || m.epoch !== s.stable.acceptedEpoch) return;
   if (isOutdated(s.stable.log, m)) return;
-  const log = logAfter(s.stable.log, m);
+  const log = computeSyncedLog(s.stable.log, m);
   if (ctx.when('BR1', log === null, { after: m.after }) || log === null) {
-    look(s, 'gap', ctx);
+    startElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('NL1');
@@ -108,11 +108,11 @@ export function onNewLeader(s: FleState, m: NewLeader, ctx: FleMessageContext): 
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
   ctx.persist();
   ctx.believes(ctx.from, m.epoch);
-  ctx.reply({ type: 'ACK', epoch: m.epoch, zxid: lastZxid(log) });
+  ctx.reply({ type: 'ACK', epoch: m.epoch, zxid: getLastZxid(log) });
 }
 
 export function onUpToDate(s: FleState, m: UpToDate, ctx: FleMessageContext): void {
-  if (!isLeaders(s, ctx.from, 'SYNCHRONIZATION') || !s.synced) return;
+  if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || !s.synced) return;
   if (m.epoch !== s.stable.currentEpoch) return;
   ctx.rule('UD1');
   s.zab = 'BROADCAST';
@@ -126,19 +126,19 @@ export function onUpToDate(s: FleState, m: UpToDate, ctx: FleMessageContext): vo
 }
 
 /** True if this follower has synchronized its log with `from` in the given epoch. */
-export function isServed(s: FleState, from: NodeId, epoch: number): boolean {
+export function isSyncedWithLeader(s: FleState, from: NodeId, epoch: number): boolean {
   const isJoined = s.state === 'FOLLOWING' && s.vote.leader === from && s.synced;
   return isJoined && epoch === s.stable.currentEpoch;
 }
 
 export function onProposal(s: FleState, m: Proposal, ctx: FleMessageContext): void {
-  if (!isServed(s, ctx.from, m.epoch)) return;
-  hear(s, ctx);
+  if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
+  resetSyncLimitTimer(s, ctx);
   const { log } = s.stable;
-  if (m.zxid <= lastZxid(log)) return; // The check above skips a duplicate proposal that NEWLEADER already contained.
-  const next = nextZxid(log, m.epoch);
+  if (m.zxid <= getLastZxid(log)) return; // The check above skips a duplicate proposal that NEWLEADER already contained.
+  const next = getNextZxid(log, m.epoch);
   if (ctx.when('BR1', m.zxid !== next, { its: m.zxid, next })) {
-    look(s, 'gap', ctx);
+    startElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('PR1');
@@ -148,11 +148,11 @@ export function onProposal(s: FleState, m: Proposal, ctx: FleMessageContext): vo
 }
 
 export function onCommit(s: FleState, m: Commit, ctx: FleMessageContext): void {
-  if (!isServed(s, ctx.from, m.epoch)) return;
-  hear(s, ctx);
-  const last = lastZxid(s.stable.log);
+  if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
+  resetSyncLimitTimer(s, ctx);
+  const last = getLastZxid(s.stable.log);
   if (ctx.when('BR1', m.zxid > last, { its: m.zxid, last })) {
-    look(s, 'gap', ctx);
+    startElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('CM1');
@@ -161,12 +161,12 @@ export function onCommit(s: FleState, m: Commit, ctx: FleMessageContext): void {
 
 /** Commits up to `zxid` if the log contains it. The commit point never decreases. */
 export function commitUpTo(s: FleState, zxid: number): void {
-  const known = lengthUpTo(s.stable.log, zxid) >= 0 ? zxid : 0;
+  const known = getPrefixLength(s.stable.log, zxid) >= 0 ? zxid : 0;
   s.committed = Math.max(s.committed, known);
 }
 
 /** Restarts the leader timeout after a message from the leader. */
-export function hear(s: FleState, ctx: FleContext): void {
+export function resetSyncLimitTimer(s: FleState, ctx: FleContext): void {
   if (s.zab !== 'BROADCAST') return;
   ctx.setTimer('syncLimit', ctx.params.syncLimitUs);
 }
@@ -178,5 +178,5 @@ export function hear(s: FleState, ctx: FleContext): void {
 export function onSyncLimit(s: FleState, ctx: FleContext): void {
   if (s.state !== 'FOLLOWING') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('SL1');
-  look(s, 'silence', ctx);
+  startElection(s, 'silence', ctx);
 }

@@ -2,18 +2,18 @@
  * Starts a server from the logs and optional leader that a scenario specifies. This replaces the
  * normal startup, so the resulting state must be one that ZooKeeper could have reached.
  */
-import type { NodeId, Seating } from '../../../engine/protocol';
+import type { NodeId, InitialState } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { append, empty } from '../../../lib/list';
-import { majority } from '../../shared/quorum';
-import { look } from './looking';
+import { append, emptyList } from '../../../lib/list';
+import { getMajoritySize } from '../../shared/quorum';
+import { startElection } from './looking';
 import type { FleContext, FleState, Learner } from './types';
-import { epochOf, laidDown, lastZxid } from './zxid';
+import { getZxidEpoch, createEntriesFromEpochs, getLastZxid } from './zxid';
 
-type Logs = Seating['logs'];
+type Logs = InitialState['logs'];
 
 /** Returns the highest epoch in any log. A quorum must have accepted that epoch. */
-function newestEpoch(logs: Logs, all: readonly NodeId[]): number {
+function findHighestEpoch(logs: Logs, all: readonly NodeId[]): number {
   let newest = 0;
   for (const node of all)
     for (const epoch of getOwn(logs, node) ?? []) newest = Math.max(newest, epoch);
@@ -24,8 +24,8 @@ function newestEpoch(logs: Logs, all: readonly NodeId[]): number {
  * Returns the initial leader's epoch: the highest epoch in any log, and at least 1. If the leader
  * lacks entries of that epoch, another server created them, so the next epoch is used.
  */
-function epochOfLeader(logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
-  const newest = newestEpoch(logs, all);
+function computeLeaderEpoch(logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
+  const newest = findHighestEpoch(logs, all);
   const own = getOwn(logs, leader) ?? [];
   const madeAll = all.every((node) =>
     (getOwn(logs, node) ?? []).every((epoch, i) => epoch !== newest || own[i] === newest),
@@ -34,10 +34,10 @@ function epochOfLeader(logs: Logs, leader: NodeId, all: readonly NodeId[]): numb
 }
 
 /** True if this server's log is identical to the leader's. */
-function isLevel(logs: Logs, leader: NodeId, node: NodeId): boolean {
+function hasLeaderLog(logs: Logs, leader: NodeId, node: NodeId): boolean {
   const own = getOwn(logs, node) ?? [];
-  const wanted = getOwn(logs, leader) ?? [];
-  return own.length === wanted.length && own.every((epoch, i) => epoch === wanted[i]);
+  const leaderLog = getOwn(logs, leader) ?? [];
+  return own.length === leaderLog.length && own.every((epoch, i) => epoch === leaderLog[i]);
 }
 
 /**
@@ -46,29 +46,29 @@ function isLevel(logs: Logs, leader: NodeId, node: NodeId): boolean {
  */
 function isSynced(logs: Logs, leader: NodeId, node: NodeId, epoch: number): boolean {
   const own = getOwn(logs, node) ?? [];
-  const wanted = getOwn(logs, leader) ?? [];
-  const isPrefix = own.every((entry, i) => entry === wanted[i]);
-  return isPrefix && wanted.slice(own.length).every((entry) => entry === epoch);
+  const leaderLog = getOwn(logs, leader) ?? [];
+  const isPrefix = own.every((entry, i) => entry === leaderLog[i]);
+  return isPrefix && leaderLog.slice(own.length).every((entry) => entry === epoch);
 }
 
-export function onSeat(s: FleState, { leader, logs }: Seating, ctx: FleContext): void {
+export function onInitialState(s: FleState, { leader, logs }: InitialState, ctx: FleContext): void {
   ctx.rule('ST2');
-  s.stable.log = append(empty(), ...laidDown(getOwn(logs, ctx.self) ?? []));
-  s.stable.currentEpoch = epochOf(lastZxid(s.stable.log));
-  s.stable.acceptedEpoch = newestEpoch(logs, ctx.all);
+  s.stable.log = append(emptyList(), ...createEntriesFromEpochs(getOwn(logs, ctx.self) ?? []));
+  s.stable.currentEpoch = getZxidEpoch(getLastZxid(s.stable.log));
+  s.stable.acceptedEpoch = findHighestEpoch(logs, ctx.all);
   if (leader === null) {
-    look(s, 'start', ctx);
+    startElection(s, 'start', ctx);
     ctx.persist();
     return;
   }
-  const epoch = epochOfLeader(logs, leader, ctx.all);
+  const epoch = computeLeaderEpoch(logs, leader, ctx.all);
   s.stable.acceptedEpoch = epoch;
   s.round = 1;
   const hasSynced = isSynced(logs, leader, ctx.self, epoch);
-  s.vote = { leader, zxid: lastZxid(s.stable.log), peerEpoch: epoch };
+  s.vote = { leader, zxid: getLastZxid(s.stable.log), peerEpoch: epoch };
   if (hasSynced) s.stable.currentEpoch = epoch;
-  if (leader === ctx.self) seatLeader(s, logs, epoch, ctx);
-  else if (hasSynced) seatFollower(s, leader, logs, epoch, ctx);
+  if (leader === ctx.self) initAsLeader(s, logs, epoch, ctx);
+  else if (hasSynced) initAsFollower(s, leader, logs, epoch, ctx);
   else awaitSync(s, ctx);
   ctx.persist();
 }
@@ -77,23 +77,23 @@ export function onSeat(s: FleState, { leader, logs }: Seating, ctx: FleContext):
  * Returns the commit point of a synchronized server: its last zxid if a quorum has the leader's
  * log, otherwise 0.
  */
-function committedOf(s: FleState, logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
-  const level = all.filter((node) => isLevel(logs, leader, node)).length;
-  return level >= majority(all.length) ? lastZxid(s.stable.log) : 0;
+function computeCommittedZxid(s: FleState, logs: Logs, leader: NodeId, all: readonly NodeId[]): number {
+  const upToDateCount = all.filter((node) => hasLeaderLog(logs, leader, node)).length;
+  return upToDateCount >= getMajoritySize(all.length) ? getLastZxid(s.stable.log) : 0;
 }
 
-function seatLeader(s: FleState, logs: Logs, epoch: number, ctx: FleContext): void {
+function initAsLeader(s: FleState, logs: Logs, epoch: number, ctx: FleContext): void {
   const learners: { [node: NodeId]: Learner } = {};
   for (const node of ctx.all) {
-    const zxid = laidDown(getOwn(logs, node) ?? []).at(-1)?.zxid ?? 0;
-    const told = isSynced(logs, ctx.self, node, epoch);
+    const zxid = createEntriesFromEpochs(getOwn(logs, node) ?? []).at(-1)?.zxid ?? 0;
+    const isNewLeaderSent = isSynced(logs, ctx.self, node, epoch);
     learners[node] = {
       acceptedEpoch: epoch,
       zxid,
       counts: true,
-      told,
-      acked: told ? zxid : null,
-      hasBacklog: !isLevel(logs, ctx.self, node),
+      told: isNewLeaderSent,
+      acked: isNewLeaderSent ? zxid : null,
+      hasBacklog: !hasLeaderLog(logs, ctx.self, node),
       heardAt: 0,
     };
   }
@@ -101,7 +101,7 @@ function seatLeader(s: FleState, logs: Logs, epoch: number, ctx: FleContext): vo
   s.zab = 'BROADCAST';
   s.epoch = epoch;
   s.learners = learners;
-  s.committed = committedOf(s, logs, ctx.self, ctx.all);
+  s.committed = computeCommittedZxid(s, logs, ctx.self, ctx.all);
   ctx.becomes('leading', 'seated');
   ctx.believes(ctx.self, epoch);
   ctx.setTimer('ping', ctx.params.pingEveryUs);
@@ -115,7 +115,7 @@ function awaitSync(s: FleState, ctx: FleContext): void {
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
 }
 
-function seatFollower(
+function initAsFollower(
   s: FleState,
   leader: NodeId,
   logs: Logs,
@@ -125,7 +125,7 @@ function seatFollower(
   s.state = 'FOLLOWING';
   s.zab = 'BROADCAST';
   s.synced = true;
-  s.committed = committedOf(s, logs, leader, ctx.all);
+  s.committed = computeCommittedZxid(s, logs, leader, ctx.all);
   ctx.becomes('following', 'seated');
   ctx.believes(leader, epoch);
   ctx.setTimer('syncLimit', ctx.params.syncLimitUs);

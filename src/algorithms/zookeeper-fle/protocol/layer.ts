@@ -5,11 +5,11 @@
  * the scenario's link settings (`ordered`). A lost message models a broken connection: the receiver
  * either detects the gap or times out, and starts a new election.
  */
-import type { Part } from '../../../engine/protocol';
+import type { ProtocolLayer } from '../../../engine/protocol';
 import { onFinalize, onNotification, onResend } from './election';
 import {
   onCommit,
-  onConnect,
+  onConnectRetry,
   onLeaderInfo,
   onNewLeader,
   onProposal,
@@ -17,35 +17,35 @@ import {
   onUpToDate,
 } from './following';
 import { onAck, onAckEpoch, onFollowerInfo } from './leading';
-import { isConnected, look, onNewConnection } from './looking';
-import { MESSAGES } from './messages';
-import { onSeat } from './initialState';
+import { isConnected, startElection, onNewConnection } from './looking';
+import { MESSAGE_SCHEMAS } from './messages';
+import { onInitialState } from './initialState';
 import { onClose, onInitLimit, onPing, onPingDue, onRequest } from './serving';
-import { copyState, init } from './state';
+import { copyState, createInitialState } from './state';
 import type { FleContext, FleMessages, FleParams, FleState, FleTimer } from './types';
 
 function onStart(s: FleState, ctx: FleContext): void {
   ctx.rule('ST1');
-  look(s, 'start', ctx);
+  startElection(s, 'start', ctx);
 }
 
 /** `s.stable` has been restored from disk. All other fields have their initial values. */
 function onRestart(s: FleState, ctx: FleContext): void {
   ctx.rule('RS1');
-  look(s, 'restart', ctx);
+  startElection(s, 'restart', ctx);
 }
 
 /** Fast Leader Election, leader activation and a simple broadcast, as one protocol layer. */
-export const fle: Part<FleState, FleMessages, FleTimer, FleParams> = {
-  messages: MESSAGES,
+export const fleLayer: ProtocolLayer<FleState, FleMessages, FleTimer, FleParams> = {
+  messages: MESSAGE_SCHEMAS,
   timers: ['resend', 'finalize', 'connect', 'initLimit', 'syncLimit', 'ping'],
   suspect: 'syncLimit',
   ordered: true,
-  init,
+  init: createInitialState,
   copyState,
   onStart,
   onRestart,
-  onSeat,
+  onInitialState,
   connection: { closed: 'CLOSE', isOpen: isConnected },
   refuse: ({ type }) => (type === 'FOLLOWERINFO' ? { type: 'CLOSE' } : null),
   onConnect: onNewConnection,
@@ -65,7 +65,7 @@ export const fle: Part<FleState, FleMessages, FleTimer, FleParams> = {
   timeouts: {
     resend: onResend,
     finalize: onFinalize,
-    connect: onConnect,
+    connect: onConnectRetry,
     initLimit: onInitLimit,
     syncLimit: onSyncLimit,
     ping: onPingDue,

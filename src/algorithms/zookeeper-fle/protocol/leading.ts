@@ -4,11 +4,11 @@
  * ZooKeeper Internals, Leader Activation.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { majority } from '../../shared/quorum';
+import { getMajoritySize } from '../../shared/quorum';
 import { getOwn } from '../../../lib/getOwn';
-import { countOf, isAhead, missing, nextEpoch, put, storedByQuorum, without } from './learners';
+import { countLearners, isLogAhead, getMissingEntries, computeNextEpoch, setLearner, getQuorumZxid, removeLearner } from './learners';
 import { NO_LEARNERS } from './state';
-import { lastZxid } from './zxid';
+import { getLastZxid } from './zxid';
 import type { FleRule } from '../presentation/rules';
 import type {
   Ack,
@@ -21,7 +21,7 @@ import type {
 } from './types';
 
 /** DE1: this server was elected. It becomes the active leader only after a quorum joins it. */
-export function lead(s: FleState, ctx: FleContext): void {
+export function startLeading(s: FleState, ctx: FleContext): void {
   s.state = 'LEADING';
   s.zab = 'DISCOVERY';
   s.epoch = 0;
@@ -40,7 +40,7 @@ export function onFollowerInfo(s: FleState, m: FollowerInfo, ctx: FleMessageCont
     return;
   }
   ctx.rule('FI2');
-  s.learners = put(s.learners, ctx.from, {
+  s.learners = setLearner(s.learners, ctx.from, {
     acceptedEpoch: m.acceptedEpoch,
     zxid: null,
     counts: false,
@@ -53,84 +53,84 @@ export function onFollowerInfo(s: FleState, m: FollowerInfo, ctx: FleMessageCont
     return;
   }
   if (!ctx.given('FI3', getOwn(s.learners, ctx.self) !== undefined)) return;
-  if (!isQuorum('FI3', s, () => true, ctx)) return;
+  if (!checkQuorum('FI3', s, () => true, ctx)) return;
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
-  s.epoch = nextEpoch(s.learners, ctx.all);
+  s.epoch = computeNextEpoch(s.learners, ctx.all);
   const { currentEpoch, log } = s.stable;
   s.stable.acceptedEpoch = s.epoch;
   ctx.persist();
-  toLearners(s, ctx, (peer) => ctx.send(peer, { type: 'LEADERINFO', epoch: s.epoch }));
-  ctx.send(ctx.self, { type: 'ACKEPOCH', currentEpoch, zxid: lastZxid(log) });
+  forEachLearner(s, ctx, (peer) => ctx.send(peer, { type: 'LEADERINFO', epoch: s.epoch }));
+  ctx.send(ctx.self, { type: 'ACKEPOCH', currentEpoch, zxid: getLastZxid(log) });
 }
 
 /**
  * True if the learners that match `predicate` form a quorum. Records the result as the last
  * condition of `rule`.
  */
-function isQuorum(
+function checkQuorum(
   rule: FleRule,
   { learners }: FleState,
-  isIn: (one: Learner) => boolean,
+  predicate: (one: Learner) => boolean,
   ctx: FleContext,
 ): boolean {
-  const count = countOf(learners, ctx.all, isIn);
-  const quorum = majority(ctx.all.length);
+  const count = countLearners(learners, ctx.all, predicate);
+  const quorum = getMajoritySize(ctx.all.length);
   return ctx.when(rule, count >= quorum, { count, quorum });
 }
 
 /** Calls `callback` for every connected server except this one, in node order. */
-function toLearners(s: FleState, ctx: FleContext, act: (peer: NodeId) => void): void {
-  for (const peer of ctx.peers) if (getOwn(s.learners, peer) !== undefined) act(peer);
+function forEachLearner(s: FleState, ctx: FleContext, callback: (peer: NodeId) => void): void {
+  for (const peer of ctx.peers) if (getOwn(s.learners, peer) !== undefined) callback(peer);
 }
 
 export function onAckEpoch(s: FleState, m: AckEpoch, ctx: FleMessageContext): void {
   const learner = getOwn(s.learners, ctx.from);
   if (s.state !== 'LEADING' || s.epoch === 0 || learner === undefined) return;
   const isOpen = s.zab === 'DISCOVERY';
-  if (ctx.given('AE2', isOpen) && isElectedInVain(s, m, ctx)) {
-    s.learners = without(s.learners, ctx.all, ctx.from);
+  if (ctx.given('AE2', isOpen) && isFollowerAhead(s, m, ctx)) {
+    s.learners = removeLearner(s.learners, ctx.all, ctx.from);
     ctx.reply({ type: 'CLOSE' });
     return;
   }
   ctx.rule('AE1');
   const counts = m.currentEpoch !== null;
   const known = { ...learner, zxid: m.zxid, counts, heardAt: s.pings };
-  s.learners = put(s.learners, ctx.from, known);
+  s.learners = setLearner(s.learners, ctx.from, known);
   if (ctx.when('AE4', !isOpen)) {
-    tellLeads(s, ctx.from, ctx);
+    sendNewLeader(s, ctx.from, ctx);
     return;
   }
   if (!ctx.given('AE3', getOwn(s.learners, ctx.self)?.counts === true)) return;
-  if (!isQuorum('AE3', s, (one) => one.counts, ctx)) return;
+  if (!checkQuorum('AE3', s, (one) => one.counts, ctx)) return;
   ctx.setTimer('initLimit', ctx.params.initLimitUs);
   s.zab = 'SYNCHRONIZATION';
   s.stable.currentEpoch = s.epoch;
   ctx.persist();
-  toLearners(s, ctx, (peer) => {
-    if (getOwn(s.learners, peer)?.zxid !== null) tellLeads(s, peer, ctx);
+  forEachLearner(s, ctx, (peer) => {
+    if (getOwn(s.learners, peer)?.zxid !== null) sendNewLeader(s, peer, ctx);
   });
-  ctx.send(ctx.self, { type: 'ACK', epoch: s.epoch, zxid: lastZxid(s.stable.log) });
+  ctx.send(ctx.self, { type: 'ACK', epoch: s.epoch, zxid: getLastZxid(s.stable.log) });
 }
 
 /**
  * True if a server that accepted the epoch has a more recent log, so this server should not have
  * been elected.
  */
-function isElectedInVain(s: FleState, m: AckEpoch, ctx: FleContext): boolean {
+function isFollowerAhead(s: FleState, m: AckEpoch, ctx: FleContext): boolean {
   if (!ctx.given('AE2', m.currentEpoch !== null) || m.currentEpoch === null) return false;
   const its = { epoch: m.currentEpoch, last: m.zxid };
-  const own = { epoch: s.stable.currentEpoch, last: lastZxid(s.stable.log) };
+  const own = { epoch: s.stable.currentEpoch, last: getLastZxid(s.stable.log) };
   const values = { its: its.epoch, itsLast: its.last, own: own.epoch, ownLast: own.last };
-  return ctx.when('AE2', isAhead(its, own), values);
+  return ctx.when('AE2', isLogAhead(its, own), values);
 }
 
 /** Sends NEWLEADER with the transactions that the follower is missing. */
-function tellLeads(s: FleState, peer: NodeId, ctx: FleContext): void {
+function sendNewLeader(s: FleState, peer: NodeId, ctx: FleContext): void {
   const learner = getOwn(s.learners, peer);
   if (learner === undefined || learner.zxid === null) return;
-  s.learners = put(s.learners, peer, { ...learner, told: true });
-  const lacks = missing(s.stable.log, learner.zxid);
-  ctx.send(peer, { type: 'NEWLEADER', epoch: s.epoch, ...lacks });
+  s.learners = setLearner(s.learners, peer, { ...learner, told: true });
+  const missingEntries = getMissingEntries(s.stable.log, learner.zxid);
+  ctx.send(peer, { type: 'NEWLEADER', epoch: s.epoch, ...missingEntries });
 }
 
 /**
@@ -141,12 +141,12 @@ export function sendBacklogs(s: FleState, ctx: FleContext): void {
   for (const peer of ctx.peers) {
     const learner = getOwn(s.learners, peer);
     if (learner?.hasBacklog !== true) continue;
-    s.learners = put(s.learners, peer, { ...learner, hasBacklog: false });
+    s.learners = setLearner(s.learners, peer, { ...learner, hasBacklog: false });
     if (learner.acked === null) {
-      tellLeads(s, peer, ctx);
+      sendNewLeader(s, peer, ctx);
       continue;
     }
-    for (const entry of missing(s.stable.log, learner.acked).entries) {
+    for (const entry of getMissingEntries(s.stable.log, learner.acked).entries) {
       ctx.send(peer, { type: 'PROPOSAL', epoch: s.epoch, ...entry });
     }
   }
@@ -170,9 +170,9 @@ export function onAck(s: FleState, m: Ack, ctx: FleMessageContext): void {
   ctx.rule('AK1');
   const isFirst = learner.acked === null;
   const acked = Math.max(learner.acked ?? 0, m.zxid);
-  s.learners = put(s.learners, ctx.from, { ...learner, acked, heardAt: s.pings });
+  s.learners = setLearner(s.learners, ctx.from, { ...learner, acked, heardAt: s.pings });
   if (s.zab === 'SYNCHRONIZATION') {
-    if (isQuorum('AK2', s, ({ acked: upTo }) => upTo !== null, ctx)) activate(s, ctx);
+    if (checkQuorum('AK2', s, ({ acked: upTo }) => upTo !== null, ctx)) activate(s, ctx);
     return;
   }
   if (ctx.when('AK3', isFirst && ctx.from !== ctx.self)) {
@@ -185,12 +185,12 @@ export function onAck(s: FleState, m: Ack, ctx: FleMessageContext): void {
 function activate(s: FleState, ctx: FleContext): void {
   s.zab = 'BROADCAST';
   s.vote = { ...s.vote, peerEpoch: s.epoch };
-  s.committed = Math.max(s.committed, storedByQuorum(s.learners, ctx.all));
+  s.committed = Math.max(s.committed, getQuorumZxid(s.learners, ctx.all));
   ctx.becomes('leading', 'quorum');
   ctx.believes(ctx.self, s.epoch);
   ctx.cancelTimer('initLimit');
   ctx.setTimer('ping', ctx.params.pingEveryUs);
-  toLearners(s, ctx, (peer) => {
+  forEachLearner(s, ctx, (peer) => {
     if (getOwn(s.learners, peer)?.acked === null) return;
     ctx.send(peer, { type: 'UPTODATE', epoch: s.epoch, committed: s.committed });
   });
@@ -201,11 +201,11 @@ function activate(s: FleState, ctx: FleContext): void {
  * was sent NEWLEADER.
  */
 export function advanceCommit(s: FleState, ctx: FleContext): void {
-  const stored = storedByQuorum(s.learners, ctx.all);
+  const stored = getQuorumZxid(s.learners, ctx.all);
   if (!ctx.when('CO1', stored > s.committed, { stored, known: s.committed })) return;
   s.committed = stored;
   sendBacklogs(s, ctx);
-  toLearners(s, ctx, (peer) => {
+  forEachLearner(s, ctx, (peer) => {
     if (getOwn(s.learners, peer)?.told !== true) return;
     ctx.send(peer, { type: 'COMMIT', epoch: s.epoch, zxid: stored });
   });

@@ -5,13 +5,13 @@
 import type { NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
 import { NO_LEARNERS, NO_VOTES } from './state';
-import { ownVote, toldVote } from './votes';
+import { createSelfVote, getOutgoingVote } from './votes';
 import type { FleContext, FleMessageContext, FleState } from './types';
 
 /** Sends this server's vote to all servers, including itself. */
-export function notifyAll(s: FleState, ctx: FleContext): void {
-  ctx.broadcast({ type: 'NOTIFICATION', ...toldVote(s) });
-  ctx.send(ctx.self, { type: 'NOTIFICATION', ...toldVote(s) });
+export function broadcastVote(s: FleState, ctx: FleContext): void {
+  ctx.broadcast({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
+  ctx.send(ctx.self, { type: 'NOTIFICATION', ...getOutgoingVote(s) });
 }
 
 /**
@@ -28,16 +28,16 @@ export function isConnected(s: FleState, peer: NodeId): boolean {
  */
 export function onNewConnection(s: FleState, ctx: FleMessageContext): void {
   if (!ctx.when('LK3', s.state === 'LOOKING', { state: s.state })) return;
-  ctx.reply({ type: 'NOTIFICATION', ...toldVote(s) });
+  ctx.reply({ type: 'NOTIFICATION', ...getOutgoingVote(s) });
 }
 
 /**
  * LK1: drops the current role, closes all connections and starts a new election round with a vote
  * for this server. `closedBy` is a peer that has already closed its connection and needs no CLOSE.
  */
-export function look(
+export function startElection(
   s: FleState,
-  why: string,
+  reason: string,
   ctx: FleContext,
   closedBy: NodeId | null = null,
 ): void {
@@ -45,7 +45,7 @@ export function look(
   for (const peer of ctx.peers) {
     if (peer !== closedBy && isConnected(s, peer)) ctx.send(peer, { type: 'CLOSE' });
   }
-  const believed = s.state === 'LEADING' ? s.zab === 'BROADCAST' : s.synced;
+  const hadLeader = s.state === 'LEADING' ? s.zab === 'BROADCAST' : s.synced;
   for (const timer of ['finalize', 'connect', 'initLimit', 'syncLimit', 'ping'] as const) {
     ctx.cancelTimer(timer);
   }
@@ -57,14 +57,14 @@ export function look(
   s.learners = NO_LEARNERS;
   s.pings = 0;
   s.round += 1;
-  s.vote = ownVote(s, ctx.self);
+  s.vote = createSelfVote(s, ctx.self);
   s.recvset = NO_VOTES;
   s.outofelection = NO_VOTES;
   s.finalizing = false;
-  ctx.becomes('looking', why);
-  if (believed) ctx.believes(null, null);
+  ctx.becomes('looking', reason);
+  if (hadLeader) ctx.believes(null, null);
   ctx.attempt(s.stable.acceptedEpoch + 1);
   s.notTimeoutUs = ctx.params.resendUs;
   ctx.setTimer('resend', s.notTimeoutUs);
-  notifyAll(s, ctx);
+  broadcastVote(s, ctx);
 }

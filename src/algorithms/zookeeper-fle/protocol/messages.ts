@@ -5,7 +5,7 @@
 import type { ElectionMessages } from '../../../engine/protocol';
 import { intOrNull, textOrNull } from '../../../lib/orNull';
 
-export const MESSAGES = {
+export const MESSAGE_SCHEMAS = {
   /** The sender's vote (candidate, last zxid and epoch), election round and state. */
   NOTIFICATION: { leader: 'id', zxid: 'int', peerEpoch: 'int', round: 'int', state: 'text' },
   FOLLOWERINFO: { acceptedEpoch: 'int' },
@@ -38,7 +38,7 @@ export const MESSAGES = {
 } as const;
 
 /** The votes, and the handshake that establishes the leader. `ACK` counts only as the reply to `NEWLEADER`. */
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGES> = {
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof MESSAGE_SCHEMAS> = {
   NOTIFICATION: 'always',
   FOLLOWERINFO: 'always',
   LEADERINFO: 'always',

@@ -7,48 +7,48 @@ import type { Json, ParamSpec } from '../../../engine/protocol';
 import type { FleParams } from './types';
 
 /** Four hours, the longest duration a scenario may specify. */
-const LONGEST_MS = 14_400_000;
+const MAX_DURATION_MS = 14_400_000;
 
 /**
  * Upper limit for the exponential backoff between notifications. Source: maxNotificationInterval.
  */
 export const RESEND_MAX_US = 60_000_000;
 
-function time(name: string, ms: number, source: string): ParamSpec {
+function createDurationParam(name: string, ms: number, source: string): ParamSpec {
   return {
     name,
     unit: 'ms',
     shape: 'number',
     default: ms,
     min: 0.001,
-    max: LONGEST_MS,
+    max: MAX_DURATION_MS,
     live: true,
     source: `ZooKeeper 3.9.3, ${source}`,
     help: `param.${name}`,
   };
 }
 
-export const params: readonly ParamSpec[] = [
-  time('finalizeWaitMs', 200, 'FastLeaderElection.java, finalizeWait'),
-  time('resendMs', 200, 'FastLeaderElection.java, minNotificationInterval; doubled up to 60 s'),
-  time('connectMs', 100, 'zookeeper.leaderConnectDelayDuringRetryMs'),
-  time(
+export const paramSpecs: readonly ParamSpec[] = [
+  createDurationParam('finalizeWaitMs', 200, 'FastLeaderElection.java, finalizeWait'),
+  createDurationParam('resendMs', 200, 'FastLeaderElection.java, minNotificationInterval; doubled up to 60 s'),
+  createDurationParam('connectMs', 100, 'zookeeper.leaderConnectDelayDuringRetryMs'),
+  createDurationParam(
     'pingEveryMs',
     100,
     'Leader.java: half of tickTime; a tick here is 200 ms, one tenth of the value in zoo_sample.cfg',
   ),
-  time(
+  createDurationParam(
     'initLimitMs',
     2000,
     'zoo_sample.cfg: initLimit, 10 ticks for each phase of leader activation (Leader.java)',
   ),
-  time('syncLimitMs', 1000, 'zoo_sample.cfg: syncLimit, 5 ticks'),
+  createDurationParam('syncLimitMs', 1000, 'zoo_sample.cfg: syncLimit, 5 ticks'),
 ];
 
 /** Converts validated parameters from milliseconds to the microseconds that handlers use. */
 export function resolveParams(given: { readonly [name: string]: Json }): FleParams {
   const number = (name: string): number =>
-    Number(given[name] ?? params.find((one) => one.name === name)?.default);
+    Number(given[name] ?? paramSpecs.find((one) => one.name === name)?.default);
   const us = (name: string): number => Math.round(number(name) * 1000);
   return {
     finalizeWaitUs: us('finalizeWaitMs'),

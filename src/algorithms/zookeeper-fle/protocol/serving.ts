@@ -2,38 +2,38 @@
  * Handlers for normal operation under an active leader: client requests, pings, closed connections
  * and timeouts. Source: Leader.java (propose, ping), LearnerHandler.java, Learner.java.
  */
-import type { Op } from '../../../engine/protocol';
+import type { ClientOperation } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
 import { append } from '../../../lib/list';
-import { majority } from '../../shared/quorum';
-import { TRIES, commitUpTo, hear, isServed } from './following';
-import { countOf, isHeard, put, without } from './learners';
+import { getMajoritySize } from '../../shared/quorum';
+import { MAX_CONNECT_ATTEMPTS, commitUpTo, resetSyncLimitTimer, isSyncedWithLeader } from './following';
+import { countLearners, isLearnerResponsive, setLearner, removeLearner } from './learners';
 import { advanceCommit, sendBacklogs } from './leading';
-import { look } from './looking';
-import { lastZxid, nextZxid } from './zxid';
+import { startElection } from './looking';
+import { getLastZxid, getNextZxid } from './zxid';
 import type { FleContext, FleMessageContext, FleState, Ping } from './types';
 
 /** Handles a client request. Only an active leader may turn it into a transaction. */
-export function onRequest(s: FleState, op: Op, ctx: FleContext): void {
+export function onRequest(s: FleState, op: ClientOperation, ctx: FleContext): void {
   const { state, zab } = s;
   if (ctx.when('RQ2', state !== 'LEADING' || zab !== 'BROADCAST', { state, zab })) {
-    const knows = state === 'FOLLOWING' && s.synced;
-    ctx.note(knows ? `refused: ask ${s.vote.leader}` : 'refused: no leader known');
+    const knowsLeader = state === 'FOLLOWING' && s.synced;
+    ctx.note(knowsLeader ? `refused: ask ${s.vote.leader}` : 'refused: no leader known');
     ctx.refuse(state === 'LEADING' ? 'notServing' : 'notLeader');
     return;
   }
-  propose(s, [JSON.stringify(op)], ctx);
+  proposeTransactions(s, [JSON.stringify(op)], ctx);
 }
 
 /**
  * RQ1: appends the commands to the log and proposes them to every follower that was sent NEWLEADER.
  */
-export function propose(s: FleState, commands: readonly string[], ctx: FleContext): void {
+export function proposeTransactions(s: FleState, commands: readonly string[], ctx: FleContext): void {
   ctx.rule('RQ1');
   sendBacklogs(s, ctx);
-  let zxid = lastZxid(s.stable.log);
+  let zxid = getLastZxid(s.stable.log);
   for (const command of commands) {
-    zxid = nextZxid(s.stable.log, s.epoch);
+    zxid = getNextZxid(s.stable.log, s.epoch);
     s.stable.log = append(s.stable.log, { zxid, command });
     for (const peer of ctx.peers) {
       if (getOwn(s.learners, peer)?.told !== true) continue;
@@ -51,11 +51,11 @@ export function onPingDue(s: FleState, ctx: FleContext): void {
   if (s.state !== 'LEADING' || s.zab !== 'BROADCAST') return; // The check above ignores a timer that was fired manually in the wrong state.
   s.pings += 1;
   const self = getOwn(s.learners, ctx.self);
-  if (self !== undefined) s.learners = put(s.learners, ctx.self, { ...self, heardAt: s.pings });
-  const count = countOf(s.learners, ctx.all, (one) => isHeard(one, s.pings, ctx.params));
-  const quorum = majority(ctx.all.length);
+  if (self !== undefined) s.learners = setLearner(s.learners, ctx.self, { ...self, heardAt: s.pings });
+  const count = countLearners(s.learners, ctx.all, (one) => isLearnerResponsive(one, s.pings, ctx.params));
+  const quorum = getMajoritySize(ctx.all.length);
   if (ctx.when('PI2', count < quorum, { count, quorum })) {
-    look(s, 'noQuorum', ctx);
+    startElection(s, 'noQuorum', ctx);
     return;
   }
   ctx.rule('PI1');
@@ -67,37 +67,37 @@ export function onPingDue(s: FleState, ctx: FleContext): void {
     ctx.send(peer, {
       type: 'PING',
       epoch: s.epoch,
-      zxid: lastZxid(s.stable.log),
+      zxid: getLastZxid(s.stable.log),
       committed: s.committed,
     });
   }
 }
 
 export function onPing(s: FleState, m: Ping, ctx: FleMessageContext): void {
-  if (s.state === 'LEADING') onPong(s, m, ctx);
-  else if (isServed(s, ctx.from, m.epoch) && s.zab === 'BROADCAST') onPinged(s, m, ctx);
+  if (s.state === 'LEADING') onPingFromFollower(s, m, ctx);
+  else if (isSyncedWithLeader(s, ctx.from, m.epoch) && s.zab === 'BROADCAST') onPingFromLeader(s, m, ctx);
 }
 
 /** A follower replies to a ping, unless the ping reveals that a proposal was lost. */
-function onPinged(s: FleState, m: Ping, ctx: FleMessageContext): void {
-  const last = lastZxid(s.stable.log);
+function onPingFromLeader(s: FleState, m: Ping, ctx: FleMessageContext): void {
+  const last = getLastZxid(s.stable.log);
   if (ctx.when('BR1', m.zxid > last, { its: m.zxid, last })) {
-    look(s, 'gap', ctx);
+    startElection(s, 'gap', ctx);
     return;
   }
   ctx.rule('PG1');
-  hear(s, ctx);
+  resetSyncLimitTimer(s, ctx);
   commitUpTo(s, m.committed);
   ctx.reply({ type: 'PING', epoch: m.epoch, zxid: last, committed: s.committed });
 }
 
 /** Handles a follower's ping reply, which reports the last zxid it has stored. */
-function onPong(s: FleState, m: Ping, ctx: FleMessageContext): void {
+function onPingFromFollower(s: FleState, m: Ping, ctx: FleMessageContext): void {
   const learner = getOwn(s.learners, ctx.from);
   if (learner === undefined || learner.acked === null || m.epoch !== s.epoch) return;
   ctx.rule('PO1');
   const acked = Math.max(learner.acked, m.zxid);
-  s.learners = put(s.learners, ctx.from, { ...learner, acked, heardAt: s.pings });
+  s.learners = setLearner(s.learners, ctx.from, { ...learner, acked, heardAt: s.pings });
   advanceCommit(s, ctx);
 }
 
@@ -105,22 +105,22 @@ function onPong(s: FleState, m: Ping, ctx: FleMessageContext): void {
 export function onClose(s: FleState, _m: object, ctx: FleMessageContext): void {
   if (s.state === 'LEADING') {
     if (!ctx.when('CL1', getOwn(s.learners, ctx.from) !== undefined)) return;
-    s.learners = without(s.learners, ctx.all, ctx.from);
+    s.learners = removeLearner(s.learners, ctx.all, ctx.from);
     return;
   }
   if (s.state !== 'FOLLOWING' || s.vote.leader !== ctx.from) return;
   const isRefused = ctx.given('CL2', s.zab === 'DISCOVERY', { zab: s.zab });
-  if (isRefused && ctx.when('CL2', s.tries < TRIES, { tries: s.tries, most: TRIES })) {
+  if (isRefused && ctx.when('CL2', s.tries < MAX_CONNECT_ATTEMPTS, { tries: s.tries, most: MAX_CONNECT_ATTEMPTS })) {
     ctx.setTimer('connect', ctx.params.connectUs);
     return;
   }
   ctx.rule('CL3');
-  look(s, 'closed', ctx, ctx.from);
+  startElection(s, 'closed', ctx, ctx.from);
 }
 
 /** Starts a new election because a phase of leader activation timed out. */
 export function onInitLimit(s: FleState, ctx: FleContext): void {
   if (s.state === 'LOOKING' || s.zab === 'BROADCAST') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('IL1');
-  look(s, 'tooLate', ctx);
+  startElection(s, 'tooLate', ctx);
 }

@@ -2,17 +2,17 @@
  * Creates and copies a server's state. Copies share nested values, so handlers must replace those
  * values instead of mutating them.
  */
-import type { Env } from '../../../engine/protocol';
-import { empty } from '../../../lib/list';
+import type { NodeEnv } from '../../../engine/protocol';
+import { emptyList } from '../../../lib/list';
 import type { FleParams, FleState, Learners, Votes } from './types';
 
 export const NO_VOTES: Votes = {};
 export const NO_LEARNERS: Learners = {};
 
 /** Returns the state of a server that has never run: epoch 0, round 0 and an empty log. */
-export function init({ self }: Env<FleParams>): FleState {
+export function createInitialState({ self }: NodeEnv<FleParams>): FleState {
   return {
-    stable: { acceptedEpoch: 0, currentEpoch: 0, log: empty() },
+    stable: { acceptedEpoch: 0, currentEpoch: 0, log: emptyList() },
     state: 'LOOKING',
     zab: 'ELECTION',
     round: 0,

@@ -4,9 +4,9 @@
  * (FastLeaderElection, Vote, Leader, Learner, and the "Internals" page).
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { MESSAGES } from './messages';
+import type { MESSAGE_SCHEMAS } from './messages';
 import type { FleRule } from '../presentation/rules';
-import type { List } from '../../../lib/list';
+import type { PersistentList } from '../../../lib/list';
 
 /** A server's election state: looking for a leader, following one, or leading. */
 export type ServerState = 'LOOKING' | 'FOLLOWING' | 'LEADING';
@@ -21,7 +21,7 @@ export type ZabState = 'ELECTION' | 'DISCOVERY' | 'SYNCHRONIZATION' | 'BROADCAST
  * The role shown in the UI. `elected` and `joining` are a leader and a follower that have not
  * finished activation.
  */
-export type Role = 'looking' | 'joining' | 'following' | 'elected' | 'leading';
+export type FleRole = 'looking' | 'joining' | 'following' | 'elected' | 'leading';
 
 /**
  * A transaction ID: the proposing leader's epoch times 2^32, plus a counter that starts at 1 in
@@ -30,13 +30,13 @@ export type Role = 'looking' | 'joining' | 'following' | 'elected' | 'leading';
 export type Zxid = number;
 
 /** A transaction in the log. */
-export interface Entry {
+export interface LogEntry {
   readonly zxid: Zxid;
   /** The client request as JSON, or null for entries from the scenario's initial state. */
   readonly command: string | null;
 }
 
-export type Log = List<Entry>;
+export type Log = PersistentList<LogEntry>;
 
 /** A vote for a candidate, with the position of that candidate's log. */
 export interface Vote {
@@ -48,14 +48,14 @@ export interface Vote {
 }
 
 /** A vote together with its sender's election round and state. */
-export interface Heard extends Vote {
+export interface ReceivedVote extends Vote {
   readonly round: number;
   readonly state: ServerState;
 }
 
 /** The latest vote received from each server, by server ID. */
 export interface Votes {
-  readonly [node: NodeId]: Heard;
+  readonly [node: NodeId]: ReceivedVote;
 }
 
 /** The leader's record of a connected server. The leader also keeps one for itself. */
@@ -137,7 +137,7 @@ export interface FleState {
   committed: Zxid;
 }
 
-export type FleMessages = MessagesOf<typeof MESSAGES>;
+export type FleMessages = MessagesOf<typeof MESSAGE_SCHEMAS>;
 export type Notification = FleMessages['NOTIFICATION'] & { readonly state: ServerState };
 export type FollowerInfo = FleMessages['FOLLOWERINFO'];
 export type LeaderInfo = FleMessages['LEADERINFO'];

@@ -1,6 +1,6 @@
 /** The outcomes that theory predicts for ZooKeeper FLE under each fault. */
-import type { Expected } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults } from '../../../tests/fault-table/expected';
 
-export const expected: readonly Expected[] = [
+export const expected: readonly ExpectedFaultResults[] = [
   ['zookeeper-fle', 'H, H S, H, V, H, H, H ?, H, H ?, H, H, H, H, X'],
 ];

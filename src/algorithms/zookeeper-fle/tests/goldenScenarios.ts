@@ -1,7 +1,7 @@
 /** Golden scenarios for ZooKeeper FLE, covering divergent logs, broken connections and timeouts. */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-export const golden: readonly Trouble[] = [
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'one server alone, asked before and after a crash',
     nodes: 1,

@@ -3,15 +3,15 @@
  * crashed peers. Message delays are a constant 10 ms, so all timings are exact.
  */
 import { describe, expect, it } from 'vitest';
-import type { Algorithm, Part } from '../../../engine/protocol';
-import { Driver } from '../../../engine/testing/driver';
+import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
+import { ClusterDriver } from '../../../engine/testing/driver';
 import { toArray } from '../../../lib/list';
 import { algorithm } from '../index';
-import { fle } from '../protocol/layer';
-import { play, playDocument } from './runs';
-import type { Played } from './runs';
-import { laidDown, lengthUpTo, nextZxid, replaced, shownZxid, zxidOf } from '../protocol/zxid';
-import { append, empty } from '../../../lib/list';
+import { fleLayer } from '../protocol/layer';
+import { startFleRun, startRunFromDocument } from './runs';
+import type { TestRun } from './runs';
+import { createEntriesFromEpochs, getPrefixLength, getNextZxid, replaceLogSuffix, formatZxid, createZxid } from '../protocol/zxid';
+import { append, emptyList } from '../../../lib/list';
 import type { FleState } from '../protocol/types';
 
 const put = (atMs: number, node = 'n3', value = '1') =>
@@ -19,8 +19,8 @@ const put = (atMs: number, node = 'n3', value = '1') =>
 
 describe("zxids", () => {
   it("restart their counter in each epoch", () => {
-    const entries = laidDown([1, 1, 2, 2, 2, 4]);
-    expect(entries.map(({ zxid }) => shownZxid(zxid))).toEqual([
+    const entries = createEntriesFromEpochs([1, 1, 2, 2, 2, 4]);
+    expect(entries.map(({ zxid }) => formatZxid(zxid))).toEqual([
       '1.1',
       '1.2',
       '2.1',
@@ -28,20 +28,20 @@ describe("zxids", () => {
       '2.3',
       '4.1',
     ]);
-    const log = append(empty<(typeof entries)[number]>(), ...entries);
-    expect(shownZxid(nextZxid(log, 4))).toBe('4.2');
-    expect(shownZxid(nextZxid(log, 5))).toBe('5.1');
-    expect(lengthUpTo(log, zxidOf(2, 2))).toBe(4);
-    expect(lengthUpTo(log, zxidOf(3, 1))).toBe(-1);
-    expect(replaced(log, zxidOf(3, 1), [])).toBeNull();
-    const cut = replaced(log, zxidOf(1, 1), laidDown([7]));
-    expect(cut && toArray(cut).map(({ zxid }) => shownZxid(zxid))).toEqual(['1.1', '7.1']);
+    const log = append(emptyList<(typeof entries)[number]>(), ...entries);
+    expect(formatZxid(getNextZxid(log, 4))).toBe('4.2');
+    expect(formatZxid(getNextZxid(log, 5))).toBe('5.1');
+    expect(getPrefixLength(log, createZxid(2, 2))).toBe(4);
+    expect(getPrefixLength(log, createZxid(3, 1))).toBe(-1);
+    expect(replaceLogSuffix(log, createZxid(3, 1), [])).toBeNull();
+    const cut = replaceLogSuffix(log, createZxid(1, 1), createEntriesFromEpochs([7]));
+    expect(cut && toArray(cut).map(({ zxid }) => formatZxid(zxid))).toEqual(['1.1', '7.1']);
   });
 });
 
 describe('a broken connection', () => {
   it("BR1: a follower detects a lost proposal on the next ping and rejoins", () => {
-    const run = play({
+    const run = startFleRun({
       nodes: 3,
       initial: { leader: 'n3' },
       commands: [put(50), { atMs: 55, do: 'drop', message: 'n3>n1#1', type: 'PROPOSAL' }],
@@ -56,7 +56,7 @@ describe('a broken connection', () => {
   });
 
   it("a ping reply makes up for a lost ACK", () => {
-    const run = play({
+    const run = startFleRun({
       nodes: 3,
       initial: { leader: 'n3' },
       commands: [
@@ -67,12 +67,12 @@ describe('a broken connection', () => {
     }).to(100);
     expect(run.state('n3').committed).toBe(0);
     run.to(300);
-    expect(shownZxid(run.state('n3').committed)).toBe('1.1');
+    expect(formatZxid(run.state('n3').committed)).toBe('1.1');
     expect(run.rules('n3')).toContain('PO1');
   });
 
   it("CL1: the leader removes a follower that closes its connection", () => {
-    const run = play({
+    const run = startFleRun({
       nodes: 3,
       initial: { leader: 'n3' },
       commands: [
@@ -92,20 +92,20 @@ describe('a broken connection', () => {
       initial: { leader: 'n2', logs: { n2: [1, 2] } },
     };
     // The first ping is due before NEWLEADER is acknowledged (55 ms).
-    const run = play(joining).to(45);
+    const run = startFleRun(joining).to(45);
     expect(run.rules('n2').slice(-1)).toEqual(['PI1']);
     expect(run.state('n2').learners['n1']).toMatchObject({ acked: null });
     run.to(900);
     expect(run.beliefs()).toEqual(['n2', 'n2']);
     expect(run.rules('n2')).not.toContain('LK1');
     const crash = { atMs: 40, do: 'crash', node: 'n1', how: 'power' } as const;
-    const silent = play({ ...joining, commands: [crash] });
+    const silent = startFleRun({ ...joining, commands: [crash] });
     expect(silent.to(2000).rules('n2')).not.toContain('PI2');
     expect(silent.to(2200).rules('n2')).toContain('PI2');
   });
 
   it("FI1, CL2, CN1, CL3: a follower starts a new election after five refused connection attempts", () => {
-    const driver = new Driver(algorithm, { nodes: 3 });
+    const driver = new ClusterDriver(algorithm, { nodes: 3 });
     driver.settle();
     // Only n1 decides on n3, which is still LOOKING.
     driver.fire('n1', 'finalize').settle();
@@ -120,7 +120,7 @@ describe('a broken connection', () => {
 
 describe("a server crash", () => {
   const crash = (how?: 'power') =>
-    playDocument({
+    startRunFromDocument({
       v: 2,
       algorithm: 'zookeeper-fle',
       nodes: 5,
@@ -130,7 +130,7 @@ describe("a server crash", () => {
       untilMs: 4000,
     }).to(4000);
   /** The time in milliseconds from n5's crash until another leader is serving. */
-  const gap = ({ facts }: Played): number =>
+  const getLeaderlessMs = ({ facts }: TestRun): number =>
     (facts.findLast(({ fact }) => fact === 'seated')?.us ?? 0) / 1000 - 300;
 
   it("CL3: followers notice after one message delay and start an election immediately", () => {
@@ -139,15 +139,15 @@ describe("a server crash", () => {
       expect(run.roles(id).find(([, role]) => role === 'looking')?.[0]).toBe(310);
     }
     // One delay to notice, two to agree, 200 ms of finalize wait, and five delays for activation.
-    expect(gap(run)).toBe(10 + 20 + 200 + 50);
+    expect(getLeaderlessMs(run)).toBe(10 + 20 + 200 + 50);
   });
 
   it("SL1: followers detect a power loss only after syncLimit", () => {
-    expect(gap(crash('power'))).toBeGreaterThan(1000);
+    expect(getLeaderlessMs(crash('power'))).toBeGreaterThan(1000);
   });
 
   it("CL1, PI2: a leader removes crashed followers and steps down at the next ping", () => {
-    const run = play({
+    const run = startFleRun({
       initial: { leader: 'n5' },
       commands: [{ atMs: 310, do: 'crash', node: ['n1', 'n2', 'n3'] }],
     }).to(2000);
@@ -167,20 +167,20 @@ describe('an initial leader with lagging followers', () => {
     leader: 'n3',
     logs: { n1: FULL, n2: FULL, n3: FULL, n4: log, n5: log },
   });
-  const findLeaders = ({ facts }: Played) =>
+  const findLeaders = ({ facts }: TestRun) =>
     facts.flatMap((fact) => (fact.fact === 'seated' ? [[fact.node, fact.us / 1000] as const] : []));
 
   it.each(LAGGING)('is replaced within 0.3 s of a crash: %s', (_, log) => {
     for (const atMs of [0, 1, 50]) {
       const commands = [{ atMs, do: 'crash', node: ['n3', 'n5'] } as const];
-      const run = play({ initial: start(log), commands }).to(1000);
+      const run = startFleRun({ initial: start(log), commands }).to(1000);
       expect(findLeaders(run).at(-1)).toEqual(['n2', atMs + 280]);
     }
   });
 
   it.each(LAGGING)('brings them up to date without an election: %s', (_, log) => {
     for (const commands of [[], [put(20, 'n3')]]) {
-      const run = play({ initial: start(log), commands }).to(500);
+      const run = startFleRun({ initial: start(log), commands }).to(500);
       const [leader, follower] = ['n3', 'n4'].map((id) => run.kernel.view.node(id));
       expect(follower?.durable).toEqual(leader?.durable);
       expect(follower?.role).toBe('following');
@@ -191,7 +191,7 @@ describe('an initial leader with lagging followers', () => {
 
 describe('a server that crashes before it is elected', () => {
   const findGiveUpMs = (how?: 'power') =>
-    play({ commands: [{ atMs: 150, do: 'crash', node: 'n5', ...(how && { how }) }] })
+    startFleRun({ commands: [{ atMs: 150, do: 'crash', node: 'n5', ...(how && { how }) }] })
       .to(3000)
       .roles('n1')
       .find(([ms, role]) => ms > 0 && role === 'looking')?.[0];
@@ -208,10 +208,10 @@ describe('a new connection', () => {
    * Counts how many of 300 elections another server wins when n5, the best candidate, is
    * partitioned for up to the first 25 ms.
    */
-  const worse = (algorithm?: Algorithm): number => {
+  const countWinsByOthers = (algorithm?: Algorithm): number => {
     let count = 0;
     for (let seed = 1; seed <= 300; seed++) {
-      const { facts } = playDocument(
+      const { facts } = startRunFromDocument(
         {
           v: 2,
           algorithm: 'zookeeper-fle',
@@ -232,42 +232,42 @@ describe('a new connection', () => {
   };
 
   it("LK3: resends the latest vote, so votes lost in a partition do not change the result", () => {
-    expect(worse()).toBe(0);
-    const { onConnect: _, ...forgetful } = fle;
-    const parts = { fle: forgetful as Part };
+    expect(countWinsByOthers()).toBe(0);
+    const { onConnect: _, ...layerWithoutResend } = fleLayer;
+    const parts = { fle: layerWithoutResend as ProtocolLayer };
     const without = { ...algorithm, kinds: { replica: { parts, order: ['fle'] } } };
-    expect(worse(without)).toBe(95);
+    expect(countWinsByOthers(without)).toBe(95);
   }, 60_000);
 });
 
 describe('slow links', () => {
   /** Runs for one minute and returns the final leaders and the number of leadership periods. */
-  const led = (delayMs: number) => {
-    const { facts, kernel } = play({ network: { delayMs }, untilMs: 60_000 }).to(60_000);
+  const summarizeLeadership = (delayMs: number) => {
+    const { facts, kernel } = startFleRun({ network: { delayMs }, untilMs: 60_000 }).to(60_000);
     const times = facts.filter(({ fact }) => fact === 'seated').length;
-    return { leaders: kernel.view.seats.map(({ node }) => node), times };
+    return { leaders: kernel.view.leaderships.map(({ node }) => node), times };
   };
 
   it("elects a leader at a 450 ms delay, because initLimit applies to each activation phase separately", () => {
-    expect(led(450)).toEqual({ leaders: ['n5'], times: 1 });
+    expect(summarizeLeadership(450)).toEqual({ leaders: ['n5'], times: 1 });
   });
 
   it("IL1: a server gives up initLimit after the start of an unanswered phase", () => {
-    const run = play({
+    const run = startFleRun({
       nodes: 3,
       commands: [{ atMs: 0, do: 'block', types: ['NEWLEADER'] }],
     }).to(3000);
     // The decision is at 220 ms. The epoch is proposed at 230, accepted at 240 and acknowledged at
     // 250.
-    const tooLate = (node: string) =>
+    const findTimeoutMs = (node: string) =>
       run.roles(node).find(([ms, role]) => ms > 0 && role === 'looking')?.[0];
-    expect([tooLate('n1'), tooLate('n3')]).toEqual([2240, 2250]);
+    expect([findTimeoutMs('n1'), findTimeoutMs('n3')]).toEqual([2240, 2250]);
   });
 });
 
 describe("stale messages", () => {
   it("WR2, NO3, NO1: a server in an older round receives a reply and catches up", () => {
-    const run = play({
+    const run = startFleRun({
       nodes: 3,
       initial: { leader: 'n3' },
       commands: [
@@ -284,7 +284,7 @@ describe("stale messages", () => {
   });
 
   it("a leader lists a restarted follower among its learners after it reconnects", () => {
-    const driver = new Driver(algorithm, { nodes: 3, leader: 'n3' });
+    const driver = new ClusterDriver(algorithm, { nodes: 3, leader: 'n3' });
     driver.do({ do: 'crash', node: 'n1' });
     driver.do({ do: 'restart', node: 'n1' }).settle();
     const { learners } = driver.state<FleState>('n3');
@@ -294,7 +294,7 @@ describe("stale messages", () => {
 
 describe('requests', () => {
   it("RQ1, PR1, CO1, CM1: all servers commit a request once a quorum has stored it", () => {
-    const run = play({
+    const run = startFleRun({
       nodes: 3,
       initial: { leader: 'n3' },
       commands: [put(50), put(52, 'n3', '2')],
@@ -302,7 +302,7 @@ describe('requests', () => {
     run.to(69);
     expect(run.state('n3').committed).toBe(0);
     run.to(100);
-    expect(['n1', 'n2', 'n3'].map((id) => shownZxid(run.state(id).committed))).toEqual([
+    expect(['n1', 'n2', 'n3'].map((id) => formatZxid(run.state(id).committed))).toEqual([
       '1.2',
       '1.2',
       '1.2',
@@ -310,7 +310,7 @@ describe('requests', () => {
   });
 
   it("RQ2: a follower rejects a request and names its leader", () => {
-    const run = play({ nodes: 3, initial: { leader: 'n3' }, commands: [put(50, 'n1')] }).to(90);
+    const run = startFleRun({ nodes: 3, initial: { leader: 'n3' }, commands: [put(50, 'n1')] }).to(90);
     expect(run.rules('n1')).toContain('RQ2');
     const notes = run.steps.flatMap(({ effects }) =>
       effects.flatMap((effect) => (effect.do === 'note' ? [effect.text] : [])),
@@ -322,7 +322,7 @@ describe('requests', () => {
 
 describe("write ordering", () => {
   it("persists the epoch before sending ACKEPOCH and the log before sending ACK", () => {
-    const run = play({ nodes: 3, disk: { writeMs: 5 } }).to(600);
+    const run = startFleRun({ nodes: 3, disk: { writeMs: 5 } }).to(600);
     for (const { effects, node, world, event } of run.steps) {
       for (const effect of effects) {
         if (effect.do !== 'send') continue;

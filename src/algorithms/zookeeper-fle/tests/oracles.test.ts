@@ -3,24 +3,24 @@
  * number servers from 0. Here they are n1, n2 and so on, ranked in the same order.
  */
 import { describe, expect, it } from 'vitest';
-import { Driver } from '../../../engine/testing/driver';
+import { ClusterDriver } from '../../../engine/testing/driver';
 import { freezeDeep } from '../../../engine/testing/freeze';
-import type { Env, Json, MessageContext, NodeId } from '../../../engine/protocol';
-import { paramsOf } from '../../../engine/testing/driver';
+import type { NodeEnv, Json, MessageContext, NodeId } from '../../../engine/protocol';
+import { resolveTestParams } from '../../../engine/testing/driver';
 import { algorithm } from '../index';
-import { fle } from '../protocol/layer';
-import { play, playDocument } from './runs';
+import { fleLayer } from '../protocol/layer';
+import { startFleRun, startRunFromDocument } from './runs';
 import type {
   FleMessages,
   FleParams,
   FleState,
-  Heard,
+  ReceivedVote,
   Notification,
   Votes,
 } from '../protocol/types';
-import { isBetter, leaderIsThere, supportersOf } from '../protocol/votes';
+import { isBetterVote, isLeaderConfirmed, countMatchingVotes } from '../protocol/votes';
 
-const ids = (count: number): readonly NodeId[] =>
+const createNodeIds = (count: number): readonly NodeId[] =>
   Array.from({ length: count }, (_, i) => `n${i + 1}`);
 const rank = (id: NodeId): number => Number(id.slice(1));
 
@@ -33,36 +33,36 @@ describe("C-Z1: vote ordering (FLEPredicateTest)", () => {
     [vote(1, 0, 0), vote(0, 0, 1), true],
     [vote(0, 1, 0), vote(0, 0, 1), true],
     [vote(0, 1, 1), vote(0, 1, 0), true],
-  ])("%j is better than %j: %s", (fresh, current, wanted) => {
-    expect(isBetter(fresh, current, rank)).toBe(wanted);
-    expect(isBetter(current, fresh, rank)).toBe(!wanted);
+  ])("%j is better than %j: %s", (fresh, current, expected) => {
+    expect(isBetterVote(fresh, current, rank)).toBe(expected);
+    expect(isBetterVote(current, fresh, rank)).toBe(!expected);
   });
 
   it('is strict: a vote is not better than itself', () => {
-    expect(isBetter(vote(1, 2, 3), vote(1, 2, 3), rank)).toBe(false);
+    expect(isBetterVote(vote(1, 2, 3), vote(1, 2, 3), rank)).toBe(false);
   });
 });
 
-const heard = (leader: NodeId, more: Partial<Heard> = {}): Heard => {
+const createVote = (leader: NodeId, more: Partial<ReceivedVote> = {}): ReceivedVote => {
   return { leader, zxid: 0, peerEpoch: 2, round: 1, state: 'FOLLOWING', ...more };
 };
 
 /**
  * Creates a single server with a stub context that records sent messages without delivering them.
  */
-function alone(self: NodeId, count: number) {
+function createIsolatedServer(self: NodeId, count: number) {
   const sent: { to: NodeId; type: string; state: unknown }[] = [];
-  const all = ids(count);
-  const env: Env<FleParams> = {
+  const all = createNodeIds(count);
+  const env: NodeEnv<FleParams> = {
     self,
     all,
     peers: all.filter((id) => id !== self),
     of: () => all,
     rank,
-    params: paramsOf(algorithm) as FleParams,
+    params: resolveTestParams(algorithm) as FleParams,
   };
-  const state = fle.init(env);
-  const quiet = () => undefined;
+  const state = fleLayer.init(env);
+  const noop = () => undefined;
   const armed = new Set<string>();
   const send = (to: NodeId, message: { readonly type: string }): void => {
     sent.push({ to, type: message.type, state: 'state' in message ? message.state : null });
@@ -81,60 +81,60 @@ function alone(self: NodeId, count: number) {
     cancelTimer: (name: string) => void armed.delete(name),
     random: { between: (lo: number) => lo },
 
-    becomes: quiet,
-    believes: quiet,
-    attempt: quiet,
-    persist: quiet,
-    rule: quiet,
-    note: quiet,
+    becomes: noop,
+    believes: noop,
+    attempt: noop,
+    persist: noop,
+    rule: noop,
+    note: noop,
     when: (_: string, holds: boolean) => holds,
     given: (_: string, holds: boolean) => holds,
     down: (): Json => null,
-    up: quiet,
+    up: noop,
   } as unknown as MessageContext<FleMessages, 'resend' | 'finalize', FleParams>;
-  const hear = (sender: NodeId, said: Notification): FleState => {
+  const receive = (sender: NodeId, received: Notification): FleState => {
     from = sender;
-    fle.on.NOTIFICATION(state, freezeDeep(said), ctx);
+    fleLayer.on.NOTIFICATION(state, freezeDeep(received), ctx);
     return state;
   };
-  return { state, ctx, hear, sent, armed };
+  return { state, ctx, hear: receive, sent, armed };
 }
 
 describe("C-Z2: votes from servers that have left the election (FLEOutOfElectionTest)", () => {
-  const all = ids(5);
-  const votes = (...said: (readonly [NodeId, Heard])[]): Votes => Object.fromEntries(said);
+  const all = createNodeIds(5);
+  const votes = (...received: (readonly [NodeId, ReceivedVote])[]): Votes => Object.fromEntries(received);
 
   it("counts four votes for the same leader and epoch as a quorum, regardless of zxid and round", () => {
     const known = votes(
-      ['n1', heard('n5', { zxid: 1, round: 1 })],
-      ['n2', heard('n5', { zxid: 1, round: 2 })],
-      ['n4', heard('n5', { zxid: 2, round: 2 })],
-      ['n5', heard('n5', { zxid: 2, round: 2, state: 'LEADING' })],
+      ['n1', createVote('n5', { zxid: 1, round: 1 })],
+      ['n2', createVote('n5', { zxid: 1, round: 2 })],
+      ['n4', createVote('n5', { zxid: 2, round: 2 })],
+      ['n5', createVote('n5', { zxid: 2, round: 2, state: 'LEADING' })],
     );
-    const asked = heard('n5', { zxid: 2, round: 2 });
-    expect(supportersOf(known, asked, all)).toBe(4);
-    expect(leaderIsThere(known, asked, 'n3', 1)).toBe(true);
+    const asked = createVote('n5', { zxid: 2, round: 2 });
+    expect(countMatchingVotes(known, asked, all)).toBe(4);
+    expect(isLeaderConfirmed(known, asked, 'n3', 1)).toBe(true);
   });
 
   it("requires all fields to match in votes from LOOKING servers", () => {
     const looking = { state: 'LOOKING', zxid: 1, round: 3 } as const;
     const same = votes(
-      ...(['n1', 'n2', 'n4'] as const).map((id) => [id, heard('n5', looking)] as const),
+      ...(['n1', 'n2', 'n4'] as const).map((id) => [id, createVote('n5', looking)] as const),
     );
-    expect(supportersOf(same, heard('n5', looking), all)).toBe(3);
+    expect(countMatchingVotes(same, createVote('n5', looking), all)).toBe(3);
     const rounds = [1, 2, 3, 3].map((round, i) => {
-      return [`n${i + 1}`, heard('n5', { ...looking, round })] as const;
+      return [`n${i + 1}`, createVote('n5', { ...looking, round })] as const;
     });
-    expect(supportersOf(votes(...rounds), heard('n5', { ...looking, round: 2 }), all)).toBe(1);
+    expect(countMatchingVotes(votes(...rounds), createVote('n5', { ...looking, round: 2 }), all)).toBe(1);
   });
 
   it("a late joiner in round 1 follows the leader of round 10 once that leader confirms", () => {
-    const { state, ctx, hear } = alone('n1', 5);
-    fle.onStart(state, ctx);
-    const said = { zxid: 0, peerEpoch: 2, round: 10, leader: 'n5' };
-    for (const id of ['n2', 'n3']) hear(id, { ...said, state: 'FOLLOWING' });
-    expect(hear('n4', { ...said, state: 'FOLLOWING' }).state).toBe('LOOKING');
-    expect(hear('n5', { ...said, state: 'LEADING' })).toMatchObject({
+    const { state, ctx, hear: receive } = createIsolatedServer('n1', 5);
+    fleLayer.onStart(state, ctx);
+    const received = { zxid: 0, peerEpoch: 2, round: 10, leader: 'n5' };
+    for (const id of ['n2', 'n3']) receive(id, { ...received, state: 'FOLLOWING' });
+    expect(receive('n4', { ...received, state: 'FOLLOWING' }).state).toBe('LOOKING');
+    expect(receive('n5', { ...received, state: 'LEADING' })).toMatchObject({
       state: 'FOLLOWING',
       round: 10,
       vote: { leader: 'n5' },
@@ -144,22 +144,22 @@ describe("C-Z2: votes from servers that have left the election (FLEOutOfElection
 
 describe("C-Z3: the round never decreases (FLEBackwardElectionRoundTest)", () => {
   it("stale votes from round 1 do not elect a server in round 2", () => {
-    const { state, ctx, hear } = alone('n1', 3);
+    const { state, ctx, hear: receive } = createIsolatedServer('n1', 3);
     const old: Notification = { leader: 'n1', zxid: 0, peerEpoch: 0, round: 1, state: 'FOLLOWING' };
-    fle.onStart(state, ctx);
-    hear('n2', old);
-    expect(hear('n3', old)).toMatchObject({ state: 'LEADING', round: 1 });
-    fle.timeouts.initLimit(state, ctx, '');
+    fleLayer.onStart(state, ctx);
+    receive('n2', old);
+    expect(receive('n3', old)).toMatchObject({ state: 'LEADING', round: 1 });
+    fleLayer.timeouts.initLimit(state, ctx, '');
     expect(state).toMatchObject({ state: 'LOOKING', round: 2 });
-    hear('n2', old);
-    hear('n3', old);
+    receive('n2', old);
+    receive('n3', old);
     expect(state.state).toBe('LOOKING');
   });
 });
 
 describe('C-Z4: a lost message (FLELostMessageTest)', () => {
   it("n2 becomes the leader of three servers within 5 s although n1’s vote for it is lost", () => {
-    const run = play({
+    const run = startFleRun({
       nodes: 3,
       commands: [
         { atMs: 0, do: 'crash', node: 'n3' },
@@ -168,13 +168,13 @@ describe('C-Z4: a lost message (FLELostMessageTest)', () => {
       ],
     }).to(5000);
     expect(run.beliefs()).toEqual(['n2', 'n2']);
-    expect(run.kernel.view.seats.map(({ node }) => node)).toEqual(['n2']);
+    expect(run.kernel.view.leaderships.map(({ node }) => node)).toEqual(['n2']);
   });
 });
 
 describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
   it("n1 and n2 agree on a leader within 10 s after the leader n3 stops and n1 starts", () => {
-    const run = play({
+    const run = startFleRun({
       nodes: 3,
       commands: [
         { atMs: 0, do: 'crash', node: 'n1' },
@@ -192,7 +192,7 @@ describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
   it.each(['n1', 'n2', 'n3'])(
     "all three servers converge when %s restarts right after the election",
     (node) => {
-      const run = play({
+      const run = startFleRun({
         nodes: 3,
         commands: [
           { atMs: 225, do: 'crash', node },
@@ -201,7 +201,7 @@ describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
       }).to(10_000);
       expect(new Set(run.beliefs()).size).toBe(1);
       expect(run.beliefs()[0]).not.toBeNull();
-      expect(run.kernel.view.seats).toHaveLength(1);
+      expect(run.kernel.view.leaderships).toHaveLength(1);
     },
   );
 });
@@ -209,8 +209,8 @@ describe('C-Z5: rejoin and new epoch (FLENewEpochTest, FLERestartTest)', () => {
 describe("O-L12: election timing", () => {
   it("each server decides 200 ms after the last vote it received", () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
-      const run = play({ seed, network: { delayMs: [1, 40] } }).to(1000);
-      for (const id of ids(5)) {
+      const run = startFleRun({ seed, network: { delayMs: [1, 40] } }).to(1000);
+      for (const id of createNodeIds(5)) {
         const votesHeard = run.steps.filter(
           ({ node, event, message }) =>
             node === id && event.kind === 'deliver' && message?.type === 'NOTIFICATION',
@@ -223,7 +223,7 @@ describe("O-L12: election timing", () => {
   });
 
   it("LK2: an isolated server resends its vote with exponential backoff from 200 ms to 60 s", () => {
-    const run = playDocument({
+    const run = startRunFromDocument({
       v: 2,
       algorithm: 'zookeeper-fle',
       nodes: 3,
@@ -241,13 +241,13 @@ describe("O-L12: election timing", () => {
   });
 
   it("a better vote during the finalize wait cancels the pending decision", () => {
-    const { state, ctx, hear, armed } = alone('n2', 3);
-    fle.onStart(state, ctx);
+    const { state, ctx, hear: receive, armed } = createIsolatedServer('n2', 3);
+    fleLayer.onStart(state, ctx);
     const vote = { zxid: 0, peerEpoch: 0, round: 1, state: 'LOOKING', leader: 'n2' } as const;
-    hear('n2', vote);
-    expect(hear('n1', vote).finalizing).toBe(true);
+    receive('n2', vote);
+    expect(receive('n1', vote).finalizing).toBe(true);
     expect(armed.has('finalize')).toBe(true);
-    expect(hear('n3', { ...vote, leader: 'n3' })).toMatchObject({
+    expect(receive('n3', { ...vote, leader: 'n3' })).toMatchObject({
       finalizing: false,
       vote: { leader: 'n3' },
     });
@@ -257,7 +257,7 @@ describe("O-L12: election timing", () => {
 
 describe("a follower accepts each epoch only once", () => {
   it("a second ACKEPOCH for the same epoch does not count toward the quorum", () => {
-    const driver = new Driver(algorithm, { nodes: 3, leader: 'n3' });
+    const driver = new ClusterDriver(algorithm, { nodes: 3, leader: 'n3' });
     driver.hup('n1').settle();
     const answers = driver.sent().filter(({ message }) => message.type === 'ACKEPOCH');
     expect(answers.map(({ from, message }) => [from, message['currentEpoch']])).toEqual([

@@ -5,17 +5,17 @@
 import { Kernel } from '../../../engine/kernel';
 import type { Algorithm, Fact, NodeId, Step } from '../../../engine/protocol';
 import { Trace } from '../../../engine/trace';
-import { assemble } from '../../../scenario/assemble';
-import { validate } from '../../../scenario/schema';
+import { buildRunSpec } from '../../../scenario/assemble';
+import { validateScenario } from '../../../scenario/schema';
 import { algorithm as whole } from '../index';
 import type { FleState } from '../protocol/types';
-import { examplesOf } from '../../../scenario/examples';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
-export interface Played {
+export interface TestRun {
   readonly kernel: Kernel;
   readonly steps: readonly Step[];
   readonly facts: readonly Fact[];
-  to(ms: number): Played;
+  to(ms: number): TestRun;
   state(node: NodeId): FleState;
   /** Counts the messages sent so far by type, excluding those a server sends to itself. */
   counts(): { readonly [type: string]: number };
@@ -28,17 +28,17 @@ export interface Played {
 }
 
 /** Starts a run from a scenario document, validated as strictly as a share link. */
-export function playDocument(document: unknown, algorithm: Algorithm = whole): Played {
-  const checked = validate(document, algorithm, 'link');
+export function startRunFromDocument(document: unknown, algorithm: Algorithm = whole): TestRun {
+  const checked = validateScenario(document, algorithm, 'link');
   if (!checked.ok) throw new Error(JSON.stringify(checked.problems));
-  const spec = assemble(checked.value, algorithm);
+  const spec = buildRunSpec(checked.value, algorithm);
   const kernel = new Kernel(spec);
   const steps: Step[] = [];
   const facts: Fact[] = [];
   const trace = new Trace(spec.actors.map(({ id }) => id));
   kernel.observe({ trace, facts, reasons: true, onStep: (step) => void steps.push(step) });
   const { view } = kernel;
-  const played: Played = {
+  const run: TestRun = {
     kernel,
     steps,
     facts,
@@ -46,7 +46,7 @@ export function playDocument(document: unknown, algorithm: Algorithm = whole): P
       for (let next = kernel.nextUs(); next !== null && next <= ms * 1000; next = kernel.nextUs()) {
         kernel.step();
       }
-      return played;
+      return run;
     },
     state: (node) => view.node(node).state as FleState,
     counts: () => {
@@ -71,12 +71,12 @@ export function playDocument(document: unknown, algorithm: Algorithm = whole): P
         .filter((step) => step.node === node)
         .flatMap(({ effects }) => effects.flatMap((one) => (one.do === 'rule' ? [one.id] : []))),
   };
-  return played;
+  return run;
 }
 
 /** Starts a run that defaults to five servers and a constant 10 ms message delay. */
-export function play(scenario: { readonly [key: string]: unknown }): Played {
-  return playDocument({
+export function startFleRun(scenario: { readonly [key: string]: unknown }): TestRun {
+  return startRunFromDocument({
     v: 2,
     algorithm: 'zookeeper-fle',
     nodes: 5,
@@ -86,6 +86,6 @@ export function play(scenario: { readonly [key: string]: unknown }): Played {
   });
 }
 
-export function playPreset(id: string): Played {
-  return playDocument(examplesOf(whole).find((one) => one.id === id)?.scenario);
+export function startPresetRun(id: string): TestRun {
+  return startRunFromDocument(getAlgorithmPresets(whole).find((one) => one.id === id)?.scenario);
 }

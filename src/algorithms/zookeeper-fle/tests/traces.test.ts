@@ -3,8 +3,8 @@
  * shows up as a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { goldenTrace } from '../../../engine/testing/golden';
-import { play } from './runs';
+import { formatGoldenTrace } from '../../../engine/testing/golden';
+import { startFleRun } from './runs';
 
 const TRACES: readonly (readonly [string, { readonly [key: string]: unknown }, number])[] = [
   [
@@ -47,8 +47,8 @@ const TRACES: readonly (readonly [string, { readonly [key: string]: unknown }, n
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const run = play(scenario).to(untilMs);
+    const run = startFleRun(scenario).to(untilMs);
 
-    await expect(goldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
+    await expect(formatGoldenTrace(run.steps, run.facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -2,15 +2,15 @@
  * Coverage goals of the ZooKeeper recipe that random swarm runs rarely reach, with scenarios that
  * do reach them.
  */
-import type { Sights } from '../../../fuzz/coverage/types';
-import { crashesElecting, hardTimes, movedMidway } from './faultExperiments';
+import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
+import { createElectionCrashScenario, createUnreliableEnsembleScenario, createDelayedWriteScenario } from './faultExperiments';
 
-export const sights: Sights = {
+export const coverageGoals: AlgorithmCoverage = {
   elsewhere: {
-    'rule:WR3': movedMidway,
-    'rule:fle:AE2': hardTimes,
-    'restart:looking': crashesElecting,
-    'restart:joining': crashesElecting,
-    'restart:elected': crashesElecting,
+    'rule:WR3': createDelayedWriteScenario,
+    'rule:fle:AE2': createUnreliableEnsembleScenario,
+    'restart:looking': createElectionCrashScenario,
+    'restart:joining': createElectionCrashScenario,
+    'restart:elected': createElectionCrashScenario,
   },
 };

@@ -3,14 +3,14 @@
  * the server majority, and a partitioned server that keeps answering its clients.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { isLeaderless, ledTogether } from '../../../fuzz/coverage/facts';
-import type { Cell } from '../../../fuzz/coverage/types';
+import { isLeaderless, hadSplitBrain } from '../../../fuzz/coverage/facts';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold under every fault except a disk wipe. */
-const SAFE = ['Z1', 'Z2', 'Z3', 'Z5', 'Z6'];
+const SAFETY_PROPERTIES = ['Z1', 'Z2', 'Z3', 'Z5', 'Z6'];
 
 /** Creates a scenario with three candidates and a ZooKeeper service. */
-function service(
+function createScenario(
   seed: string,
   untilMs: number,
   commands: readonly Command[],
@@ -19,52 +19,52 @@ function service(
   return { v: 2, algorithm: 'zookeeper', nodes: 3, seed, commands, untilMs, params };
 }
 
-function cell(rest: Omit<Cell, 'algorithm' | 'properties' | 'unbroken'>): Cell {
-  return { algorithm: 'zookeeper', properties: SAFE, unbroken: SAFE, ...rest };
+function createExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'>): FaultExperiment {
+  return { algorithm: 'zookeeper', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
 }
 
 /** Partitions the leader permanently. */
-const CUT: Command = { atMs: [1000, 1200], do: 'partition', groups: [['leader'], ['rest']] };
+const PARTITION_LEADER: Command = { atMs: [1000, 1200], do: 'partition', groups: [['leader'], ['rest']] };
 
-const paused = cell({
+const pausedLeader = createExperiment({
   id: 'zookeeper/pause',
   what: 'Split brain occurs because the old leader’s session expires while it is paused.',
   fault: 'the leader pauses for two seconds (control: for one fifth of its session timeout)',
   scenario: (seed, isFaulty) =>
-    service(seed, 4000, [
+    createScenario(seed, 4000, [
       { atMs: [1000, 1500], do: 'pause', node: 'leader', forMs: isFaulty ? 2000 : 120 },
     ]),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const stubborn = cell({
+const partitionedLeader = createExperiment({
   id: 'zookeeper/stubborn',
   what: 'Split brain occurs because the partitioned leader keeps acting until its own session timer expires.',
   fault: 'the leader is partitioned (control: with “careful” on)',
-  scenario: (seed, isFaulty) => service(seed, 4000, [CUT], { careful: !isFaulty, tickMs: 50 }),
-  isSeen: (run) => ledTogether(run),
+  scenario: (seed, isFaulty) => createScenario(seed, 4000, [PARTITION_LEADER], { careful: !isFaulty, tickMs: 50 }),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const drift = cell({
+const clockDrift = createExperiment({
   id: 'zookeeper/drift',
   what: 'Split brain occurs because the partitioned leader’s clock runs too slowly.',
   fault: 'the partitioned leader’s clock runs at half speed (control: at normal speed)',
   scenario: (seed, isFaulty) =>
-    service(
+    createScenario(
       seed,
       4000,
-      [{ atMs: 900, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : 0 }, CUT],
+      [{ atMs: 900, do: 'clock', node: 'leader', ppm: isFaulty ? -500_000 : 0 }, PARTITION_LEADER],
       { tickMs: 50, careful: true },
     ),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
-const alone = cell({
+const noMajority = createExperiment({
   id: 'zookeeper/no-majority',
   what: 'No candidate is or claims to be the leader, because ZooKeeper needs a majority of its servers.',
   fault: 'two of three servers are down (control: one)',
   scenario: (seed, isFaulty) =>
-    service(
+    createScenario(
       seed,
       6000,
       [{ atMs: [1000, 1500], do: 'crash', node: isFaulty ? ['s1', 's2'] : ['s1'] }],
@@ -77,13 +77,13 @@ const alone = cell({
  * Forces all candidates onto s1, then partitions s1 from the ensemble and from every candidate
  * except the leader.
  */
-const cutServer = cell({
+const partitionedServer = createExperiment({
   id: 'zookeeper/cut-off-server',
   what: 'Split brain occurs because the old leader is connected to a partitioned server that still responds.',
   fault:
     'the leader’s server is partitioned from the other servers (control: only from the other candidates)',
   scenario: (seed, isFaulty) =>
-    service(
+    createScenario(
       seed,
       5000,
       [
@@ -94,12 +94,12 @@ const cutServer = cell({
       ],
       { replicas: 3, careful: true },
     ),
-  isSeen: (run) => ledTogether(run),
+  isSeen: (run) => hadSplitBrain(run),
 });
 
 /** Delays forwarded writes until the candidates have reconnected to another server. */
-export function movedMidway(seed: string): Scenario {
-  return service(
+export function createDelayedWriteScenario(seed: string): Scenario {
+  return createScenario(
     seed,
     3500,
     [
@@ -116,9 +116,9 @@ export function movedMidway(seed: string): Scenario {
  * Combines message loss, crashes and partitions so that a server without the longest log is
  * elected.
  */
-export function hardTimes(seed: string): Scenario {
+export function createUnreliableEnsembleScenario(seed: string): Scenario {
   return {
-    ...service(
+    ...createScenario(
       seed,
       9500,
       [
@@ -136,8 +136,8 @@ export function hardTimes(seed: string): Scenario {
 }
 
 /** Servers crash during the ensemble election and then restart. */
-export function crashesElecting(seed: string): Scenario {
-  return service(
+export function createElectionCrashScenario(seed: string): Scenario {
+  return createScenario(
     seed,
     1500,
     [
@@ -150,4 +150,4 @@ export function crashesElecting(seed: string): Scenario {
   );
 }
 
-export const cells: readonly Cell[] = [paused, stubborn, drift, alone, cutServer];
+export const faultExperiments: readonly FaultExperiment[] = [pausedLeader, partitionedLeader, clockDrift, noMajority, partitionedServer];

@@ -1,33 +1,33 @@
 /** Mutants of the ZooKeeper recipe. Each injects one bug into the candidates or the servers. */
 import type { Algorithm, MessageContext } from '../../../engine/protocol';
-import type { clientOf, serverOf } from '../properties/view';
+import type { getClientTransition, getServerTransition } from '../properties/view';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { as, disguised, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
-import type { Change } from '../../../fuzz/mutation/wrap';
+import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
+import type { LayerMutation } from '../../../fuzz/mutation/wrap';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
-type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
+type StateAfter<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<
   ReturnType<Of>
 >['after'];
-type ServerState = After<typeof serverOf>;
-type ClientState = After<typeof clientOf>;
+type ServerState = StateAfter<typeof getServerTransition>;
+type ClientState = StateAfter<typeof getClientTransition>;
 
-const mutant = createMutantFactory('zookeeper');
+const createClientMutant = createMutantFactory('zookeeper');
 
 /** Creates a mutant that changes the server layer, in both standalone and ensemble servers. */
-function serverMutant(
+function createServerMutant(
   id: string,
   breaks: string,
   noticedBy: readonly string[],
-  change: Change,
+  change: LayerMutation,
 ): Mutant {
   return {
     ...{ id, of: 'zookeeper', breaks, noticedBy },
-    exhibit: (algorithm, play) => play(withServers(algorithm, change)),
+    exhibit: (algorithm, play) => play(withMutatedServers(algorithm, change)),
   };
 }
 
-function withServers(algorithm: Algorithm, change: Change): Algorithm {
+function withMutatedServers(algorithm: Algorithm, change: LayerMutation): Algorithm {
   const kinds = { ...algorithm.kinds };
   for (const kind of ['server', 'replica']) {
     const was = kinds[kind];
@@ -38,8 +38,8 @@ function withServers(algorithm: Algorithm, change: Change): Algorithm {
   return { ...algorithm, kinds };
 }
 
-const leadsWhenWoken = onMessage('NodeDeleted', (handle) => (state, m, ctx) => {
-  const s = as<ClientState>(state);
+const leadsWhenWatchFires = wrapMessageHandler('NodeDeleted', (handle) => (state, m, ctx) => {
+  const s = castState<ClientState>(state);
   const wasWatching = s.watching !== null;
   handle(state, m, ctx);
   if (!wasWatching || s.watching !== null || s.link !== 'connected') return;
@@ -52,71 +52,71 @@ const leadsWhenWoken = onMessage('NodeDeleted', (handle) => (state, m, ctx) => {
  * After a lost reply, the candidate creates another znode without checking whether it already has
  * one.
  */
-const createsAgain = onMessage('ConnectReply', (handle) => (state, m, ctx) => {
-  const s = as<ClientState>(state);
-  const isBlind = s.session !== null && s.guid !== null && s.node === null;
+const createsAgain = wrapMessageHandler('ConnectReply', (handle) => (state, m, ctx) => {
+  const s = castState<ClientState>(state);
+  const isCreateReplyLost = s.session !== null && s.guid !== null && s.node === null;
   handle(state, m, ctx);
-  if (!isBlind || s.link !== 'connected' || s.session === null) return;
+  if (!isCreateReplyLost || s.link !== 'connected' || s.session === null) return;
   s.outAt += 1;
   s.asked = [...s.asked, 'create'];
   const to = ctx.of('server')[0] ?? ctx.of('replica')[s.at] ?? '';
   ctx.send(to, { type: 'Create', ...{ guid: 1, conn: s.conn, at: s.outAt } });
 });
 
-const ignoresSilence = onTimer('silence', (handle) => (state, ctx, key) => {
-  const s = as<ClientState>(state);
-  const led = s.leads;
+const ignoresSilence = wrapTimerHandler('silence', (handle) => (state, ctx, key) => {
+  const s = castState<ClientState>(state);
+  const wasLeader = s.leads;
   handle(state, ctx, key);
-  if (!led || s.leads) return;
+  if (!wasLeader || s.leads) return;
   s.leads = true;
   ctx.becomes('leader', 'smallest');
   ctx.believes(ctx.self, s.czxid);
 });
 
-const watchesTheFirst = onMessage('GetChildrenReply', (handle) => (s, m, ctx) => {
+const watchesFirstZnode = wrapMessageHandler('GetChildrenReply', (handle) => (s, m, ctx) => {
   const params = { ...ctx.params, variant: 'herd' };
-  handle(s, m, disguised<MessageContext>(ctx, { params }));
+  handle(s, m, overrideContext<MessageContext>(ctx, { params }));
 });
 
-const neverStops: Change = (part) => {
-  const stubborn = (params: object): object => ({ ...params, careful: false });
+const ignoresCarefulSetting: LayerMutation = (part) => {
+  const disableCareful = (params: object): object => ({ ...params, careful: false });
   const timers = ['silence', 'reply'].map((name) =>
-    onTimer(name, (handle) => (s, ctx, key) => {
-      handle(s, disguised(ctx, { params: stubborn(ctx.params) }), key);
+    wrapTimerHandler(name, (handle) => (s, ctx, key) => {
+      handle(s, overrideContext(ctx, { params: disableCareful(ctx.params) }), key);
     }),
   );
   return timers.reduce((changed, change) => change(changed), part);
 };
 
-const expiresAtOnce = onTimer('tick', (handle) => (state, ctx, key) => {
-  const s = as<ServerState>(state);
+const expiresAtOnce = wrapTimerHandler('tick', (handle) => (state, ctx, key) => {
+  const s = castState<ServerState>(state);
   s.tracked = s.tracked.map((one, place) => (place === 0 ? { ...one, expireUs: ctx.now } : one));
   handle(state, ctx, key);
 });
 
 /** The server keeps an ephemeral znode after its session expires. */
-const keepsNodes: Change = (part) => {
+const keepsEphemeralZnodes: LayerMutation = (part) => {
   const keep = (state: object, before: ServerState['tree']): void => {
     const s = state as ServerState;
     const lost = before.nodes.filter(({ node }) => !s.tree.nodes.some((one) => one.node === node));
     if (lost.length === 0) return;
     s.tree = { ...s.tree, nodes: [...lost, ...s.tree.nodes] };
   };
-  const tick = onTimer('tick', (handle) => (state, ctx, key) => {
-    const { tree } = as<ServerState>(state);
+  const tick = wrapTimerHandler('tick', (handle) => (state, ctx, key) => {
+    const { tree } = castState<ServerState>(state);
     handle(state, ctx, key);
     keep(state, tree);
   });
   return tick(part);
 };
 
-const reusesNumbers = onMessage('Create', (handle) => (state, m, ctx) => {
-  const s = as<ServerState>(state);
+const reusesSequenceNumbers = wrapMessageHandler('Create', (handle) => (state, m, ctx) => {
+  const s = castState<ServerState>(state);
   s.tree = { ...s.tree, counter: Math.max(0, s.tree.counter - 1) };
   handle(state, m, ctx);
 });
 
-const neverExpires = onTimer('tick', () => () => undefined);
+const neverExpires = wrapTimerHandler('tick', () => () => undefined);
 
 /**
  * Fewer seeds than the default, because trials with an ensemble, its own election and its clients
@@ -125,45 +125,45 @@ const neverExpires = onTimer('tick', () => () => undefined);
 export const seeds = 60;
 
 export const mutants: readonly Mutant[] = [
-  mutant(
+  createClientMutant(
     'zookeeper-leads-when-woken',
     'A candidate assumes leadership as soon as its watch fires',
     ['Z2', 'Z8'],
-    leadsWhenWoken,
+    leadsWhenWatchFires,
   ),
-  mutant(
+  createClientMutant(
     'zookeeper-no-guid',
     'A candidate creates a second znode after a lost reply',
     ['Z5'],
     createsAgain,
   ),
-  mutant(
+  createClientMutant(
     'zookeeper-ignores-silence',
     'A leader keeps acting after its server stops responding',
     ['Z3'],
     ignoresSilence,
   ),
-  mutant('zookeeper-never-stops', 'A leader ignores the “careful” setting', ['Z3'], neverStops),
-  mutant('zookeeper-herd', 'Every candidate watches the first znode', ['Z4'], watchesTheFirst),
-  serverMutant(
+  createClientMutant('zookeeper-never-stops', 'A leader ignores the “careful” setting', ['Z3'], ignoresCarefulSetting),
+  createClientMutant('zookeeper-herd', 'Every candidate watches the first znode', ['Z4'], watchesFirstZnode),
+  createServerMutant(
     'zookeeper-expires-early',
     'The server expires an active session',
     ['Z8', 'liveness'],
     expiresAtOnce,
   ),
-  serverMutant(
+  createServerMutant(
     'zookeeper-keeps-nodes',
     'An ephemeral znode outlives its session',
     ['Z1', 'liveness'],
-    keepsNodes,
+    keepsEphemeralZnodes,
   ),
-  serverMutant(
+  createServerMutant(
     'zookeeper-same-number',
     'A new znode reuses the previous sequence number',
     ['Z1'],
-    reusesNumbers,
+    reusesSequenceNumbers,
   ),
-  serverMutant(
+  createServerMutant(
     'zookeeper-never-expires',
     'The sessions of crashed candidates never expire',
     ['Z7', 'liveness'],

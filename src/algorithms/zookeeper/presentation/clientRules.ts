@@ -1,29 +1,29 @@
 /** Pseudocode and captions for a candidate: its session handling and the election recipe. */
-import type { NodeId, Step, Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../../sdk/ruleTable';
+import type { NodeId, Step, ConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
 import { isServer } from '../protocol/authority';
 import type { ClientState, GetChildrenReply, ZooKeeperParams } from '../protocol/types';
 
 const RECIPE = 'ZooKeeper recipes, Leader Election';
 const CLIENT = 'ClientCnxn.java';
 
-type OfClient = Told<ClientState, ZooKeeperParams>;
+type ClientRuleStep = RuleContext<ClientState, ZooKeeperParams>;
 
-const ms = (us: number): number => Math.round(us) / 1000;
+const toMs = (us: number): number => Math.round(us) / 1000;
 
 /** Returns the recipient of the first message of this type sent in the step, or an empty string. */
-export function sentTo({ effects }: Step, type: string): NodeId {
+export function findRecipient({ effects }: Step, type: string): NodeId {
   for (const effect of effects) {
     if (effect.do === 'send' && effect.message.type === type) return effect.to;
   }
   return '';
 }
 
-const asks = ({ step }: OfClient): Values => ({ server: sentTo(step, 'Connect') });
+const getConnectValues = ({ step }: ClientRuleStep): ConditionValues => ({ server: findRecipient(step, 'Connect') });
 
-function whyOver({ step, params }: OfClient): Values {
+function getDisconnectReason({ step, params }: ClientRuleStep): ConditionValues {
   const { timer } = step.event;
-  const silentMs = ms(params.silenceUs);
+  const silentMs = toMs(params.silenceUs);
   if (timer !== null && step.byHand) return { how: 'by hand' };
   if (timer?.name === 'silence') return { how: 'silence', silentMs };
   if (timer?.name === 'reply') return { how: 'no answer' };
@@ -32,36 +32,36 @@ function whyOver({ step, params }: OfClient): Values {
 }
 
 const onReply = { group: 'On ConnectReply', source: CLIENT };
-const onOver = { group: 'On disconnect' };
+const onDisconnect = { group: 'On disconnect' };
 
 const connecting = {
   CC0: {
     group: 'On candidate start',
     source: CLIENT,
     do: 'session := none; pick a random server',
-    news: 1,
-    say: '{{node}} starts and sends Connect to {{server}} to open a session.',
-    tell: asks,
+    priority: 1,
+    caption: '{{node}} starts and sends Connect to {{server}} to open a session.',
+    getValues: getConnectValues,
   },
   CC1: {
     group: 'Connect',
     source: CLIENT,
     do: 'send Connect{session} to the server',
-    say: '{{node}} sends Connect to {{server}}.',
-    tell: asks,
+    caption: '{{node}} sends Connect to {{server}}.',
+    getValues: getConnectValues,
   },
   CC6: {
     group: 'Connect',
     source: CLIENT,
     do: 'if refused or timed out: back off briefly, then try the next server',
-    say: {
+    caption: {
       by: 'how',
       refused: '{{from}} is not accepting connections, so {{node}} will try the next server.',
       silent: '{{node}}’s connection attempt times out, so it will try another server.',
       'refused, no other': '{{from}} is not accepting connections, so {{node}} will try again.',
       'silent, no other': '{{node}}’s connection attempt times out, so it will try again.',
     },
-    tell: ({ step: { message, world } }) => {
+    getValues: ({ step: { message, world } }) => {
       const isOnly = world.ids.filter((id) => isServer(world.node(id))).length === 1;
       const how = message === null ? 'silent' : 'refused';
       return { how: isOnly ? `${how}, no other` : how };
@@ -71,14 +71,14 @@ const connecting = {
     ...onReply,
     if: 'the reply contains no session',
     do: ['discard the expired session and its znode', 'connect with a new session'],
-    news: 1,
-    say: '{{node}} learns that its session has expired and its znode is gone. It requests a new session.',
+    priority: 1,
+    caption: '{{node}} learns that its session has expired and its znode is gone. It requests a new session.',
   },
   CC2: { ...onReply, if: 'this is a new session', do: 'store the session ID; volunteer' },
   CC3: {
     ...onReply,
     do: 'else: resume the existing session; read the queue',
-    say: '{{node}} reconnects with its session intact and sends GetChildren to read the queue.',
+    caption: '{{node}} reconnects with its session intact and sends GetChildren to read the queue.',
   },
   CC9: {
     group: 'After 4/3 of the session timeout without a server',
@@ -87,23 +87,23 @@ const connecting = {
       'treat the session as expired without waiting for confirmation',
       'connect with a new session',
     ],
-    news: 1,
-    say: {
+    priority: 1,
+    caption: {
       by: 'byHand',
       true: '{{node}} is forced to abandon its session and requests a new one.',
       false:
         '{{node}} has not heard from any server for {{expiryMs}} ms. It treats its session as expired and requests a new one.',
     },
-    tell: ({ step, params }) => ({ byHand: step.byHand, expiryMs: ms(params.expiryUs) }),
+    getValues: ({ step, params }) => ({ byHand: step.byHand, expiryMs: toMs(params.expiryUs) }),
   },
   CC5: {
-    ...onOver,
+    ...onDisconnect,
     source: CLIENT,
     do: [
       'if the server is silent or a request is unanswered for 2/3 of the session timeout,',
       'or the connection is closed, or a packet is missing: disconnect',
     ],
-    say: {
+    caption: {
       by: 'how',
       silence: '{{node}} has not heard from its server for {{silentMs}} ms, so it disconnects.',
       'by hand': '{{node}} is forced to disconnect from its server.',
@@ -112,16 +112,16 @@ const connecting = {
       gone: '{{from}} has crashed, and {{node}} has lost its connection.',
       gap: 'A message from {{from}} to {{node}} was lost, which breaks the connection.',
     },
-    tell: whyOver,
+    getValues: getDisconnectReason,
   },
   EL5: {
-    ...onOver,
+    ...onDisconnect,
     source: RECIPE,
     if: ['acting as leader', 'careful'],
     do: 'stop acting as leader',
-    say: '{{node}} is disconnected and cannot tell whether it is still the leader, so it steps down.',
+    caption: '{{node}} is disconnected and cannot tell whether it is still the leader, so it steps down.',
   },
-} satisfies Rules<ClientState, ZooKeeperParams>;
+} satisfies TypedRuleTable<ClientState, ZooKeeperParams>;
 
 const onIdle = { group: 'When idle for 1/3 of the session timeout' };
 const onQueue = { group: 'On GetChildrenReply', source: RECIPE };
@@ -133,36 +133,36 @@ const queueing = {
     source: 'added for this simulation',
     if: 'waiting in the queue with no request pending',
     do: 'send GetChildren to poll for the leader',
-    news: -1,
-    say: '{{node}} sends GetChildren to {{server}} to see who is first in the queue. This also keeps its session alive.',
-    tell: ({ step }) => ({ server: sentTo(step, 'GetChildren') }),
+    priority: -1,
+    caption: '{{node}} sends GetChildren to {{server}} to see who is first in the queue. This also keeps its session alive.',
+    getValues: ({ step }) => ({ server: findRecipient(step, 'GetChildren') }),
   },
   CC7: {
     ...onIdle,
     source: CLIENT,
     do: 'else: send Ping (at least every 10 s)',
-    news: -1,
-    say: '{{node}} sends Ping to {{server}} to keep its session alive.',
-    tell: ({ step }) => ({ server: sentTo(step, 'Ping') }),
+    priority: -1,
+    caption: '{{node}} sends Ping to {{server}} to keep its session alive.',
+    getValues: ({ step }) => ({ server: findRecipient(step, 'Ping') }),
   },
   CC8: {
     group: 'On PingReply',
     source: CLIENT,
     do: 'reset the read timer',
-    news: -1,
-    say: '{{node}} receives PingReply from {{from}}, which confirms that it is still connected.',
+    priority: -1,
+    caption: '{{node}} receives PingReply from {{from}}, which confirms that it is still connected.',
   },
   VO1: {
     group: 'To volunteer',
     source: RECIPE,
     do: 'send Create(/election/guid-n_, ephemeral, sequential)',
-    say: '{{node}} now has a session and sends Create to add an ephemeral sequential znode to the queue.',
+    caption: '{{node}} now has a session and sends Create to add an ephemeral sequential znode to the queue.',
   },
   VO2: {
     group: 'On CreateReply',
     source: RECIPE,
     do: 'record my znode; read the queue',
-    say: '{{node}} now has a znode and sends GetChildren to see who is first in the queue.',
+    caption: '{{node}} now has a znode and sends GetChildren to see who is first in the queue.',
   },
   LI1: { group: 'To read the queue', source: RECIPE, do: 'send GetChildren(/election)' },
   LI3: {
@@ -170,15 +170,15 @@ const queueing = {
     source: 'added for this simulation',
     if: 'the request was only a poll',
     do: 'follow the owner of the lowest znode',
-    news: -1,
-    say: {
+    priority: -1,
+    caption: {
       by: 'who',
       self: '{{node}} learns from {{from}} that it owns the first znode in the queue.',
       nobody: '{{node}} learns from {{from}} that the queue is empty.',
       other:
         '{{node}} learns from {{from}} that {{first}} is first in the queue, so it follows {{first}}.',
     },
-    tell: ({ step, message }) => {
+    getValues: ({ step, message }) => {
       const { children } = message as unknown as GetChildrenReply;
       const [head] = [...children].sort((a, b) => a.node - b.node);
       const first = head?.owner ?? '';
@@ -189,22 +189,22 @@ const queueing = {
     ...onQueue,
     if: 'no znode has my GUID',
     do: 'volunteer',
-    news: 1,
-    say: '{{node}} cannot find its znode in the queue, so it sends Create.',
+    priority: 1,
+    caption: '{{node}} cannot find its znode in the queue, so it sends Create.',
   },
   VO3: {
     ...onQueue,
     if: 'a znode has my GUID but no CreateReply arrived',
     do: 'adopt that znode',
-    news: 1,
-    say: '{{node}} finds its GUID in the queue, so its earlier Create succeeded after all.',
+    priority: 1,
+    caption: '{{node}} finds its GUID in the queue, so its earlier Create succeeded after all.',
   },
   EL1: {
     ...onQueue,
     if: 'my znode has the lowest sequence number',
     do: 'become the leader',
-    news: 2,
-    say: '{{node}}’s znode has the lowest sequence number, so {{node}} becomes the leader.',
+    priority: 2,
+    caption: '{{node}}’s znode has the lowest sequence number, so {{node}} becomes the leader.',
   },
   EL2: {
     ...onQueue,
@@ -212,8 +212,8 @@ const queueing = {
       'else: send Exists(preceding znode, watch)',
       '  herd variant: send Exists(lowest znode, watch)',
     ],
-    say: '{{node}} is not first in the queue, so it sets a watch on {{other}}’s znode, which is ahead of its own.',
-    tell: ({ message, after: { target } }) => {
+    caption: '{{node}} is not first in the queue, so it sets a watch on {{other}}’s znode, which is ahead of its own.',
+    getValues: ({ message, after: { target } }) => {
       const { children } = message as unknown as GetChildrenReply;
       return { other: children.find(({ node }) => node === target)?.owner ?? '' };
     },
@@ -222,32 +222,32 @@ const queueing = {
     ...onExists,
     if: 'the znode exists',
     do: 'wait for the watch to fire',
-    say: '{{node}}’s watch is set. It now waits for the watched znode to be deleted.',
+    caption: '{{node}}’s watch is set. It now waits for the watched znode to be deleted.',
   },
   EL3: {
     ...onExists,
     do: 'else: read the queue again',
-    say: 'The znode that {{node}} tried to watch is already gone, so {{node}} reads the queue again.',
+    caption: 'The znode that {{node}} tried to watch is already gone, so {{node}} reads the queue again.',
   },
   EL4: {
     group: 'On NodeDeleted',
     source: RECIPE,
     do: 'if it is the watched znode: read the queue (do not assume leadership)',
-    say: '{{node}}’s watch fires. It reads the queue again to see whether it is now first.',
+    caption: '{{node}}’s watch fires. It reads the queue again to see whether it is now first.',
   },
   RS1: {
     group: 'To resign',
     source: RECIPE,
     do: 'stop acting as leader; send Delete(my znode)',
-    say: '{{node}} resigns and sends Delete to remove its znode from the queue.',
+    caption: '{{node}} resigns and sends Delete to remove its znode from the queue.',
   },
   RS2: {
     group: 'On DeleteReply',
     source: RECIPE,
     do: 'forget my znode; volunteer again',
-    news: 1,
-    say: '{{node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
+    priority: 1,
+    caption: '{{node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
   },
-} satisfies Rules<ClientState, ZooKeeperParams>;
+} satisfies TypedRuleTable<ClientState, ZooKeeperParams>;
 
 export const clientRules = { ...connecting, ...queueing };

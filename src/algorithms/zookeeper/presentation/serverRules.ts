@@ -2,10 +2,10 @@
  * Pseudocode and captions for a ZooKeeper server: client connections, requests and ensemble
  * coordination.
  */
-import type { NodeId, Step, Values } from '../../../engine/protocol';
-import type { Rules, Told } from '../../../sdk/ruleTable';
-import { sentTo } from './clientRules';
-import { treeOf } from '../protocol/tree';
+import type { NodeId, Step, ConditionValues } from '../../../engine/protocol';
+import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
+import { findRecipient } from './clientRules';
+import { getLatestTree } from '../protocol/tree';
 import type { ServerState, ZooKeeperParams } from '../protocol/types';
 
 const SERVER = 'ZooKeeperServer.java';
@@ -13,71 +13,71 @@ const TRACKER = 'SessionTrackerImpl.java, ExpiryQueue.java';
 const LEARNER = 'Learner.java, LearnerHandler.java';
 const PREP = 'PrepRequestProcessor.java';
 
-type OfServer = Told<ServerState, ZooKeeperParams>;
+type ServerRuleStep = RuleContext<ServerState, ZooKeeperParams>;
 
 /**
  * Returns the first client that the step accepted or, if `isAccepted` is false, notified of an
  * expired session.
  */
-function greeted({ effects }: Step, isIn: boolean): NodeId {
+function findConnectReplyRecipient({ effects }: Step, isAccepted: boolean): NodeId {
   for (const effect of effects) {
     if (effect.do !== 'send' || effect.message.type !== 'ConnectReply') continue;
-    if ((effect.message['session'] !== null) === isIn) return effect.to;
+    if ((effect.message['session'] !== null) === isAccepted) return effect.to;
   }
   return '';
 }
 
-function toldOf({ effects }: Step): string {
+function formatNotifiedWatchers({ effects }: Step): string {
   const found = effects.flatMap((effect) =>
     effect.do === 'send' && effect.message.type === 'NodeDeleted' ? [effect.to] : [],
   );
   return found.join(', ');
 }
 
-const timeout = ({ params }: OfServer): Values => ({
+const getTimeoutValues = ({ params }: ServerRuleStep): ConditionValues => ({
   timeoutMs: Math.round(params.sessionTimeoutUs) / 1000,
 });
-const howMany = ({ params }: OfServer): Values => ({
+const getServerCountValues = ({ params }: ServerRuleStep): ConditionValues => ({
   servers: params.replicas === 1 ? 'one' : 'several',
 });
 
 const onConnect = { group: 'On Connect', source: SERVER };
-const letIn = { group: 'To admit a client', source: SERVER };
+const onAdmit = { group: 'To admit a client', source: SERVER };
 
 const connections = {
   ST1: {
     group: 'On server start',
     source: SERVER,
     do: ['if standalone: serve clients', 'else: start an ensemble election'],
-    say: {
+    caption: {
       by: 'servers',
       one: '{{node}} starts and accepts client connections.',
       several: '{{node}} starts. It cannot serve clients until an ensemble leader is elected.',
     },
-    tell: howMany,
+    getValues: getServerCountValues,
   },
   ST2: {
     group: 'On server restart',
     source: SERVER,
     do: 'load the state from disk; start as usual',
-    say: {
+    caption: {
       by: 'servers',
       one: '{{node}} restarts and accepts client connections. Every session timeout is reset.',
       several: '{{node}} restarts and looks for the ensemble leader.',
     },
-    tell: howMany,
+    getValues: getServerCountValues,
   },
   CN3: {
     ...onConnect,
     if: 'not serving',
     do: 'reply Closed',
-    say: '{{node}} rejects {{from}}’s connection. It cannot serve clients until it has an active ensemble leader.',
+    caption: '{{node}} rejects {{from}}’s connection. It cannot serve clients until it has an active ensemble leader.',
   },
   CN1: {
     ...onConnect,
     if: 'the client has no session',
     do: 'write(open session)',
-    say: '{{node}} opens a session for {{from}}.',
+    caption: '{{node}} opens a session for {{from}}.',
   },
   CN2: {
     ...onConnect,
@@ -86,13 +86,13 @@ const connections = {
       'else: move the session to this connection',
       '  on a follower: send Revalidate to the ensemble leader',
     ],
-    say: {
+    caption: {
       by: 'isAsking',
       true: '{{from}} reconnects with its existing session, so {{node}} asks the ensemble leader to revalidate it.',
       false:
         '{{from}} reconnects with its existing session, but {{node}} must first apply its pending transactions.',
     },
-    tell: ({ step }) => ({ isAsking: sentTo(step, 'Revalidate') !== '' }),
+    getValues: ({ step }) => ({ isAsking: findRecipient(step, 'Revalidate') !== '' }),
   },
   RV1: {
     group: 'On Revalidate',
@@ -101,27 +101,27 @@ const connections = {
       'move the session to the sending server',
       'reply RevalidateReply{last proposed transaction}',
     ],
-    say: '{{node}} records that {{client}} is {{known}} connected to {{from}}.',
-    tell: ({ step, message, after }) => {
+    caption: '{{node}} records that {{client}} is {{known}} connected to {{from}}.',
+    getValues: ({ step, message, after }) => {
       const { client, session } = message;
       const isOwned = after.tracked.some((one) => one.session === session && one.via === step.from);
       return { client: String(client), known: isOwned ? 'now' : 'no longer' };
     },
   },
   CN4: {
-    ...letIn,
+    ...onAdmit,
     if: 'the session exists once all pending transactions are applied',
     do: 'send ConnectReply{session}',
-    say: '{{node}} confirms {{client}}’s session. The session expires if {{client}} is silent for {{timeoutMs}} ms.',
-    tell: (told) => ({ ...timeout(told), client: greeted(told.step, true) }),
+    caption: '{{node}} confirms {{client}}’s session. The session expires if {{client}} is silent for {{timeoutMs}} ms.',
+    getValues: (ruleStep) => ({ ...getTimeoutValues(ruleStep), client: findConnectReplyRecipient(ruleStep.step, true) }),
   },
   CN5: {
-    ...letIn,
+    ...onAdmit,
     do: 'else: send ConnectReply{none} (session expired)',
-    say: '{{node}} notifies {{client}} that its session has expired.',
-    tell: ({ step }) => ({ client: greeted(step, false) }),
+    caption: '{{node}} notifies {{client}} that its session has expired.',
+    getValues: ({ step }) => ({ client: findConnectReplyRecipient(step, false) }),
   },
-} satisfies Rules<ServerState, ZooKeeperParams>;
+} satisfies TypedRuleTable<ServerState, ZooKeeperParams>;
 
 const onExists = { group: 'On Exists', source: SERVER };
 const onWrite = { group: 'To write' };
@@ -132,26 +132,26 @@ const requests = {
     source: SERVER,
     if: 'the connection is unknown or an earlier packet is missing',
     do: 'reply Closed',
-    say: 'A message from {{from}} was lost or is out of date, so {{node}} closes the connection.',
+    caption: 'A message from {{from}} was lost or is out of date, so {{node}} closes the connection.',
   },
   CX2: {
     group: 'On Gone',
     source: SERVER,
     do: 'drop the crashed client’s connection, but keep its session',
-    say: '{{from}} has crashed, so {{node}} closes the connection. The session stays open until it times out.',
+    caption: '{{from}} has crashed, so {{node}} closes the connection. The session stays open until it times out.',
   },
   PG1: {
     group: 'On Ping',
     source: SERVER,
     do: 'send PingReply',
-    news: -1,
-    say: {
+    priority: -1,
+    caption: {
       by: 'isHead',
       true: '{{node}} receives Ping from {{from}} and extends its session.',
       other:
         '{{node}} receives Ping from {{from}} and must report it to the ensemble leader, {{leader}}, to keep the session alive.',
     },
-    tell: ({ after, step }) => ({
+    getValues: ({ after, step }) => ({
       isHead: after.leader === null || after.leader === step.node,
       leader: after.leader ?? '',
     }),
@@ -160,48 +160,48 @@ const requests = {
     group: 'On GetChildren',
     source: SERVER,
     do: 'send GetChildrenReply{local copy of the queue}',
-    news: -1,
-    say: '{{node}} sends {{from}} the list of znodes in the queue, which shows who the leader is.',
+    priority: -1,
+    caption: '{{node}} sends {{from}} the list of znodes in the queue, which shows who the leader is.',
   },
   RD2: {
     ...onExists,
     if: 'the znode exists',
     do: 'register a one-time watch',
-    say: '{{node}} registers {{from}}’s watch and will notify {{from}} when the znode is deleted.',
+    caption: '{{node}} registers {{from}}’s watch and will notify {{from}} when the znode is deleted.',
   },
   RD3: {
     ...onExists,
     do: 'else: reply that the znode does not exist',
-    say: '{{node}} replies that the znode {{from}} wants to watch no longer exists.',
+    caption: '{{node}} replies that the znode {{from}} wants to watch no longer exists.',
   },
   WR1: {
     ...onWrite,
     source: LEARNER,
     do: 'on a follower: forward a Request to the ensemble leader',
-    say: {
+    caption: {
       by: 'asked',
       // Opening a session has no caption here because rule CN1 describes it.
       Create: '{{node}} forwards {{from}}’s write to the ensemble leader, {{server}}.',
       Delete: '{{node}} forwards {{from}}’s write to the ensemble leader, {{server}}.',
     },
-    tell: ({ step }) => ({ asked: step.message?.type ?? '', server: sentTo(step, 'Request') }),
+    getValues: ({ step }) => ({ asked: step.message?.type ?? '', server: findRecipient(step, 'Request') }),
   },
   WR3: {
     ...onWrite,
     source: PREP,
     if: 'the session has moved to another connection or expired',
     do: 'drop the request',
-    say: '{{node}} drops a stale request, because its session has moved to another connection or expired.',
+    caption: '{{node}} drops a stale request, because its session has moved to another connection or expired.',
   },
   WR2: { ...onWrite, source: PREP, do: 'else: propose the write as a transaction' },
-} satisfies Rules<ServerState, ZooKeeperParams>;
+} satisfies TypedRuleTable<ServerState, ZooKeeperParams>;
 
-function clientOf(state: ServerState, session: number): NodeId {
-  return treeOf(state).sessions.find((one) => one.session === session)?.client ?? 'a client';
+function findSessionClient(state: ServerState, session: number): NodeId {
+  return getLatestTree(state).sessions.find((one) => one.session === session)?.client ?? 'a client';
 }
 
 /** Returns the sessions that the step closed or started closing. */
-function closedIn({ before, after }: OfServer): readonly number[] {
+function getClosedSessions({ before, after }: ServerRuleStep): readonly number[] {
   const kept = after.tracked.filter(({ session }) => !after.closing.includes(session));
   return before.tracked
     .map(({ session }) => session)
@@ -212,16 +212,16 @@ function closedIn({ before, after }: OfServer): readonly number[] {
 }
 
 const onCommitted = { group: 'On commit', source: SERVER };
-const onStanding = { group: 'On a role change in the ensemble' };
+const onRoleChange = { group: 'On a role change in the ensemble' };
 
 const writing = {
   TX1: { ...onCommitted, do: 'apply the transaction' },
   TX2: {
     ...onCommitted,
     do: 'if a local client requested the write: reply to that client',
-    say: { by: 'what', node: '{{node}} creates {{client}}’s znode at the back of the queue.' },
-    tell: ({ step }) => {
-      const client = sentTo(step, 'CreateReply');
+    caption: { by: 'what', node: '{{node}} creates {{client}}’s znode at the back of the queue.' },
+    getValues: ({ step }) => {
+      const client = findRecipient(step, 'CreateReply');
       return { client, what: client === '' ? 'none' : 'node' };
     },
   },
@@ -229,24 +229,24 @@ const writing = {
     ...onCommitted,
     if: 'a watched znode was deleted',
     do: 'send NodeDeleted to each watcher',
-    say: 'A watched znode has been deleted, so {{node}} sends NodeDeleted to {{clients}}.',
-    tell: ({ step }) => ({ clients: toldOf(step) }),
+    caption: 'A watched znode has been deleted, so {{node}} sends NodeDeleted to {{clients}}.',
+    getValues: ({ step }) => ({ clients: formatNotifiedWatchers(step) }),
   },
   TO1: {
     group: 'Every half tick',
     source: LEARNER,
     if: 'number of active sessions on this follower > 0',
     do: 'send Touch{active sessions}',
-    news: -1,
-    say: '{{node}} sends Touch to the ensemble leader, {{server}}, to keep its clients’ sessions alive.',
-    tell: ({ step }) => ({ server: sentTo(step, 'Touch') }),
+    priority: -1,
+    caption: '{{node}} sends Touch to the ensemble leader, {{server}}, to keep its clients’ sessions alive.',
+    getValues: ({ step }) => ({ server: findRecipient(step, 'Touch') }),
   },
   TO2: {
     group: 'On Touch',
     source: LEARNER,
     do: 'extend the listed sessions',
-    news: -1,
-    say: '{{node}} receives Touch from {{from}} and extends the sessions it lists.',
+    priority: -1,
+    caption: '{{node}} receives Touch from {{from}} and extends the sessions it lists.',
   },
   EX1: {
     group: 'Every tick',
@@ -256,44 +256,44 @@ const writing = {
       'for each session last active at t, once now >= (floor((t + timeout)/tick) + 1) x tick:',
       '  write(close the session and delete its ephemeral znodes)',
     ],
-    news: 1,
-    say: {
+    priority: 1,
+    caption: {
       by: 'what',
       sessions_one:
         '{{node}} has not heard from {{clients}} for {{timeoutMs}} ms. The session expires, and its ephemeral znode is deleted.',
       sessions_other:
         '{{node}} has not heard from {{clients}} for {{timeoutMs}} ms. Their sessions expire, and their ephemeral znodes are deleted.',
     },
-    tell: (told) => {
-      const sessions = closedIn(told);
-      const clients = sessions.map((session) => clientOf(told.before, session));
+    getValues: (ruleStep) => {
+      const sessions = getClosedSessions(ruleStep);
+      const clients = sessions.map((session) => findSessionClient(ruleStep.before, session));
       const all = { clients: [...new Set(clients)].join(', '), count: sessions.length };
-      return { ...timeout(told), ...all, what: 'sessions' };
+      return { ...getTimeoutValues(ruleStep), ...all, what: 'sessions' };
     },
   },
   LE1: {
-    ...onStanding,
+    ...onRoleChange,
     source: TRACKER,
     if: 'now the ensemble leader',
     do: 'reset every session timeout',
-    say: '{{node}} is now the ensemble leader and resets every session timeout to {{timeoutMs}} ms.',
-    tell: timeout,
+    caption: '{{node}} is now the ensemble leader and resets every session timeout to {{timeoutMs}} ms.',
+    getValues: getTimeoutValues,
   },
   LE2: {
-    ...onStanding,
+    ...onRoleChange,
     source: LEARNER,
     if: 'now a follower',
     do: 'serve clients',
-    say: '{{node}} follows the ensemble leader, {{leader}}, and starts serving clients.',
-    tell: ({ after }) => ({ leader: after.leader }),
+    caption: '{{node}} follows the ensemble leader, {{leader}}, and starts serving clients.',
+    getValues: ({ after }) => ({ leader: after.leader }),
   },
   LE3: {
-    ...onStanding,
+    ...onRoleChange,
     source: LEARNER,
     if: 'previously serving and now without an ensemble leader',
     do: 'close all client connections',
-    say: '{{node}} no longer has an ensemble leader, so it closes all client connections.',
+    caption: '{{node}} no longer has an ensemble leader, so it closes all client connections.',
   },
-} satisfies Rules<ServerState, ZooKeeperParams>;
+} satisfies TypedRuleTable<ServerState, ZooKeeperParams>;
 
 export const serverRules = { ...connections, ...requests, ...writing };

@@ -6,84 +6,84 @@
  */
 import type {
   AnyMessage,
-  Face,
-  Held,
+  Presentation,
+  BlockingLease,
   Json,
-  KindFace,
-  MessageFace,
+  NodeKindStyle,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
-  Until,
+  Decoration,
+  LayerState,
+  Deadline,
   WorldView,
 } from '../../../engine/protocol';
-import { embeddedFace, embeddingIn } from '../../zookeeper-fle/embedded';
+import { createEmbeddedPresentation, createFleEmbedding } from '../../zookeeper-fle/embedded';
 import { blocksOnDisk } from '../../shared/deviations';
-import { isServer, newestTree } from '../protocol/authority';
-import { NEVER, table } from './rules';
-import { sentencesOf, textsOf } from '../../../sdk/ruleTable';
+import { isServer, findNewestTree } from '../protocol/authority';
+import { UNREACHABLE_FLE_RULES, ruleTable } from './rules';
+import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { en } from './texts';
-import { treeOf } from '../protocol/tree';
+import { getLatestTree } from '../protocol/tree';
 import type { ClientState, ServerState, ZooKeeperParams } from '../protocol/types';
 
 /** Describes how the ensemble's election is embedded in `replica` nodes. */
-export const EMBEDDING = embeddingIn('replica');
-const fle = embeddedFace(EMBEDDING, NEVER);
+export const FLE_EMBEDDING = createFleEmbedding('replica');
+const flePresentation = createEmbeddedPresentation(FLE_EMBEDDING, UNREACHABLE_FLE_RULES);
 
-function looks(
+function createMessageStyle(
   word: string,
   initial: string,
-  shape: MessageFace['shape'],
-  colour: MessageFace['colour'],
-): () => MessageFace {
-  return () => ({ word: `word.${word}`, initial, shape, colour });
+  shape: MessageStyle['shape'],
+  color: MessageStyle['color'],
+): () => MessageStyle {
+  return () => ({ word: `word.${word}`, initial, shape, color });
 }
 
 /** Chooses between two styles based on the message's content. */
-function either(
+function chooseStyle(
   isYes: (message: AnyMessage) => boolean,
-  yes: () => MessageFace,
-  no: () => MessageFace,
-): (message: AnyMessage) => MessageFace {
+  yes: () => MessageStyle,
+  no: () => MessageStyle,
+): (message: AnyMessage) => MessageStyle {
   return (message) => (isYes(message) ? yes() : no());
 }
 
-const messages: Face['messages'] = {
-  Connect: either(
+const messages: Presentation['messages'] = {
+  Connect: chooseStyle(
     ({ session }) => session === null,
-    looks('Connect.new', 'CN', 'request', 'ask'),
-    looks('Connect.again', 'CN', 'request', 'ask'),
+    createMessageStyle('Connect.new', 'CN', 'request', 'ask'),
+    createMessageStyle('Connect.again', 'CN', 'request', 'ask'),
   ),
-  ConnectReply: either(
+  ConnectReply: chooseStyle(
     ({ session }) => session !== null,
-    looks('ConnectReply.yes', 'CNR', 'grant', 'yes'),
-    looks('ConnectReply.no', 'CNR', 'refusal', 'no'),
+    createMessageStyle('ConnectReply.yes', 'CNR', 'grant', 'yes'),
+    createMessageStyle('ConnectReply.no', 'CNR', 'refusal', 'no'),
   ),
-  Gone: looks('Gone', 'G', 'refusal', 'no'),
-  Closed: looks('Closed', 'CLD', 'refusal', 'no'),
-  Create: looks('Create', 'CR', 'request', 'ask'),
-  CreateReply: looks('CreateReply', 'CRR', 'grant', 'yes'),
-  GetChildren: looks('GetChildren', 'GC', 'request', 'quiet'),
-  GetChildrenReply: looks('GetChildrenReply', 'GCR', 'answer', 'quiet'),
-  Exists: looks('Exists', 'E', 'request', 'ask'),
-  ExistsReply: either(
+  Gone: createMessageStyle('Gone', 'G', 'refusal', 'no'),
+  Closed: createMessageStyle('Closed', 'CLD', 'refusal', 'no'),
+  Create: createMessageStyle('Create', 'CR', 'request', 'ask'),
+  CreateReply: createMessageStyle('CreateReply', 'CRR', 'grant', 'yes'),
+  GetChildren: createMessageStyle('GetChildren', 'GC', 'request', 'quiet'),
+  GetChildrenReply: createMessageStyle('GetChildrenReply', 'GCR', 'answer', 'quiet'),
+  Exists: createMessageStyle('Exists', 'E', 'request', 'ask'),
+  ExistsReply: chooseStyle(
     ({ exists }) => exists === true,
-    looks('ExistsReply.yes', 'ER', 'answer', 'yes'),
-    looks('ExistsReply.no', 'ER', 'answer', 'no'),
+    createMessageStyle('ExistsReply.yes', 'ER', 'answer', 'yes'),
+    createMessageStyle('ExistsReply.no', 'ER', 'answer', 'no'),
   ),
-  Delete: looks('Delete', 'D', 'request', 'ask'),
-  DeleteReply: looks('DeleteReply', 'DR', 'grant', 'yes'),
-  Ping: looks('Ping', 'PI', 'routine', 'quiet'),
-  PingReply: looks('PingReply', 'PIR', 'routine', 'quiet'),
-  NodeDeleted: looks('NodeDeleted', 'ND', 'announce', 'lead'),
-  Request: looks('Request', 'RQ', 'request', 'ask'),
-  Revalidate: looks('Revalidate', 'RV', 'request', 'ask'),
-  RevalidateReply: looks('RevalidateReply', 'RVR', 'grant', 'yes'),
-  Touch: looks('Touch', 'T', 'routine', 'quiet'),
-  ...fle.messages,
+  Delete: createMessageStyle('Delete', 'D', 'request', 'ask'),
+  DeleteReply: createMessageStyle('DeleteReply', 'DR', 'grant', 'yes'),
+  Ping: createMessageStyle('Ping', 'PI', 'routine', 'quiet'),
+  PingReply: createMessageStyle('PingReply', 'PIR', 'routine', 'quiet'),
+  NodeDeleted: createMessageStyle('NodeDeleted', 'ND', 'announce', 'lead'),
+  Request: createMessageStyle('Request', 'RQ', 'request', 'ask'),
+  Revalidate: createMessageStyle('Revalidate', 'RV', 'request', 'ask'),
+  RevalidateReply: createMessageStyle('RevalidateReply', 'RVR', 'grant', 'yes'),
+  Touch: createMessageStyle('Touch', 'T', 'routine', 'quiet'),
+  ...flePresentation.messages,
 };
 
-const ROUTINE: readonly string[] = [
+const ROUTINE_MESSAGES: readonly string[] = [
   'Ping',
   'PingReply',
   'GetChildren',
@@ -94,15 +94,15 @@ const ROUTINE: readonly string[] = [
 // ------------------------------------------------------------------------------ decorations
 
 /** Returns the server IDs in the order in which candidates index them. */
-function serversIn(world: WorldView): readonly NodeId[] {
+function getServerIds(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => isServer(world.node(id)));
 }
 
 /**
  * Returns when the ensemble leader will expire the session, or null if no live server tracks it.
  */
-function keptUntil(session: number | null, world: WorldView): Until | null {
-  for (const id of serversIn(world)) {
+function findSessionExpiry(session: number | null, world: WorldView): Deadline | null {
+  for (const id of getServerIds(world)) {
     const { up, state, clock } = world.node(id);
     const tracked = (state as ServerState).tracked.find((one) => one.session === session);
     if (!up || tracked === undefined) continue;
@@ -117,46 +117,46 @@ function keptUntil(session: number | null, world: WorldView): Until | null {
  * Finds the session that blocks a new leader: the first candidate in the queue is down or
  * disconnected, and its znode remains until its session expires.
  */
-function heldBy(world: WorldView): Held | null {
-  const first = newestTree(world)?.nodes[0];
-  const until = first === undefined ? null : keptUntil(first.session, world);
+function findBlockingSession(world: WorldView): BlockingLease | null {
+  const first = findNewestTree(world)?.nodes[0];
+  const until = first === undefined ? null : findSessionExpiry(first.session, world);
   if (first === undefined || until === null) return null;
   const { owner: of, session } = first;
   const { up, state } = world.node(of);
   const { session: own, link } = state as ClientState;
-  const isIt = up && own === session;
+  const ownsSession = up && own === session;
   // The owner is still connected, so it will learn that it is first.
-  if (isIt && link === 'connected') return null;
+  if (ownsSession && link === 'connected') return null;
   const { sessionTimeoutUs: wholeUs } = world.params as ZooKeeperParams;
-  return { what: 'held.session', of, isOld: up && !isIt, until, wholeUs, label: 'mark.held' };
+  return { what: 'held.session', of, isOld: up && !ownsSession, until, wholeUs, label: 'mark.held' };
 }
 
-function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getClientDecorations(s: ClientState, world: WorldView, node: NodeId): readonly Decoration[] {
   const { sessionTimeoutUs, careful } = world.params as ZooKeeperParams;
-  const worn: Ornament[] = [];
-  if (s.link === 'connected') worn.push({ kind: 'tie', to: s.server, label: 'mark.tie' });
-  const nodes = newestTree(world)?.nodes ?? [];
+  const decorations: Decoration[] = [];
+  if (s.link === 'connected') decorations.push({ kind: 'tie', to: s.server, label: 'mark.tie' });
+  const nodes = findNewestTree(world)?.nodes ?? [];
   const place = nodes.findIndex((one) => one.owner === node && one.node === s.node);
   // Each candidate shows one number: its queue position while waiting, or its fencing token while
   // leading.
   if (place >= 0 && !s.leads) {
-    worn.push({ kind: 'queue', place: place + 1, label: 'mark.queue' });
+    decorations.push({ kind: 'queue', place: place + 1, label: 'mark.queue' });
   }
   const watched = nodes.find((one) => one.node === s.watching);
   if (watched !== undefined && watched.owner !== node) {
-    worn.push({ kind: 'sight', to: watched.owner, label: 'mark.sight' });
+    decorations.push({ kind: 'sight', to: watched.owner, label: 'mark.sight' });
   }
   if (s.leads && s.czxid !== null) {
-    worn.push({ kind: 'token', value: s.czxid, spent: place < 0, label: 'mark.token' });
+    decorations.push({ kind: 'token', value: s.czxid, spent: place < 0, label: 'mark.token' });
   }
   // A connected client trusts its session until the read timeout. With `careful` off, a
   // disconnected client trusts it until the session timer expires.
   const timer = s.link === 'connected' ? 'silence' : 'expiry';
   const isArmed = world.node(node).timers.some(({ name }) => name === timer);
   const holder = isArmed && !(careful && timer === 'expiry') ? { timer, of: node } : null;
-  const service = keptUntil(s.session, world);
+  const service = findSessionExpiry(s.session, world);
   if (s.session !== null && (holder !== null || service !== null)) {
-    worn.push({
+    decorations.push({
       kind: 'lease',
       wholeUs: sessionTimeoutUs,
       holder,
@@ -164,13 +164,13 @@ function ofClient(s: ClientState, world: WorldView, node: NodeId): readonly Orna
       label: 'mark.session',
     });
   }
-  return worn;
+  return decorations;
 }
 
-function ornaments(state: PartState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
   const { kind } = world.node(node);
-  if (kind === 'client') return ofClient(state as ClientState, world, node);
-  return kind === 'replica' ? fle.ornaments(world, node).filter((one) => one.kind !== 'log') : [];
+  if (kind === 'client') return getClientDecorations(state as ClientState, world, node);
+  return kind === 'replica' ? flePresentation.ornaments(world, node).filter((one) => one.kind !== 'log') : [];
 }
 
 // -------------------------------------------------------------------------------- variables
@@ -179,22 +179,22 @@ function one(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
 }
 
-function serverVariables(state: PartState): ReturnType<Face['variables']> {
+function getServerVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as ServerState;
-  const { zxid, sessions, nodes } = treeOf(s);
-  const isKept = s.stable.tree !== null;
+  const { zxid, sessions, nodes } = getLatestTree(s);
+  const isDurable = s.stable.tree !== null;
   return [
     one('role', s.role),
-    one('zxid', zxid, isKept),
+    one('zxid', zxid, isDurable),
     one(
       'nodes',
       nodes.map(({ node, owner }) => `n_${node}: ${owner}`),
-      isKept,
+      isDurable,
     ),
     one(
       'sessions',
       sessions.map(({ session, client }) => `${session}: ${client}`),
-      isKept,
+      isDurable,
     ),
     one(
       'connections',
@@ -212,7 +212,7 @@ function serverVariables(state: PartState): ReturnType<Face['variables']> {
   ];
 }
 
-function clientVariables(state: PartState): ReturnType<Face['variables']> {
+function getClientVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as ClientState;
   return [
     one('link', s.link),
@@ -227,19 +227,19 @@ function clientVariables(state: PartState): ReturnType<Face['variables']> {
   ];
 }
 
-const server: KindFace = {
+const server: NodeKindStyle = {
   glyph: 'store',
   word: 'kind.server',
   place: 'service',
-  variables: serverVariables,
+  variables: getServerVariables,
 };
 
-const replica: KindFace = {
+const replica: NodeKindStyle = {
   ...server,
-  parts: { fle: { variables: fle.variables } },
+  parts: { fle: { variables: flePresentation.variables } },
 };
 
-export const face: Face = {
+export const presentation: Presentation = {
   roles: {
     outside: { glyph: 'plain', word: 'role.outside' },
     queued: { glyph: 'plain', word: 'role.queued' },
@@ -259,9 +259,9 @@ export const face: Face = {
     replica,
   },
   messages,
-  routine: (message) => ROUTINE.includes(message.type) || fle.routine(message),
+  routine: (message) => ROUTINE_MESSAGES.includes(message.type) || flePresentation.routine(message),
   waits: {
-    ...fle.waits,
+    ...flePresentation.waits,
     silence: { word: 'wait.silence', arc: false, detection: true },
     expiry: { word: 'wait.expiry', arc: false },
     connectWait: { word: 'wait.connectWait', arc: false },
@@ -277,11 +277,11 @@ export const face: Face = {
   },
   attemptWord: 'attempt.transaction',
   leadsBy: 'why.smallest',
-  heldBy,
+  heldBy: findBlockingSession,
   badge: () => null,
-  sentences: { ...fle.sentences, ...sentencesOf(table) },
-  variables: clientVariables,
-  ornaments,
+  sentences: { ...flePresentation.sentences, ...buildCaptionFunctions(ruleTable) },
+  variables: getClientVariables,
+  decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: [
@@ -301,5 +301,5 @@ export const face: Face = {
     },
   ],
   layout: 'tiers',
-  texts: { en: { ...fle.texts, ...en, ...textsOf(table) } },
+  texts: { en: { ...flePresentation.texts, ...en, ...buildCaptionTexts(ruleTable) } },
 };

@@ -3,24 +3,24 @@
  * the FLE properties, applied to the ensemble's own election.
  */
 import type { FleState } from '../../zookeeper-fle/protocol/types';
-import type { Embedding } from '../../../engine/inside';
-import { embedded } from '../../../properties/embedded';
+import type { LayerEmbedding } from '../../../engine/inside';
+import { embedProperties } from '../../../properties/embedded';
 import type { Property } from '../../../properties/types';
 import { properties as ofFle } from '../../zookeeper-fle/properties';
-import { oneBeliever, readBefore, stopsBlind } from './clients';
-import { leaderInTime } from './progress';
-import { oneNode, oneQueue, oneWoken, risingTokens } from './service';
+import { noSplitBrain, readsQueueBeforeLeading, stepsDownOnSessionLoss } from './clients';
+import { eventualLeader } from './progress';
+import { oneZnodePerSession, serversAgreeOnQueue, notifiesOnlySuccessor, fencingTokensIncrease } from './service';
 
 /** Describes how the FLE layer is embedded in the servers of an ensemble. */
-const EMBEDDING: Embedding = {
+const FLE_EMBEDDING: LayerEmbedding = {
   kind: 'replica',
   part: 'fle',
   place: 1,
   asked: ['RQ1'],
   roleOf: (state) => {
-    const { state: looks, zab } = state as FleState;
-    if (looks === 'LOOKING') return 'looking';
-    if (looks === 'LEADING') return zab === 'BROADCAST' ? 'leading' : 'elected';
+    const { state: serverState, zab } = state as FleState;
+    if (serverState === 'LOOKING') return 'looking';
+    if (serverState === 'LEADING') return zab === 'BROADCAST' ? 'leading' : 'elected';
     return zab === 'BROADCAST' ? 'following' : 'joining';
   },
   beliefOf: (state) => {
@@ -34,13 +34,13 @@ const EMBEDDING: Embedding = {
 };
 
 export const properties: readonly Property[] = [
-  oneQueue,
-  readBefore,
-  stopsBlind,
-  oneWoken,
-  oneNode,
-  risingTokens,
-  leaderInTime,
-  oneBeliever,
-  ...embedded(ofFle, EMBEDDING),
+  serversAgreeOnQueue,
+  readsQueueBeforeLeading,
+  stepsDownOnSessionLoss,
+  notifiesOnlySuccessor,
+  oneZnodePerSession,
+  fencingTokensIncrease,
+  eventualLeader,
+  noSplitBrain,
+  ...embedProperties(ofFle, FLE_EMBEDDING),
 ];

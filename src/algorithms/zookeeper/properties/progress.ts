@@ -3,39 +3,39 @@
  */
 import type { ZooKeeperParams } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { cell, remembering } from '../../../properties/history';
-import type { Ledger, Property } from '../../../properties/types';
-import { serversIn } from './view';
+import { createRewindableValue, createStatefulChecker } from '../../../properties/history';
+import type { FaultStats, Property } from '../../../properties/types';
+import { getServerIds } from './view';
 
 /**
  * The number of session timeouts to allow, since several sessions may expire in turn and connection
  * attempts may fail.
  */
-const SESSIONS = 12;
+const MAX_SESSION_TIMEOUTS = 12;
 
 const isLive = (world: WorldView, id: NodeId): boolean => {
   const { up, paused } = world.node(id);
   return up && !paused;
 };
 
-const linked = (world: WorldView, a: NodeId, b: NodeId): boolean =>
+const canReachEachOther = (world: WorldView, a: NodeId, b: NodeId): boolean =>
   world.linked(a, b) && world.linked(b, a);
 
 /** Returns the reason why no leader can be expected, or an empty string if one can. */
-function unfit(world: WorldView, candidates: readonly NodeId[]): string {
-  const servers = serversIn(world);
+function findConnectivityProblem(world: WorldView, candidates: readonly NodeId[]): string {
+  const servers = getServerIds(world);
   const live = servers.filter((id) => isLive(world, id));
   if (live.length * 2 <= servers.length) return 'fewer than a majority of the servers are up';
-  const isWhole = live.every((a) => live.every((b) => a === b || linked(world, a, b)));
-  if (!isWhole) return 'some servers cannot reach each other';
+  const isFullyConnected = live.every((a) => live.every((b) => a === b || canReachEachOther(world, a, b)));
+  if (!isFullyConnected) return 'some servers cannot reach each other';
   const up = candidates.filter((id) => isLive(world, id));
   if (up.length === 0) return 'no candidate is up';
   const reach = up.every((id) => {
-    const count = live.filter((server) => linked(world, id, server)).length;
+    const count = live.filter((server) => canReachEachOther(world, id, server)).length;
     return count === 0 || count === live.length;
   });
   if (!reach) return 'a candidate can reach only some of the servers';
-  const isReached = up.some((id) => live.every((server) => linked(world, id, server)));
+  const isReached = up.some((id) => live.every((server) => canReachEachOther(world, id, server)));
   return isReached ? '' : 'no candidate can reach the servers';
 }
 
@@ -43,11 +43,11 @@ function unfit(world: WorldView, candidates: readonly NodeId[]): string {
  * Returns the violated assumption about message, disk or clock speed, or an empty string if all
  * hold.
  */
-function tooSlow({ silenceUs, tickUs, idleUs }: ZooKeeperParams, ledger: Ledger): string {
-  const tripUs = ledger.delayUsMax + ledger.writeUsMax;
+function findTimingProblem({ silenceUs, tickUs, idleUs }: ZooKeeperParams, faultStats: FaultStats): string {
+  const tripUs = faultStats.delayUsMax + faultStats.writeUsMax;
   if (12 * tripUs > Math.min(silenceUs, idleUs, tickUs))
     return 'message delays are too long for the session timeout';
-  if (ledger.fastestPpm > 1.25 * ledger.slowestPpm) return 'clock rates differ too much';
+  if (faultStats.fastestPpm > 1.25 * faultStats.slowestPpm) return 'clock rates differ too much';
   return '';
 }
 
@@ -57,7 +57,7 @@ function losesMessage({ event, node, from, world }: Step): boolean {
   return world.node(node).up && world.linked(from, node);
 }
 
-export const leaderInTime: Property = {
+export const eventualLeader: Property = {
   id: 'Z7',
   kind: 'IF',
   liveness: true,
@@ -66,33 +66,33 @@ export const leaderInTime: Property = {
     'A majority of the servers are up and reachable, no messages are lost or held back, and message delays are short.',
   source: 'ZooKeeper recipes, Leader Election; SessionTrackerImpl.java',
   start: (run) => {
-    const lost = cell<number>(0);
-    return remembering([lost], {
+    const lost = createRewindableValue<number>(0);
+    return createStatefulChecker([lost], {
       see: (step) => {
         if (losesMessage(step)) lost.now = step.event.us;
         return null;
       },
-      judge: (world, ledger) => {
+      judge: (world, faultStats) => {
         const params = run.params as ZooKeeperParams;
         const { sessionTimeoutUs, tickUs, replicas, syncLimitUs, initLimitUs } = params;
-        const waitedUs = world.us - Math.max(ledger.lastFaultUs ?? 0, lost.now);
-        if (world.seats.length > 0 || unfit(world, run.candidates) !== '') return null;
+        const waitedUs = world.us - Math.max(faultStats.lastFaultUs ?? 0, lost.now);
+        if (world.leaderships.length > 0 || findConnectivityProblem(world, run.candidates) !== '') return null;
         const electUs = replicas > 1 ? 20 * (syncLimitUs + initLimitUs) : 0;
-        if (waitedUs <= SESSIONS * (sessionTimeoutUs + tickUs) + electUs) return null;
+        if (waitedUs <= MAX_SESSION_TIMEOUTS * (sessionTimeoutUs + tickUs) + electUs) return null;
         const why = `there was no leader for ${waitedUs / 1000} ms although ZooKeeper was available`;
         return { event: world.events - 1, us: world.us, why, nodes: [] };
       },
-      assumed: (ledger, world) => {
+      assumed: (faultStats, world) => {
         const held = world.holding.length > 0 ? 'events are being held for manual delivery' : '';
-        const hand = ledger.byHand > 0 ? 'messages or timers were controlled manually' : '';
+        const manual = faultStats.byHand > 0 ? 'messages or timers were controlled manually' : '';
         const why =
-          unfit(world, run.candidates) ||
+          findConnectivityProblem(world, run.candidates) ||
           held ||
-          hand ||
-          tooSlow(run.params as ZooKeeperParams, ledger);
+          manual ||
+          findTimingProblem(run.params as ZooKeeperParams, faultStats);
         return { held: why === '', why };
       },
-      remark: (world) => unfit(world, run.candidates),
+      remark: (world) => findConnectivityProblem(world, run.candidates),
     });
   },
 };

@@ -3,46 +3,46 @@
  * importing handlers.
  */
 import type {
-  Child,
+  Znode,
   ClientState,
   ServerState,
-  Tree,
+  DataTree,
   ZooKeeperMessages,
   ZooKeeperParams,
 } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import type { Ledger } from '../../../properties/types';
+import type { FaultStats } from '../../../properties/types';
 import { readStep, readStepOfKind } from '../../../properties/steps';
-import type { Stepped } from '../../../properties/steps';
+import type { NodeTransition } from '../../../properties/steps';
 
-const SERVERS: readonly string[] = ['server', 'replica'];
+const SERVER_KINDS: readonly string[] = ['server', 'replica'];
 
 /** Returns null unless a server took this step. */
-export function serverOf(step: Step): Stepped<ServerState> | null {
-  const isServer = step.node !== null && SERVERS.includes(step.world.node(step.node).kind);
+export function getServerTransition(step: Step): NodeTransition<ServerState> | null {
+  const isServer = step.node !== null && SERVER_KINDS.includes(step.world.node(step.node).kind);
   return isServer ? readStep<ServerState>(step) : null;
 }
 
 /** Returns null unless a candidate took this step. */
-export function clientOf(step: Step): Stepped<ClientState> | null {
+export function getClientTransition(step: Step): NodeTransition<ClientState> | null {
   return readStepOfKind<ClientState>(step, 'client');
 }
 
-export function paramsOf(step: Step): ZooKeeperParams {
+export function getParams(step: Step): ZooKeeperParams {
   return step.params as ZooKeeperParams;
 }
 
 /** Returns all server IDs in node order. */
-export function serversIn(world: WorldView): readonly NodeId[] {
-  return world.ids.filter((id) => SERVERS.includes(world.node(id).kind));
+export function getServerIds(world: WorldView): readonly NodeId[] {
+  return world.ids.filter((id) => SERVER_KINDS.includes(world.node(id).kind));
 }
 
-export function stateOf(world: WorldView, client: NodeId): ClientState {
+export function getClientState(world: WorldView, client: NodeId): ClientState {
   return world.node(client).state as ClientState;
 }
 
 /** Returns the message that the step delivered if it has this type, otherwise null. */
-export function handled<T extends keyof ZooKeeperMessages & string>(
+export function getDeliveredMessage<T extends keyof ZooKeeperMessages & string>(
   step: Step,
   type: T,
 ): ZooKeeperMessages[T] | null {
@@ -51,23 +51,23 @@ export function handled<T extends keyof ZooKeeperMessages & string>(
 }
 
 /** Returns the znode with the lowest sequence number, or null if the queue is empty. */
-export function firstOf({ nodes }: Tree): Child | null {
-  let first: Child | null = null;
+export function findLowestZnode({ nodes }: DataTree): Znode | null {
+  let first: Znode | null = null;
   for (const child of nodes) if (first === null || child.node < first.node) first = child;
   return first;
 }
 
-export function lostIn(before: Tree, after: Tree): readonly Child[] {
+export function getDeletedZnodes(before: DataTree, after: DataTree): readonly Znode[] {
   if (before.nodes === after.nodes) return [];
   return before.nodes.filter(({ node }) => !after.nodes.some((one) => one.node === node));
 }
 
-export const DURABLE = 'No disk is wiped, so everything ZooKeeper has written survives a crash.';
+export const DURABLE_DISK_ASSUMPTION = 'No disk is wiped, so everything ZooKeeper has written survives a crash.';
 
 /**
  * Reports a disk wipe, which voids ZooKeeper's guarantees. Returns an empty string if no disk was
  * wiped.
  */
-export function forgotten({ wiped }: Ledger): string {
+export function describeDiskWipe({ wiped }: FaultStats): string {
   return wiped > 0 ? 'a disk was wiped, so ZooKeeper lost data it had written' : '';
 }

@@ -3,8 +3,8 @@
  * up-to-date server. Its fencing token is the zxid that created the znode.
  */
 import type { NodeId, NodeView, WorldView } from '../../../engine/protocol';
-import { treeOf } from './tree';
-import type { ServerState, Tree } from './types';
+import { getLatestTree } from './tree';
+import type { ServerState, DataTree } from './types';
 
 export const isServer = ({ kind }: NodeView): boolean => kind === 'server' || kind === 'replica';
 
@@ -12,22 +12,22 @@ export const isServer = ({ kind }: NodeView): boolean => kind === 'server' || ki
  * Returns the tree of the server that has applied the most transactions, or null if there is no
  * server.
  */
-export function newestTree(world: WorldView): Tree | null {
-  let newest: Tree | null = null;
+export function findNewestTree(world: WorldView): DataTree | null {
+  let newest: DataTree | null = null;
   for (const id of world.ids) {
     const node = world.node(id);
     if (!isServer(node)) continue;
-    const tree = treeOf(node.state as ServerState);
+    const tree = getLatestTree(node.state as ServerState);
     if (newest === null || tree.zxid > newest.zxid) newest = tree;
   }
   return newest;
 }
 
 /** Returns the owner and czxid of the lowest znode, or null if the queue is empty. */
-export function authority(
+export function findActualLeader(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
-  const first = newestTree(world)?.nodes[0];
+  const first = findNewestTree(world)?.nodes[0];
   return first === undefined ? null : { leader: first.owner, token: first.czxid };
 }
 
@@ -35,7 +35,7 @@ export function authority(
  * Returns the live ensemble leader with the highest epoch, or the standalone server. Null if there
  * is none.
  */
-export function storeLeader(world: WorldView): NodeId | null {
+export function findEnsembleLeader(world: WorldView): NodeId | null {
   let best: { readonly id: NodeId; readonly epoch: number } | null = null;
   for (const id of world.ids) {
     const node = world.node(id);

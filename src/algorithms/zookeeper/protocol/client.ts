@@ -3,17 +3,17 @@
  * Source: ClientCnxn.java.
  */
 import {
-  connect,
+  connectToServer,
   disconnect,
-  hear,
-  hears,
-  leave,
-  looksUp,
-  rest,
+  resetReadTimer,
+  acceptPacket,
+  clearConnectionState,
+  shouldPollQueue,
+  scheduleReconnect,
   sendPacket,
-  serversOf,
+  getServerIds,
 } from './connection';
-import { list, look, volunteer } from './recipe';
+import { readQueue, pollQueue, volunteer } from './recipe';
 import type {
   ClientContext,
   ClientMessageContext,
@@ -24,59 +24,59 @@ import type {
 } from './types';
 
 /** Connection IDs start at a random value after each start, like TCP sequence numbers. */
-const NUMBERS = 1_000_000;
+const CONNECTION_ID_RANGE = 1_000_000;
 
 /** Starts or restarts a candidate. It remembers nothing of any session it had before a crash. */
 export function onStart(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CC0');
-  s.conn = ctx.random.between(1, NUMBERS) * 1000;
-  s.at = ctx.random.between(0, serversOf(ctx).length - 1);
+  s.conn = ctx.random.between(1, CONNECTION_ID_RANGE) * 1000;
+  s.at = ctx.random.between(0, getServerIds(ctx).length - 1);
   ctx.becomes('outside', 'start');
-  connect(s, ctx);
+  connectToServer(s, ctx);
 }
 
 /** Tries the next server after the reconnect delay. */
 export function onReconnect(s: ClientState, ctx: ClientContext): void {
   if (s.link !== 'apart') return; // The check above ignores a timer that was fired manually in the wrong state.
-  s.at = (s.at + 1) % serversOf(ctx).length;
-  connect(s, ctx);
+  s.at = (s.at + 1) % getServerIds(ctx).length;
+  connectToServer(s, ctx);
 }
 
 /**
  * Handles a server that did not answer Connect. A running server that cannot serve replies with
  * Closed instead.
  */
-export function onConnectWait(s: ClientState, ctx: ClientContext): void {
+export function onConnectTimeout(s: ClientState, ctx: ClientContext): void {
   if (s.link !== 'connecting') return; // The check above ignores a timer that was fired manually in the wrong state.
   ctx.rule('CC6');
-  rest(s, ctx);
+  scheduleReconnect(s, ctx);
 }
 
-function isAwaited(s: ClientState, conn: number): boolean {
+function isPendingConnection(s: ClientState, conn: number): boolean {
   return s.link === 'connecting' && s.conn === conn;
 }
 
 export function onConnectReply(s: ClientState, m: ConnectReply, ctx: ClientMessageContext): void {
-  if (!isAwaited(s, m.conn)) return;
+  if (!isPendingConnection(s, m.conn)) return;
   ctx.cancelTimer('connectWait');
   if (ctx.when('CC4', m.session === null)) {
-    expire(s, ctx);
+    handleSessionExpired(s, ctx);
     return;
   }
   s.link = 'connected';
   ctx.cancelTimer('expiry');
-  hear(s, ctx);
+  resetReadTimer(s, ctx);
   if (ctx.when('CC2', s.session === null, { session: s.session })) {
     s.session = m.session;
     volunteer(s, ctx);
   } else {
     ctx.rule('CC3');
-    list(s, ctx);
+    readQueue(s, ctx);
   }
 }
 
 /** Discards the expired session and its znode, and reconnects to join at the back of the queue. */
-function expire(s: ClientState, ctx: ClientContext): void {
+function handleSessionExpired(s: ClientState, ctx: ClientContext): void {
   ctx.cancelTimer('expiry');
   s.session = null;
   s.guid = null;
@@ -87,11 +87,11 @@ function expire(s: ClientState, ctx: ClientContext): void {
   s.target = null;
   ctx.becomes('outside', 'expired');
   ctx.believes(null, null);
-  connect(s, ctx);
+  connectToServer(s, ctx);
 }
 
 /** Disconnects after two thirds of the session timeout without a message from the server. */
-export function onSilence(s: ClientState, ctx: ClientContext): void {
+export function onReadTimeout(s: ClientState, ctx: ClientContext): void {
   if (s.link === 'connected') disconnect(s, 'silence', ctx);
 }
 
@@ -99,37 +99,37 @@ export function onSilence(s: ClientState, ctx: ClientContext): void {
  * After four thirds of the session timeout without a server, the client treats its session as
  * expired without waiting for confirmation.
  */
-export function onExpiry(s: ClientState, ctx: ClientContext): void {
+export function onSessionTimeout(s: ClientState, ctx: ClientContext): void {
   if (s.session === null) return; // The check above ignores a timer that was fired manually when there is no session.
   ctx.rule('CC9');
-  leave(s, ctx);
+  clearConnectionState(s, ctx);
   ctx.cancelTimer('reconnect');
-  expire(s, ctx);
+  handleSessionExpired(s, ctx);
 }
 
 /**
  * Disconnects when a request is unanswered for two thirds of the session timeout, even if other
  * messages arrived.
  */
-export function onReplyLate(s: ClientState, ctx: ClientContext): void {
+export function onRequestTimeout(s: ClientState, ctx: ClientContext): void {
   if (s.link === 'connected') disconnect(s, 'noAnswer', ctx);
 }
 
 export function onClosed(s: ClientState, m: Closed, ctx: ClientMessageContext): void {
-  if (s.conn === m.conn) lose(s, ctx);
+  if (s.conn === m.conn) handleConnectionLost(s, ctx);
 }
 
 /** Handles the crash of the client's server process. */
 export function onGone(s: ClientState, _m: object, ctx: ClientMessageContext): void {
-  if (s.server === ctx.from) lose(s, ctx);
+  if (s.server === ctx.from) handleConnectionLost(s, ctx);
 }
 
 /** Handles a connection that the server closed or refused. */
-function lose(s: ClientState, ctx: ClientMessageContext): void {
+function handleConnectionLost(s: ClientState, ctx: ClientMessageContext): void {
   if (s.link === 'connecting') {
     ctx.cancelTimer('connectWait');
     ctx.rule('CC6');
-    rest(s, ctx);
+    scheduleReconnect(s, ctx);
   } else if (s.link === 'connected') {
     disconnect(s, 'closed', ctx);
   }
@@ -140,8 +140,8 @@ function lose(s: ClientState, ctx: ClientMessageContext): void {
  */
 export function onIdle(s: ClientState, ctx: ClientContext): void {
   if (s.link !== 'connected') return; // The check above ignores a timer that was fired manually while disconnected.
-  if (ctx.when('LI2', looksUp(s), { own: s.node, asked: s.asked })) {
-    look(s, ctx);
+  if (ctx.when('LI2', shouldPollQueue(s), { own: s.node, asked: s.asked })) {
+    pollQueue(s, ctx);
     return;
   }
   ctx.rule('CC7');
@@ -149,5 +149,5 @@ export function onIdle(s: ClientState, ctx: ClientContext): void {
 }
 
 export function onPingReply(s: ClientState, m: Packet, ctx: ClientMessageContext): void {
-  if (hears(s, m, ctx)) ctx.rule('CC8');
+  if (acceptPacket(s, m, ctx)) ctx.rule('CC8');
 }

@@ -3,17 +3,17 @@
  * and disconnecting. Source: ClientCnxn.java.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { Asked, ClientContext, ClientMessageContext, ClientState, Packet } from './types';
+import type { PendingRequest, ClientContext, ClientMessageContext, ClientState, Packet } from './types';
 
 /** Returns the ZooKeeper servers in node order. */
-export function serversOf({ of }: ClientContext): readonly NodeId[] {
+export function getServerIds({ of }: ClientContext): readonly NodeId[] {
   return [...of('server'), ...of('replica')];
 }
 
 /** Sends Connect to open a new session or resume the current one. */
-export function connect(s: ClientState, ctx: ClientContext): void {
+export function connectToServer(s: ClientState, ctx: ClientContext): void {
   ctx.rule('CC1');
-  const servers = serversOf(ctx);
+  const servers = getServerIds(ctx);
   s.server = servers[s.at % Math.max(1, servers.length)] ?? '';
   s.link = 'connecting';
   s.conn += 1;
@@ -25,7 +25,7 @@ export function connect(s: ClientState, ctx: ClientContext): void {
 }
 
 /** Waits for a random delay before trying the next server. */
-export function rest(s: ClientState, ctx: ClientContext): void {
+export function scheduleReconnect(s: ClientState, ctx: ClientContext): void {
   s.link = 'apart';
   ctx.setTimer('reconnect', ctx.random.between(0, ctx.params.reconnectUs));
 }
@@ -33,7 +33,7 @@ export function rest(s: ClientState, ctx: ClientContext): void {
 // ----------------------------------------------------------------------------- disconnected
 
 /** Clears the pending requests, watch and timers of the current connection. */
-export function leave(s: ClientState, ctx: ClientContext): void {
+export function clearConnectionState(s: ClientState, ctx: ClientContext): void {
   s.asked = [];
   s.target = null;
   s.watching = null;
@@ -44,18 +44,18 @@ export function leave(s: ClientState, ctx: ClientContext): void {
  * Drops the connection, although the session may still be alive. With `careful` on, a leader steps
  * down.
  */
-export function disconnect(s: ClientState, why: string, ctx: ClientContext): void {
+export function disconnect(s: ClientState, reason: string, ctx: ClientContext): void {
   ctx.rule('CC5');
-  leave(s, ctx);
+  clearConnectionState(s, ctx);
   ctx.setTimer('expiry', Math.max(0, s.heardUs + ctx.params.expiryUs - ctx.now));
-  rest(s, ctx);
+  scheduleReconnect(s, ctx);
   if (!ctx.given('EL5', s.leads)) {
-    if (s.session !== null) ctx.becomes('apart', why);
+    if (s.session !== null) ctx.becomes('apart', reason);
     return;
   }
   if (!ctx.when('EL5', ctx.params.careful)) return;
   s.leads = false;
-  ctx.becomes('suspended', why);
+  ctx.becomes('suspended', reason);
   ctx.believes(null, null);
 }
 
@@ -65,12 +65,12 @@ export function disconnect(s: ClientState, why: string, ctx: ClientContext): voi
  * Records a message from the server, from which both the read timeout and the session timeout are
  * measured.
  */
-export function hear(s: ClientState, ctx: ClientContext): void {
+export function resetReadTimer(s: ClientState, ctx: ClientContext): void {
   s.heardUs = ctx.now;
   ctx.setTimer('silence', ctx.params.silenceUs);
 }
 
-function isOfConn(s: ClientState, m: Packet): boolean {
+function isFromCurrentConnection(s: ClientState, m: Packet): boolean {
   return s.link === 'connected' && s.conn === m.conn;
 }
 
@@ -78,29 +78,29 @@ function isOfConn(s: ClientState, m: Packet): boolean {
  * Accepts the next packet in sequence. Returns false for a packet from another connection, or after
  * a gap, which also disconnects the client.
  */
-export function hears(s: ClientState, m: Packet, ctx: ClientMessageContext): boolean {
-  if (!isOfConn(s, m)) return false;
+export function acceptPacket(s: ClientState, m: Packet, ctx: ClientMessageContext): boolean {
+  if (!isFromCurrentConnection(s, m)) return false;
   if (m.at !== s.inAt + 1) {
     disconnect(s, 'gap', ctx);
     return false;
   }
   s.inAt = m.at;
-  hear(s, ctx);
+  resetReadTimer(s, ctx);
   return true;
 }
 
 /** Removes an answered request from the pending list. */
-export function answered(s: ClientState, what: Asked, ctx: ClientContext): void {
-  const index = s.asked.indexOf(what);
+export function completeRequest(s: ClientState, request: PendingRequest, ctx: ClientContext): void {
+  const index = s.asked.indexOf(request);
   if (index < 0) return;
   s.asked = s.asked.filter((_, i) => i !== index);
   if (s.asked.length === 0) ctx.cancelTimer('reply');
 }
 
-type Question = { readonly type: string; readonly [field: string]: unknown };
+type PacketBody = { readonly type: string; readonly [field: string]: unknown };
 
 /** Sends a message to the server with the next sequence number, and restarts the ping timer. */
-export function sendPacket(s: ClientState, message: Question, ctx: ClientContext): void {
+export function sendPacket(s: ClientState, message: PacketBody, ctx: ClientContext): void {
   s.outAt += 1;
   ctx.setTimer('idle', ctx.params.idleUs);
   const packet = { ...message, conn: s.conn, at: s.outAt };
@@ -108,8 +108,8 @@ export function sendPacket(s: ClientState, message: Question, ctx: ClientContext
 }
 
 /** Sends a packet that expects a reply, and starts the request timer. */
-export function ask(s: ClientState, what: Asked, message: Question, ctx: ClientContext): void {
-  s.asked = [...s.asked, what];
+export function sendRequest(s: ClientState, request: PendingRequest, message: PacketBody, ctx: ClientContext): void {
+  s.asked = [...s.asked, request];
   ctx.setTimer('reply', ctx.params.silenceUs);
   sendPacket(s, message, ctx);
 }
@@ -118,6 +118,6 @@ export function ask(s: ClientState, what: Asked, message: Question, ctx: ClientC
  * True if the candidate is waiting in the queue with no pending request, so it polls for the leader
  * instead of pinging.
  */
-export function looksUp({ node, leads, asked }: ClientState): boolean {
+export function shouldPollQueue({ node, leads, asked }: ClientState): boolean {
   return node !== null && !leads && asked.length === 0;
 }

@@ -1,39 +1,39 @@
 /** A server's table of client connections, and helpers that send on them. */
 import type { NodeId } from '../../../engine/protocol';
 import { hasSession } from './tree';
-import type { Conn, ServerContext, ServerState } from './types';
+import type { ClientConnection, ServerContext, ServerState } from './types';
 
-type Answer = { readonly type: string; readonly [field: string]: unknown };
+type PacketBody = { readonly type: string; readonly [field: string]: unknown };
 
-export function connOf({ conns }: ServerState, client: NodeId): Conn | undefined {
+export function findConnection({ conns }: ServerState, client: NodeId): ClientConnection | undefined {
   return conns.find((one) => one.client === client);
 }
 
 /** True if the client's current connection has this ID. */
-export function hasConn(s: ServerState, client: NodeId, conn: number): boolean {
-  return connOf(s, client)?.conn === conn;
+export function hasConnection(s: ServerState, client: NodeId, conn: number): boolean {
+  return findConnection(s, client)?.conn === conn;
 }
 
-export function put(s: ServerState, conn: Conn): void {
+export function updateConnection(s: ServerState, conn: ClientConnection): void {
   s.conns = s.conns.map((other) => (other.client === conn.client ? conn : other));
 }
 
 /** Removes a client's connection and its watches. */
-export function drop(s: ServerState, client: NodeId): void {
+export function removeConnection(s: ServerState, client: NodeId): void {
   s.conns = s.conns.filter((one) => one.client !== client);
   s.watches = s.watches.filter((one) => one.client !== client);
 }
 
 /** Sends a message to a client with the next sequence number. */
-export function answer(s: ServerState, to: Conn, message: Answer, ctx: ServerContext): void {
-  const known = connOf(s, to.client) ?? to;
+export function sendToClient(s: ServerState, to: ClientConnection, message: PacketBody, ctx: ServerContext): void {
+  const known = findConnection(s, to.client) ?? to;
   const outAt = known.outAt + 1;
-  put(s, { ...known, outAt });
+  updateConnection(s, { ...known, outAt });
   ctx.send(to.client, { ...message, conn: to.conn, at: outAt } as Parameters<typeof ctx.send>[1]);
 }
 
 /** True for a waiting connection whose required transactions have now been applied. */
-function isDue({ ready, session, upTo }: Conn, zxid: number): boolean {
+function isReadyToAdmit({ ready, session, upTo }: ClientConnection, zxid: number): boolean {
   return !ready && session !== null && upTo !== null && upTo <= zxid;
 }
 
@@ -41,40 +41,40 @@ function isDue({ ready, session, upTo }: Conn, zxid: number): boolean {
  * Admits reconnecting clients once the server has caught up, or notifies them that their session
  * has expired.
  */
-export function letIn(s: ServerState, ctx: ServerContext): void {
-  for (const conn of s.conns.filter((one) => isDue(one, s.tree.zxid))) {
+export function admitReconnectedClients(s: ServerState, ctx: ServerContext): void {
+  for (const conn of s.conns.filter((one) => isReadyToAdmit(one, s.tree.zxid))) {
     const { client, session } = conn;
     const isKnown = session !== null && hasSession(s.tree, session);
     if (!ctx.when('CN4', isKnown, { session })) ctx.rule('CN5');
-    if (isKnown) put(s, { ...conn, ready: true });
-    else drop(s, client);
-    welcome(client, conn.conn, isKnown ? session : null, ctx);
+    if (isKnown) updateConnection(s, { ...conn, ready: true });
+    else removeConnection(s, client);
+    sendConnectReply(client, conn.conn, isKnown ? session : null, ctx);
   }
 }
 
 /** A null `session` means that the client's session has expired. */
-function welcome(client: NodeId, conn: number, session: number | null, ctx: ServerContext): void {
+function sendConnectReply(client: NodeId, conn: number, session: number | null, ctx: ServerContext): void {
   const timeout = Math.round(ctx.params.sessionTimeoutUs / 1000);
   ctx.send(client, { type: 'ConnectReply', conn, session, timeout });
 }
 
 /** Sends a newly opened session to its client, if the client is still on the same connection. */
-export function opened(
+export function confirmNewSession(
   s: ServerState,
   session: number,
   client: NodeId,
   conn: number,
   ctx: ServerContext,
 ): void {
-  const known = connOf(s, client);
+  const known = findConnection(s, client);
   if (known === undefined || known.conn !== conn || known.session !== null) return;
-  put(s, { ...known, session, ready: true });
+  updateConnection(s, { ...known, session, ready: true });
   ctx.rule('CN4');
-  welcome(client, conn, session, ctx);
+  sendConnectReply(client, conn, session, ctx);
 }
 
 /** Removes a connection and notifies the client. */
-export function close(s: ServerState, { client, conn }: Conn, ctx: ServerContext): void {
-  drop(s, client);
+export function closeConnection(s: ServerState, { client, conn }: ClientConnection, ctx: ServerContext): void {
+  removeConnection(s, client);
   ctx.send(client, { type: 'Closed', conn });
 }

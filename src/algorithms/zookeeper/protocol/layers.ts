@@ -2,37 +2,37 @@
  * The protocol layers of servers and candidates, which map messages and timers to handlers. Start
  * reading here, then at `volunteer`.
  */
-import type { Part } from '../../../engine/protocol';
+import type { ProtocolLayer } from '../../../engine/protocol';
 import * as client from './client';
-import { connOf } from './connections';
+import { findConnection } from './connections';
 import * as ensemble from './ensemble';
-import { AMONG_SERVERS, TO_CLIENTS, TO_SERVERS } from './messages';
+import { SERVER_TO_SERVER_MESSAGES, SERVER_TO_CLIENT_MESSAGES, CLIENT_TO_SERVER_MESSAGES } from './messages';
 import * as recipe from './recipe';
 import * as server from './server';
-import { copyClient, copyServer, initClient, initServer } from './state';
+import { copyClientState, copyServerState, createClientState, createServerState } from './state';
 import type {
   ClientState,
   ClientTimer,
   ServerMessages,
   ServerState,
   ServerTimer,
-  ToClients,
+  ServerToClientMessages,
   ZooKeeperParams,
 } from './types';
 
-export const serverPart: Part<ServerState, ServerMessages, ServerTimer, ZooKeeperParams> = {
-  messages: { ...TO_SERVERS, ...AMONG_SERVERS },
-  sends: TO_CLIENTS,
+export const serverLayer: ProtocolLayer<ServerState, ServerMessages, ServerTimer, ZooKeeperParams> = {
+  messages: { ...CLIENT_TO_SERVER_MESSAGES, ...SERVER_TO_SERVER_MESSAGES },
+  sends: SERVER_TO_CLIENT_MESSAGES,
   timers: ['tick', 'touch'],
   suspect: 'tick',
   // Models TCP: messages arrive in order and without duplicates. A lost message shows up as a gap
   // in the sequence numbers.
   ordered: true,
-  connection: { closed: 'Gone', isOpen: (s, client) => connOf(s, client) !== undefined },
+  connection: { closed: 'Gone', isOpen: (s, client) => findConnection(s, client) !== undefined },
   refuse: ({ type, conn }) => (type === 'Connect' ? { type: 'Closed', conn } : null),
   wallClock: ({ wallClock }) => wallClock,
-  init: initServer,
-  copyState: copyServer,
+  init: createServerState,
+  copyState: copyServerState,
   onStart: ensemble.onStart,
   onRestart: ensemble.onRestart,
   on: {
@@ -43,24 +43,24 @@ export const serverPart: Part<ServerState, ServerMessages, ServerTimer, ZooKeepe
     Exists: server.onExists,
     Delete: server.onDelete,
     Ping: server.onPing,
-    Request: ensemble.onRequest,
+    Request: ensemble.onForwardedRequest,
     Revalidate: ensemble.onRevalidate,
     RevalidateReply: server.onRevalidateReply,
     Touch: ensemble.onTouch,
   },
   timeouts: { tick: ensemble.onTick, touch: ensemble.onTouchDue },
-  ups: { standing: ensemble.onStanding, committed: ensemble.onCommitted },
+  ups: { standing: ensemble.onRoleChange, committed: ensemble.onCommitted },
 };
 
-export const clientPart: Part<ClientState, ToClients, ClientTimer, ZooKeeperParams> = {
-  messages: TO_CLIENTS,
-  sends: TO_SERVERS,
+export const clientLayer: ProtocolLayer<ClientState, ServerToClientMessages, ClientTimer, ZooKeeperParams> = {
+  messages: SERVER_TO_CLIENT_MESSAGES,
+  sends: CLIENT_TO_SERVER_MESSAGES,
   timers: ['connectWait', 'reconnect', 'silence', 'expiry', 'reply', 'idle'],
   suspect: 'silence',
   ordered: true,
   connection: { closed: 'Gone', isOpen: (s, server) => s.link !== 'apart' && s.server === server },
-  init: initClient,
-  copyState: copyClient,
+  init: createClientState,
+  copyState: copyClientState,
   onStart: client.onStart,
   onRestart: client.onStart,
   on: {
@@ -68,18 +68,18 @@ export const clientPart: Part<ClientState, ToClients, ClientTimer, ZooKeeperPara
     ConnectReply: client.onConnectReply,
     Closed: client.onClosed,
     CreateReply: recipe.onCreateReply,
-    GetChildrenReply: recipe.onChildren,
+    GetChildrenReply: recipe.onGetChildrenReply,
     ExistsReply: recipe.onExistsReply,
     DeleteReply: recipe.onDeleteReply,
     PingReply: client.onPingReply,
     NodeDeleted: recipe.onNodeDeleted,
   },
   timeouts: {
-    connectWait: client.onConnectWait,
+    connectWait: client.onConnectTimeout,
     reconnect: client.onReconnect,
-    silence: client.onSilence,
-    expiry: client.onExpiry,
-    reply: client.onReplyLate,
+    silence: client.onReadTimeout,
+    expiry: client.onSessionTimeout,
+    reply: client.onRequestTimeout,
     idle: client.onIdle,
   },
   actions: {

@@ -6,22 +6,22 @@ import type { ElectionMessages } from '../../../engine/protocol';
 import { intOrNull } from '../../../lib/orNull';
 
 /** The connection ID and a sequence number, counted separately in each direction as in TCP. */
-const PACKET = { conn: 'int', at: 'int' } as const;
+const PACKET_FIELDS = { conn: 'int', at: 'int' } as const;
 /** A packet that identifies a znode by its sequence number. */
-const OF_NODE = { ...PACKET, node: 'int' } as const;
+const ZNODE_PACKET_FIELDS = { ...PACKET_FIELDS, node: 'int' } as const;
 
-export const TO_SERVERS = {
+export const CLIENT_TO_SERVER_MESSAGES = {
   /** Sent by the host of a crashed process to close that process's connections. */
   Gone: {},
   Connect: { conn: 'int', session: intOrNull },
-  Create: { ...PACKET, guid: 'int' },
-  GetChildren: PACKET,
-  Exists: OF_NODE,
-  Delete: OF_NODE,
-  Ping: PACKET,
+  Create: { ...PACKET_FIELDS, guid: 'int' },
+  GetChildren: PACKET_FIELDS,
+  Exists: ZNODE_PACKET_FIELDS,
+  Delete: ZNODE_PACKET_FIELDS,
+  Ping: PACKET_FIELDS,
 } as const;
 
-export const TO_CLIENTS = {
+export const SERVER_TO_CLIENT_MESSAGES = {
   Gone: {},
   /**
    * `session` is null if the requested session has expired. `timeout` is the session timeout in
@@ -29,18 +29,18 @@ export const TO_CLIENTS = {
    */
   ConnectReply: { conn: 'int', session: intOrNull, timeout: 'int' },
   Closed: { conn: 'int' },
-  CreateReply: { ...OF_NODE, czxid: 'int' },
+  CreateReply: { ...ZNODE_PACKET_FIELDS, czxid: 'int' },
   GetChildrenReply: {
-    ...PACKET,
+    ...PACKET_FIELDS,
     children: { list: { node: 'int', owner: 'id', guid: 'int', czxid: 'int' } },
   },
-  ExistsReply: { ...OF_NODE, exists: 'bool' },
-  DeleteReply: OF_NODE,
-  PingReply: PACKET,
-  NodeDeleted: OF_NODE,
+  ExistsReply: { ...ZNODE_PACKET_FIELDS, exists: 'bool' },
+  DeleteReply: ZNODE_PACKET_FIELDS,
+  PingReply: PACKET_FIELDS,
+  NodeDeleted: ZNODE_PACKET_FIELDS,
 } as const;
 
-export const AMONG_SERVERS = {
+export const SERVER_TO_SERVER_MESSAGES = {
   /**
    * A client write forwarded to the ensemble leader. `at` is the client's packet number, or 0 when
    * opening a session. `number` is the GUID for a create or the znode for a delete.
@@ -61,7 +61,7 @@ export const AMONG_SERVERS = {
 
 /** The recipe's requests. A waiting candidate also sends `GetChildren` in place of a ping, which is not counted. */
 export const ELECTION_MESSAGES: ElectionMessages<
-  keyof typeof TO_SERVERS | keyof typeof TO_CLIENTS
+  keyof typeof CLIENT_TO_SERVER_MESSAGES | keyof typeof SERVER_TO_CLIENT_MESSAGES
 > = {
   Create: 'always',
   CreateReply: 'always',

@@ -3,7 +3,7 @@
  * lowest one leads. The others watch their predecessor, or the lowest znode in the herd variant.
  * Source: ZooKeeper recipes, Leader Election.
  */
-import { answered, ask, hears } from './connection';
+import { completeRequest, sendRequest, acceptPacket } from './connection';
 import type {
   ClientContext,
   ClientMessageContext,
@@ -11,12 +11,12 @@ import type {
   CreateReply,
   ExistsReply,
   GetChildrenReply,
-  Listed,
-  OfNode,
+  ListedZnode,
+  ZnodePacket,
   ZooKeeperParams,
 } from './types';
 
-const GUIDS = 1_000_000_000;
+const MAX_GUID = 1_000_000_000;
 
 /**
  * Joins the election by creating a znode, with a GUID by which the candidate can recognize it
@@ -24,35 +24,35 @@ const GUIDS = 1_000_000_000;
  */
 export function volunteer(s: ClientState, ctx: ClientContext): void {
   ctx.rule('VO1');
-  s.guid ??= ctx.random.between(1, GUIDS);
-  ask(s, 'create', { type: 'Create', guid: s.guid }, ctx);
+  s.guid ??= ctx.random.between(1, MAX_GUID);
+  sendRequest(s, 'create', { type: 'Create', guid: s.guid }, ctx);
 }
 
 export function onCreateReply(s: ClientState, m: CreateReply, ctx: ClientMessageContext): void {
-  if (!hears(s, m, ctx)) return;
-  answered(s, 'create', ctx);
+  if (!acceptPacket(s, m, ctx)) return;
+  completeRequest(s, 'create', ctx);
   ctx.rule('VO2');
   s.node = m.node;
   s.czxid = m.czxid;
-  list(s, ctx);
+  readQueue(s, ctx);
 }
 
 /** Reads the queue to find this candidate's position. */
-export function list(s: ClientState, ctx: ClientContext): void {
+export function readQueue(s: ClientState, ctx: ClientContext): void {
   ctx.rule('LI1');
-  ask(s, 'list', { type: 'GetChildren' }, ctx);
+  sendRequest(s, 'list', { type: 'GetChildren' }, ctx);
 }
 
 /** Reads the queue only to learn who is first. Sent instead of a ping. */
-export function look(s: ClientState, ctx: ClientContext): void {
-  ask(s, 'look', { type: 'GetChildren' }, ctx);
+export function pollQueue(s: ClientState, ctx: ClientContext): void {
+  sendRequest(s, 'look', { type: 'GetChildren' }, ctx);
 }
 
-function ownOf(
+function findOwnZnode(
   { guid }: ClientState,
-  children: readonly Listed[],
+  children: readonly ListedZnode[],
   self: string,
-): Listed | undefined {
+): ListedZnode | undefined {
   return children.find((child) => child.owner === self && child.guid === guid);
 }
 
@@ -60,35 +60,35 @@ function ownOf(
  * Returns the preceding znode, or the lowest one in the herd variant. Null if the candidate's own
  * znode is the lowest.
  */
-function targetOf(
-  own: Listed,
-  children: readonly Listed[],
+function findZnodeToWatch(
+  own: ListedZnode,
+  children: readonly ListedZnode[],
   { variant }: ZooKeeperParams,
-): Listed | null {
+): ListedZnode | null {
   const before = children.filter(({ node }) => node < own.node);
   return (variant === 'herd' ? before[0] : before[before.length - 1]) ?? null;
 }
 
-export function onChildren(s: ClientState, m: GetChildrenReply, ctx: ClientMessageContext): void {
-  if (!hears(s, m, ctx)) return;
-  const what = s.asked.find((one) => one === 'list' || one === 'look');
-  if (what === undefined) return;
-  answered(s, what, ctx);
+export function onGetChildrenReply(s: ClientState, m: GetChildrenReply, ctx: ClientMessageContext): void {
+  if (!acceptPacket(s, m, ctx)) return;
+  const request = s.asked.find((one) => one === 'list' || one === 'look');
+  if (request === undefined) return;
+  completeRequest(s, request, ctx);
   if (s.asked.includes('delete')) return;
   const first = m.children[0];
   s.first = first === undefined ? null : { owner: first.owner, czxid: first.czxid };
-  if (ctx.when('LI3', what === 'look', { asked: what })) {
-    if (first !== undefined && first.node !== s.node) follow(first, ctx);
+  if (ctx.when('LI3', request === 'look', { asked: request })) {
+    if (first !== undefined && first.node !== s.node) followFirstInQueue(first, ctx);
     return;
   }
-  place(s, m.children, ctx);
+  leadOrWatch(s, m.children, ctx);
 }
 
 /**
  * Treats the owner of the first znode as the leader. A znode that this candidate left behind before
  * a crash does not make it the leader.
  */
-function follow(first: Listed, ctx: ClientContext): void {
+function followFirstInQueue(first: ListedZnode, ctx: ClientContext): void {
   if (first.owner === ctx.self) ctx.believes(null, null);
   else ctx.believes(first.owner, first.czxid);
 }
@@ -96,8 +96,8 @@ function follow(first: Listed, ctx: ClientContext): void {
 /**
  * Acts on the queue just read: the candidate volunteers again, becomes the leader or sets a watch.
  */
-function place(s: ClientState, children: readonly Listed[], ctx: ClientContext): void {
-  const own = ownOf(s, children, ctx.self);
+function leadOrWatch(s: ClientState, children: readonly ListedZnode[], ctx: ClientContext): void {
+  const own = findOwnZnode(s, children, ctx.self);
   if (ctx.when('VO4', own === undefined, { guid: s.guid }) || own === undefined) {
     s.node = null;
     s.czxid = null;
@@ -108,7 +108,7 @@ function place(s: ClientState, children: readonly Listed[], ctx: ClientContext):
   ctx.when('VO3', s.node === null, { known: s.node });
   s.node = own.node;
   s.czxid = own.czxid;
-  const target = targetOf(own, children, ctx.params);
+  const target = findZnodeToWatch(own, children, ctx.params);
   const values = { mine: own.node, smallest: children[0]?.node ?? null };
   if (ctx.when('EL1', target === null, values) || target === null) {
     s.leads = true;
@@ -122,13 +122,13 @@ function place(s: ClientState, children: readonly Listed[], ctx: ClientContext):
   s.target = target.node;
   const [first] = children;
   ctx.becomes('queued', 'notSmallest');
-  if (first !== undefined) follow(first, ctx);
-  ask(s, 'exists', { type: 'Exists', node: target.node }, ctx);
+  if (first !== undefined) followFirstInQueue(first, ctx);
+  sendRequest(s, 'exists', { type: 'Exists', node: target.node }, ctx);
 }
 
 export function onExistsReply(s: ClientState, m: ExistsReply, ctx: ClientMessageContext): void {
-  if (!hears(s, m, ctx)) return;
-  answered(s, 'exists', ctx);
+  if (!acceptPacket(s, m, ctx)) return;
+  completeRequest(s, 'exists', ctx);
   if (s.asked.includes('delete')) return;
   s.target = null;
   if (ctx.when('EL6', m.exists)) {
@@ -136,25 +136,25 @@ export function onExistsReply(s: ClientState, m: ExistsReply, ctx: ClientMessage
     return;
   }
   ctx.rule('EL3');
-  list(s, ctx);
+  readQueue(s, ctx);
 }
 
 /**
  * Reads the queue again when the watched znode is deleted. The deletion alone does not make this
  * candidate the leader.
  */
-export function onNodeDeleted(s: ClientState, m: OfNode, ctx: ClientMessageContext): void {
-  if (!hears(s, m, ctx) || s.watching !== m.node) return;
+export function onNodeDeleted(s: ClientState, m: ZnodePacket, ctx: ClientMessageContext): void {
+  if (!acceptPacket(s, m, ctx) || s.watching !== m.node) return;
   s.watching = null;
   if (s.asked.includes('delete')) return;
   ctx.rule('EL4');
-  list(s, ctx);
+  readQueue(s, ctx);
 }
 
 // ---------------------------------------------------------------------------------- resigning
 
 /** True if the candidate is connected, has a znode and is not already resigning. */
-function mayResign({ link, node, asked }: ClientState): boolean {
+function canResign({ link, node, asked }: ClientState): boolean {
   return link === 'connected' && node !== null && !asked.includes('delete');
 }
 
@@ -164,17 +164,17 @@ function mayResign({ link, node, asked }: ClientState): boolean {
  */
 export function resign(s: ClientState, _args: unknown, ctx: ClientContext): void {
   if (s.node === null) return ctx.refuse('nothingHeld');
-  if (!mayResign(s)) return ctx.refuse(s.link === 'connected' ? 'awaitingReply' : 'noSession');
+  if (!canResign(s)) return ctx.refuse(s.link === 'connected' ? 'awaitingReply' : 'noSession');
   ctx.rule('RS1');
   s.leads = false;
   ctx.becomes('outside', 'resigns');
   ctx.believes(null, null);
-  ask(s, 'delete', { type: 'Delete', node: s.node }, ctx);
+  sendRequest(s, 'delete', { type: 'Delete', node: s.node }, ctx);
 }
 
-export function onDeleteReply(s: ClientState, m: OfNode, ctx: ClientMessageContext): void {
-  if (!hears(s, m, ctx)) return;
-  answered(s, 'delete', ctx);
+export function onDeleteReply(s: ClientState, m: ZnodePacket, ctx: ClientMessageContext): void {
+  if (!acceptPacket(s, m, ctx)) return;
+  completeRequest(s, 'delete', ctx);
   ctx.rule('RS2');
   s.guid = null;
   s.node = null;

@@ -2,20 +2,20 @@
  * A server's handlers for client requests. The server accepts connections, answers reads locally,
  * keeps watches, and passes writes to `routeWrite`.
  */
-import { answer, connOf, drop, hasConn, letIn, put } from './connections';
-import { leads, own, serves, touch } from './sessions';
-import { nodeOf } from './tree';
+import { sendToClient, findConnection, removeConnection, hasConnection, admitReconnectedClients, updateConnection } from './connections';
+import { isEnsembleLeader, moveSessionToConnection, isServingClients, touchSession } from './sessions';
+import { findZnode } from './tree';
 import type {
   Connect,
-  Conn,
+  ClientConnection,
   Create,
-  OfNode,
+  ZnodePacket,
   Packet,
   RevalidateReply,
   ServerMessageContext,
   ServerState,
 } from './types';
-import { pass, sizeOf } from './writing';
+import { routeWrite, countProposedTransactions } from './writing';
 
 // ------------------------------------------------------------------------------ connections
 
@@ -23,9 +23,9 @@ export function onConnect(s: ServerState, m: Connect, ctx: ServerMessageContext)
   const { from: client } = ctx;
   // Ignore a Connect that the user duplicated in flight, as TCP would. A second session would take
   // over the connection and own its znodes, with no client to keep that session alive.
-  if (hasConn(s, client, m.conn)) return;
-  drop(s, client);
-  if (ctx.when('CN3', !serves(s), { role: s.role })) {
+  if (hasConnection(s, client, m.conn)) return;
+  removeConnection(s, client);
+  if (ctx.when('CN3', !isServingClients(s), { role: s.role })) {
     ctx.reply({ type: 'Closed', conn: m.conn });
     return;
   }
@@ -33,14 +33,14 @@ export function onConnect(s: ServerState, m: Connect, ctx: ServerMessageContext)
   const fresh = { client, conn, session, upTo: null, ready: false, inAt: 0, outAt: 0 };
   s.conns = [...s.conns, fresh];
   if (ctx.when('CN1', session === null, { session }) || session === null) {
-    pass(s, client, { op: 'open', client, via: ctx.self, conn }, 0, ctx);
+    routeWrite(s, client, { op: 'open', client, via: ctx.self, conn }, 0, ctx);
     return;
   }
   ctx.rule('CN2');
-  if (leads(s)) {
-    own(s, session, ctx.self, conn, ctx);
-    put(s, { ...fresh, upTo: sizeOf(s, ctx) });
-    letIn(s, ctx);
+  if (isEnsembleLeader(s)) {
+    moveSessionToConnection(s, session, ctx.self, conn, ctx);
+    updateConnection(s, { ...fresh, upTo: countProposedTransactions(s, ctx) });
+    admitReconnectedClients(s, ctx);
   } else if (s.leader !== null) {
     ctx.send(s.leader, { type: 'Revalidate', epoch: s.epoch, client, conn, session });
   }
@@ -51,10 +51,10 @@ export function onRevalidateReply(
   m: RevalidateReply,
   ctx: ServerMessageContext,
 ): void {
-  const conn = connOf(s, m.client);
+  const conn = findConnection(s, m.client);
   if (conn === undefined || conn.conn !== m.conn || conn.ready || s.role !== 'following') return;
-  put(s, { ...conn, upTo: m.upTo });
-  letIn(s, ctx);
+  updateConnection(s, { ...conn, upTo: m.upTo });
+  admitReconnectedClients(s, ctx);
 }
 
 /**
@@ -63,7 +63,7 @@ export function onRevalidateReply(
  */
 export function onGone(s: ServerState, _m: object, ctx: ServerMessageContext): void {
   ctx.rule('CX2');
-  drop(s, ctx.from);
+  removeConnection(s, ctx.from);
 }
 
 // ---------------------------------------------------------------------------------- packets
@@ -72,33 +72,33 @@ export function onGone(s: ServerState, _m: object, ctx: ServerMessageContext): v
  * Validates a packet and returns its connection, or null if the packet is rejected. Every accepted
  * packet keeps the session alive.
  */
-function admit(s: ServerState, m: Packet, ctx: ServerMessageContext): Conn | null {
-  const conn = connOf(s, ctx.from);
+function acceptPacket(s: ServerState, m: Packet, ctx: ServerMessageContext): ClientConnection | null {
+  const conn = findConnection(s, ctx.from);
   // A packet from an older connection must not close the current one.
   if (conn !== undefined && (conn.conn !== m.conn || !conn.ready)) return null;
   const isOpen = conn !== undefined && conn.session !== null;
-  const isWrong = !isOpen || m.at !== conn.inAt + 1;
-  if (ctx.when('CX1', isWrong, { packet: m.at, last: conn?.inAt ?? null }) || !isOpen) {
-    drop(s, ctx.from);
+  const isInvalid = !isOpen || m.at !== conn.inAt + 1;
+  if (ctx.when('CX1', isInvalid, { packet: m.at, last: conn?.inAt ?? null }) || !isOpen) {
+    removeConnection(s, ctx.from);
     ctx.reply({ type: 'Closed', conn: m.conn });
     return null;
   }
-  const heard = { ...conn, inAt: m.at };
-  put(s, heard);
-  if (leads(s)) touch(s, conn.session, ctx);
+  const updated = { ...conn, inAt: m.at };
+  updateConnection(s, updated);
+  if (isEnsembleLeader(s)) touchSession(s, conn.session, ctx);
   else if (!s.touched.includes(conn.session)) s.touched = [...s.touched, conn.session];
-  return heard;
+  return updated;
 }
 
 export function onPing(s: ServerState, m: Packet, ctx: ServerMessageContext): void {
-  const conn = admit(s, m, ctx);
+  const conn = acceptPacket(s, m, ctx);
   if (conn === null) return;
   ctx.rule('PG1');
-  answer(s, conn, { type: 'PingReply' }, ctx);
+  sendToClient(s, conn, { type: 'PingReply' }, ctx);
 }
 
 export function onGetChildren(s: ServerState, m: Packet, ctx: ServerMessageContext): void {
-  const conn = admit(s, m, ctx);
+  const conn = acceptPacket(s, m, ctx);
   if (conn === null) return;
   ctx.rule('RD1');
   const children = s.tree.nodes.map(({ node, owner, guid, czxid }) => ({
@@ -107,32 +107,32 @@ export function onGetChildren(s: ServerState, m: Packet, ctx: ServerMessageConte
     guid,
     czxid,
   }));
-  answer(s, conn, { type: 'GetChildrenReply', children }, ctx);
+  sendToClient(s, conn, { type: 'GetChildrenReply', children }, ctx);
 }
 
-export function onExists(s: ServerState, m: OfNode, ctx: ServerMessageContext): void {
-  const conn = admit(s, m, ctx);
+export function onExists(s: ServerState, m: ZnodePacket, ctx: ServerMessageContext): void {
+  const conn = acceptPacket(s, m, ctx);
   if (conn === null) return;
-  const exists = nodeOf(s.tree, m.node) !== undefined;
+  const exists = findZnode(s.tree, m.node) !== undefined;
   if (!ctx.when('RD2', exists)) ctx.rule('RD3');
   const { client } = conn;
-  const isKept = s.watches.some((one) => one.node === m.node && one.client === client);
-  if (exists && !isKept) s.watches = [...s.watches, { node: m.node, client }];
-  answer(s, conn, { type: 'ExistsReply', node: m.node, exists }, ctx);
+  const isWatching = s.watches.some((one) => one.node === m.node && one.client === client);
+  if (exists && !isWatching) s.watches = [...s.watches, { node: m.node, client }];
+  sendToClient(s, conn, { type: 'ExistsReply', node: m.node, exists }, ctx);
 }
 
 export function onCreate(s: ServerState, m: Create, ctx: ServerMessageContext): void {
-  const conn = admit(s, m, ctx);
+  const conn = acceptPacket(s, m, ctx);
   if (conn === null || conn.session === null) return;
   const { session } = conn;
   const create = { op: 'create', session, guid: m.guid, via: ctx.self, conn: m.conn } as const;
-  pass(s, ctx.from, create, m.at, ctx);
+  routeWrite(s, ctx.from, create, m.at, ctx);
 }
 
-export function onDelete(s: ServerState, m: OfNode, ctx: ServerMessageContext): void {
-  const conn = admit(s, m, ctx);
+export function onDelete(s: ServerState, m: ZnodePacket, ctx: ServerMessageContext): void {
+  const conn = acceptPacket(s, m, ctx);
   if (conn === null || conn.session === null) return;
   const { session } = conn;
-  const gone = { op: 'delete', session, node: m.node, via: ctx.self, conn: m.conn } as const;
-  pass(s, ctx.from, gone, m.at, ctx);
+  const deletion = { op: 'delete', session, node: m.node, via: ctx.self, conn: m.conn } as const;
+  routeWrite(s, ctx.from, deletion, m.at, ctx);
 }

@@ -4,78 +4,78 @@
  * Source: SessionTrackerImpl, ExpiryQueue.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
-import type { ServerContext, ServerState, Tracked, Txn, ZooKeeperParams } from './types';
+import type { ServerContext, ServerState, TrackedSession, Transaction, ZooKeeperParams } from './types';
 
 /** True for the ensemble leader or a standalone server. */
-export function leads({ role }: ServerState): boolean {
+export function isEnsembleLeader({ role }: ServerState): boolean {
   return role === 'serving' || role === 'leading';
 }
 
 /** True if the server accepts client connections. */
-export function serves(s: ServerState): boolean {
-  return leads(s) || s.role === 'following';
+export function isServingClients(s: ServerState): boolean {
+  return isEnsembleLeader(s) || s.role === 'following';
 }
 
 /**
  * Returns the expiry time of a session that is active at `nowUs`: the first tick strictly after its
  * timeout.
  */
-export function expiryOf(nowUs: Micros, bornUs: Micros, params: ZooKeeperParams): Micros {
+export function computeSessionExpiry(nowUs: Micros, bornUs: Micros, params: ZooKeeperParams): Micros {
   const { sessionTimeoutUs, tickUs } = params;
   const ticks = Math.floor((nowUs - bornUs + sessionTimeoutUs) / tickUs) + 1;
   return bornUs + ticks * tickUs;
 }
 
-function trackedOf({ tracked }: ServerState, session: number): Tracked | undefined {
+function findTrackedSession({ tracked }: ServerState, session: number): TrackedSession | undefined {
   return tracked.find((one) => one.session === session);
 }
 
 /** Extends a session's expiry time, unless the session is already being closed. */
-export function touch(s: ServerState, session: number, ctx: ServerContext): void {
-  const known = trackedOf(s, session);
+export function touchSession(s: ServerState, session: number, ctx: ServerContext): void {
+  const known = findTrackedSession(s, session);
   if (known === undefined || s.closing.includes(session)) return;
-  const expireUs = expiryOf(ctx.now, s.bornUs, ctx.params);
+  const expireUs = computeSessionExpiry(ctx.now, s.bornUs, ctx.params);
   if (expireUs <= known.expireUs) return;
-  replace(s, { ...known, expireUs });
+  updateTrackedSession(s, { ...known, expireUs });
 }
 
-function replace(s: ServerState, one: Tracked): void {
+function updateTrackedSession(s: ServerState, one: TrackedSession): void {
   s.tracked = s.tracked.map((other) => (other.session === one.session ? one : other));
 }
 
 /** Starts tracking a newly opened session. */
-export function track(
+export function trackSession(
   s: ServerState,
   session: number,
   via: NodeId,
   conn: number,
   ctx: ServerContext,
 ): void {
-  const expireUs = expiryOf(ctx.now, s.bornUs, ctx.params);
+  const expireUs = computeSessionExpiry(ctx.now, s.bornUs, ctx.params);
   s.tracked = [...s.tracked, { session, via, conn, expireUs }];
 }
 
 /** Makes this connection the only one that may act for the session. */
-export function own(
+export function moveSessionToConnection(
   s: ServerState,
   session: number,
   via: NodeId,
   conn: number,
   ctx: ServerContext,
 ): void {
-  const known = trackedOf(s, session);
+  const known = findTrackedSession(s, session);
   if (known === undefined) return;
-  replace(s, { ...known, via, conn });
-  touch(s, session, ctx);
+  updateTrackedSession(s, { ...known, via, conn });
+  touchSession(s, session, ctx);
 }
 
 /**
  * True if the transaction came from the connection that currently owns its session. Always true for
  * opening or closing a session.
  */
-export function mayAct(s: ServerState, txn: Txn): boolean {
+export function isFromSessionOwner(s: ServerState, txn: Transaction): boolean {
   if (txn.op === 'open' || txn.op === 'close') return true;
-  const known = trackedOf(s, txn.session);
+  const known = findTrackedSession(s, txn.session);
   if (known === undefined || s.closing.includes(txn.session)) return false;
   return known.via === txn.via && known.conn === txn.conn;
 }
@@ -84,24 +84,24 @@ export function mayAct(s: ServerState, txn: Txn): boolean {
  * Gives every session a full timeout from now, because this server was not tracking their activity
  * before.
  */
-export function trackAll(s: ServerState, ctx: ServerContext): void {
+export function resetSessionTimeouts(s: ServerState, ctx: ServerContext): void {
   s.bornUs = ctx.now;
   s.closing = [];
   s.touched = [];
-  const expireUs = expiryOf(ctx.now, s.bornUs, ctx.params);
+  const expireUs = computeSessionExpiry(ctx.now, s.bornUs, ctx.params);
   s.tracked = s.tree.sessions.map(({ session }) => ({ session, via: null, conn: 0, expireUs }));
   ctx.setTimer('tick', ctx.params.tickUs);
 }
 
 /** Returns the sessions that have expired by this server's clock and are not yet being closed. */
-export function overdue({ tracked, closing }: ServerState, nowUs: Micros): readonly number[] {
+export function findExpiredSessions({ tracked, closing }: ServerState, nowUs: Micros): readonly number[] {
   return tracked
     .filter(({ session, expireUs }) => expireUs <= nowUs && !closing.includes(session))
     .map(({ session }) => session);
 }
 
 /** Measured on the server's local clock. */
-export function untilTick(
+export function getTimeUntilNextTick(
   { bornUs }: ServerState,
   nowUs: Micros,
   { tickUs }: ZooKeeperParams,

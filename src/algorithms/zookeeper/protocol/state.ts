@@ -1,15 +1,15 @@
 /** Creates and copies the states of servers and candidates. */
-import { EMPTY } from './tree';
+import { EMPTY_TREE } from './tree';
 import type { ClientState, ServerState } from './types';
 
 /** Returns the state of a server that has applied no transactions. */
-export function initServer(): ServerState {
+export function createServerState(): ServerState {
   return {
     stable: { tree: null },
     role: 'looking',
     leader: null,
     epoch: 0,
-    tree: EMPTY,
+    tree: EMPTY_TREE,
     conns: [],
     watches: [],
     bornUs: 0,
@@ -20,12 +20,12 @@ export function initServer(): ServerState {
   };
 }
 
-export function copyServer(s: ServerState): ServerState {
+export function copyServerState(s: ServerState): ServerState {
   return { ...s, stable: { ...s.stable } };
 }
 
 /** Returns the state of a candidate without a session. */
-export function initClient(): ClientState {
+export function createClientState(): ClientState {
   return {
     stable: {},
     link: 'apart',
@@ -47,6 +47,6 @@ export function initClient(): ClientState {
   };
 }
 
-export function copyClient(s: ClientState): ClientState {
+export function copyClientState(s: ClientState): ClientState {
   return { ...s, stable: { ...s.stable } };
 }

@@ -2,15 +2,15 @@
  * Pure functions on ZooKeeper's data tree. Servers that apply the same transactions have the same
  * tree.
  */
-import type { Child, ServerState, Tree, Txn } from './types';
+import type { Znode, ServerState, DataTree, Transaction } from './types';
 
-export const EMPTY: Tree = { zxid: 0, counter: 0, sessions: [], nodes: [] };
+export const EMPTY_TREE: DataTree = { zxid: 0, counter: 0, sessions: [], nodes: [] };
 
-export function hasSession({ sessions }: Tree, session: number): boolean {
+export function hasSession({ sessions }: DataTree, session: number): boolean {
   return sessions.some((one) => one.session === session);
 }
 
-export function nodeOf({ nodes }: Tree, node: number): Child | undefined {
+export function findZnode({ nodes }: DataTree, node: number): Znode | undefined {
   return nodes.find((one) => one.node === node);
 }
 
@@ -18,7 +18,7 @@ export function nodeOf({ nodes }: Tree, node: number): Child | undefined {
  * Returns the tree after a transaction. The zxid advances even if the transaction's session or
  * znode does not exist.
  */
-export function applied(tree: Tree, txn: Txn): Tree {
+export function applyTransaction(tree: DataTree, txn: Transaction): DataTree {
   const zxid = tree.zxid + 1;
   const { sessions, nodes, counter } = tree;
   switch (txn.op) {
@@ -26,9 +26,9 @@ export function applied(tree: Tree, txn: Txn): Tree {
       return { ...tree, zxid, sessions: [...sessions, { session: zxid, client: txn.client }] };
     case 'create': {
       const { session, guid } = txn;
-      const of = sessions.find((one) => one.session === session);
-      if (of === undefined) return { ...tree, zxid };
-      const child = { node: counter, session, owner: of.client, guid, czxid: zxid };
+      const ownerSession = sessions.find((one) => one.session === session);
+      if (ownerSession === undefined) return { ...tree, zxid };
+      const child = { node: counter, session, owner: ownerSession.client, guid, czxid: zxid };
       return { ...tree, zxid, counter: counter + 1, nodes: [...nodes, child] };
     }
     case 'delete':
@@ -43,12 +43,12 @@ export function applied(tree: Tree, txn: Txn): Tree {
   }
 }
 
-export function gone(before: Tree, after: Tree): readonly Child[] {
+export function getDeletedZnodes(before: DataTree, after: DataTree): readonly Znode[] {
   if (before.nodes === after.nodes) return [];
-  return before.nodes.filter(({ node }) => nodeOf(after, node) === undefined);
+  return before.nodes.filter(({ node }) => findZnode(after, node) === undefined);
 }
 
 /** Returns the server's on-disk or in-memory tree, whichever is newer. */
-export function treeOf({ tree, stable }: ServerState): Tree {
+export function getLatestTree({ tree, stable }: ServerState): DataTree {
   return stable.tree !== null && stable.tree.zxid > tree.zxid ? stable.tree : tree;
 }

@@ -8,9 +8,9 @@ import type {
   MessagesOf,
   Micros,
   NodeId,
-  PartState,
+  LayerState,
 } from '../../../engine/protocol';
-import type { AMONG_SERVERS, TO_CLIENTS, TO_SERVERS } from './messages';
+import type { SERVER_TO_SERVER_MESSAGES, SERVER_TO_CLIENT_MESSAGES, CLIENT_TO_SERVER_MESSAGES } from './messages';
 import type { ClientRule, ServerRule } from '../presentation/rules';
 import type { FleParams } from '../../zookeeper-fle/embedded';
 
@@ -24,7 +24,7 @@ export interface Session {
 }
 
 /** An ephemeral sequential znode under /election. */
-export interface Child {
+export interface Znode {
   /** The sequence number, which also names the znode. */
   readonly node: number;
   /** The owning session. The znode is deleted when that session closes. */
@@ -45,27 +45,27 @@ export interface Child {
  * ZooKeeper's replicated state. It is identical on all servers that have applied the same number of
  * transactions.
  */
-export interface Tree {
+export interface DataTree {
   /** The number of transactions applied. */
   readonly zxid: number;
   /** The sequence number of the next znode. */
   readonly counter: number;
   readonly sessions: readonly Session[];
   /** The election znodes, sorted by sequence number. */
-  readonly nodes: readonly Child[];
+  readonly nodes: readonly Znode[];
 }
 
 /** The server and connection through which a client receives its reply. */
-export interface Way {
+export interface ReplyRoute {
   readonly via: NodeId;
   readonly conn: number;
 }
 
 /** A write, as it is replicated to all servers. */
-export type Txn =
-  | ({ readonly op: 'open'; readonly client: NodeId } & Way)
-  | ({ readonly op: 'create'; readonly session: number; readonly guid: number } & Way)
-  | ({ readonly op: 'delete'; readonly session: number; readonly node: number } & Way)
+export type Transaction =
+  | ({ readonly op: 'open'; readonly client: NodeId } & ReplyRoute)
+  | ({ readonly op: 'create'; readonly session: number; readonly guid: number } & ReplyRoute)
+  | ({ readonly op: 'delete'; readonly session: number; readonly node: number } & ReplyRoute)
   | { readonly op: 'close'; readonly session: number };
 
 // ---------------------------------------------------------------------------------- servers
@@ -76,7 +76,7 @@ export type Txn =
 export type ServerRole = 'serving' | 'looking' | 'joining' | 'following' | 'elected' | 'leading';
 
 /** The server's record of a client connection. */
-export interface Conn {
+export interface ClientConnection {
   readonly client: NodeId;
   /** The connection ID, chosen by the client. */
   readonly conn: number;
@@ -101,7 +101,7 @@ export interface Watch {
 }
 
 /** The ensemble leader's record of a session. */
-export interface Tracked {
+export interface TrackedSession {
   readonly session: number;
   /** The server whose connection `conn` owns the session, or null if there is none yet. */
   readonly via: NodeId | null;
@@ -113,7 +113,7 @@ export interface Tracked {
 }
 
 /** Identifies a forwarded write by its client, connection and packet number. */
-export interface Taken {
+export interface ForwardedWrite {
   readonly client: NodeId;
   readonly conn: number;
   readonly at: number;
@@ -124,18 +124,18 @@ export interface Taken {
  * null.
  */
 export interface ServerStable {
-  tree: Tree | null;
+  tree: DataTree | null;
 }
 
 /** A server's state, excluding its `fle` layer. Everything outside `stable` is lost in a crash. */
-export interface ServerState extends PartState {
+export interface ServerState extends LayerState {
   stable: ServerStable;
   role: ServerRole;
   /** The ensemble leader. This is the server's own ID if it leads or is standalone. */
   leader: NodeId | null;
   epoch: number;
-  tree: Tree;
-  conns: readonly Conn[];
+  tree: DataTree;
+  conns: readonly ClientConnection[];
   watches: readonly Watch[];
   /**
    * The local time at which this server became the ensemble leader. Ticks are counted from this
@@ -143,11 +143,11 @@ export interface ServerState extends PartState {
    */
   bornUs: Micros;
   /** All open sessions (ensemble leader only). */
-  tracked: readonly Tracked[];
+  tracked: readonly TrackedSession[];
   /** Sessions that are being closed (ensemble leader only). */
   closing: readonly number[];
   /** The last forwarded write of each client, used to detect duplicates (ensemble leader only). */
-  taken: readonly Taken[];
+  taken: readonly ForwardedWrite[];
   /** Active sessions not yet reported to the ensemble leader (followers only). */
   touched: readonly number[];
 }
@@ -160,23 +160,23 @@ export interface ServerState extends PartState {
  */
 export type ClientRole = 'outside' | 'queued' | 'leader' | 'suspended' | 'apart';
 
-export type Link = 'apart' | 'connecting' | 'connected';
+export type ConnectionStatus = 'apart' | 'connecting' | 'connected';
 
 /**
  * The kind of a request that awaits a reply. `list` reads the queue, and `look` only polls it for
  * the leader.
  */
-export type Asked = 'create' | 'list' | 'look' | 'exists' | 'delete';
+export type PendingRequest = 'create' | 'list' | 'look' | 'exists' | 'delete';
 
 /** The znode that was first in the queue when the candidate last read it. */
-export interface First {
+export interface QueueHead {
   readonly owner: NodeId;
   readonly czxid: number;
 }
 
-export interface ClientState extends PartState {
+export interface ClientState extends LayerState {
   stable: object;
-  link: Link;
+  link: ConnectionStatus;
   /** The index of the current server in the server list. `server` is its ID. */
   at: number;
   server: NodeId;
@@ -186,7 +186,7 @@ export interface ClientState extends PartState {
   /** The local time of the last message from a server. */
   heardUs: Micros;
   session: number | null;
-  asked: readonly Asked[];
+  asked: readonly PendingRequest[];
   /** The GUID that identifies this candidate's znode, or null if it has not requested one. */
   guid: number | null;
   /** The sequence number of this candidate's znode, or null if it knows of none. */
@@ -194,7 +194,7 @@ export interface ClientState extends PartState {
   czxid: number | null;
   /** True while this candidate acts as leader. */
   leads: boolean;
-  first: First | null;
+  first: QueueHead | null;
   /**
    * `target` is the znode on which a watch has been requested, and `watching` the znode on which
    * one is set.
@@ -205,30 +205,30 @@ export interface ClientState extends PartState {
 
 // --------------------------------------------------------------------------------- messages
 
-export type ToServers = MessagesOf<typeof TO_SERVERS>;
-export type ToClients = MessagesOf<typeof TO_CLIENTS>;
-export type ServerMessages = ToServers & MessagesOf<typeof AMONG_SERVERS>;
+export type ClientToServerMessages = MessagesOf<typeof CLIENT_TO_SERVER_MESSAGES>;
+export type ServerToClientMessages = MessagesOf<typeof SERVER_TO_CLIENT_MESSAGES>;
+export type ServerMessages = ClientToServerMessages & MessagesOf<typeof SERVER_TO_SERVER_MESSAGES>;
 
 /** A packet with only a connection ID and a sequence number. */
-export type Packet = ToServers['Ping'];
-export type Connect = ToServers['Connect'];
-export type Create = ToServers['Create'];
+export type Packet = ClientToServerMessages['Ping'];
+export type Connect = ClientToServerMessages['Connect'];
+export type Create = ClientToServerMessages['Create'];
 /** A packet that identifies a znode by its sequence number. */
-export type OfNode = ToServers['Exists'];
-export type ConnectReply = ToClients['ConnectReply'];
-export type Closed = ToClients['Closed'];
-export type CreateReply = ToClients['CreateReply'];
-export type GetChildrenReply = ToClients['GetChildrenReply'];
-export type ExistsReply = ToClients['ExistsReply'];
+export type ZnodePacket = ClientToServerMessages['Exists'];
+export type ConnectReply = ServerToClientMessages['ConnectReply'];
+export type Closed = ServerToClientMessages['Closed'];
+export type CreateReply = ServerToClientMessages['CreateReply'];
+export type GetChildrenReply = ServerToClientMessages['GetChildrenReply'];
+export type ExistsReply = ServerToClientMessages['ExistsReply'];
 /** A znode as listed in GetChildrenReply. */
-export type Listed = GetChildrenReply['children'][number];
-export type Request = ServerMessages['Request'];
+export type ListedZnode = GetChildrenReply['children'][number];
+export type ForwardedRequest = ServerMessages['Request'];
 export type Revalidate = ServerMessages['Revalidate'];
 export type RevalidateReply = ServerMessages['RevalidateReply'];
 export type Touch = ServerMessages['Touch'];
 
 /** All message types, for use by the property checkers. */
-export type ZooKeeperMessages = ServerMessages & ToClients;
+export type ZooKeeperMessages = ServerMessages & ServerToClientMessages;
 
 export type ServerTimer = 'tick' | 'touch';
 export type ClientTimer = 'connectWait' | 'reconnect' | 'silence' | 'expiry' | 'reply' | 'idle';
@@ -264,7 +264,7 @@ export interface ZooKeeperParams extends FleParams {
   readonly reconnectUs: Micros;
 }
 
-type SentByServers = ServerMessages & ToClients;
+type SentByServers = ServerMessages & ServerToClientMessages;
 export type ServerContext = Context<SentByServers, ServerTimer, ZooKeeperParams, ServerRule>;
 export type ServerMessageContext = MessageContext<
   SentByServers,
@@ -272,7 +272,7 @@ export type ServerMessageContext = MessageContext<
   ZooKeeperParams,
   ServerRule
 >;
-type SentByClients = ToServers & ToClients;
+type SentByClients = ClientToServerMessages & ServerToClientMessages;
 export type ClientContext = Context<SentByClients, ClientTimer, ZooKeeperParams, ClientRule>;
 export type ClientMessageContext = MessageContext<
   SentByClients,

@@ -3,34 +3,34 @@
  * a quorum and applied by all servers in the same order. The client's own server sends the reply.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { answer, close, connOf, letIn, opened } from './connections';
-import { leads, mayAct, track } from './sessions';
-import { applied, gone } from './tree';
-import type { Child, Request, ServerContext, ServerState, Tree, Txn } from './types';
+import { sendToClient, closeConnection, findConnection, admitReconnectedClients, confirmNewSession } from './connections';
+import { isEnsembleLeader, isFromSessionOwner, trackSession } from './sessions';
+import { applyTransaction, getDeletedZnodes } from './tree';
+import type { Znode, ForwardedRequest, ServerContext, ServerState, DataTree, Transaction } from './types';
 
 /** True if this is the only server, which commits by writing to its own disk. */
-export function isAlone({ all }: ServerContext): boolean {
+export function isStandalone({ all }: ServerContext): boolean {
   return all.length === 1;
 }
 
 /** Includes transactions that are not committed yet. */
-export function sizeOf(s: ServerState, ctx: ServerContext): number {
-  return isAlone(ctx) ? s.tree.zxid : Number(ctx.down({ call: 'size' }));
+export function countProposedTransactions(s: ServerState, ctx: ServerContext): number {
+  return isStandalone(ctx) ? s.tree.zxid : Number(ctx.down({ call: 'size' }));
 }
 
 /**
  * Accepts a client's write on the ensemble leader, or forwards it from a follower. `at` is the
  * client's packet number.
  */
-export function pass(
+export function routeWrite(
   s: ServerState,
   client: NodeId,
-  txn: Exclude<Txn, { op: 'close' }>,
+  txn: Exclude<Transaction, { op: 'close' }>,
   at: number,
   ctx: ServerContext,
 ): void {
-  if (leads(s)) {
-    accept(s, txn, ctx);
+  if (isEnsembleLeader(s)) {
+    acceptWrite(s, txn, ctx);
     return;
   }
   if (s.leader === null) return;
@@ -53,7 +53,7 @@ export function pass(
  * Converts a request forwarded by the server `via` to a transaction. Returns null if the request is
  * malformed.
  */
-export function txnOf(m: Request, via: NodeId): Txn | null {
+export function parseForwardedWrite(m: ForwardedRequest, via: NodeId): Transaction | null {
   const { op, client, conn, session, number } = m;
   if (op === 'open') return { op, client, via, conn };
   if (session === null || number === null) return null;
@@ -62,56 +62,56 @@ export function txnOf(m: Request, via: NodeId): Txn | null {
 }
 
 /** On the ensemble leader, submits the write unless its connection no longer owns the session. */
-export function accept(s: ServerState, txn: Txn, ctx: ServerContext): void {
-  if (ctx.when('WR3', !mayAct(s, txn))) return;
-  submit(s, [txn], ctx);
+export function acceptWrite(s: ServerState, txn: Transaction, ctx: ServerContext): void {
+  if (ctx.when('WR3', !isFromSessionOwner(s, txn))) return;
+  submitTransactions(s, [txn], ctx);
 }
 
 /**
  * Proposes the transactions to the ensemble. A standalone server persists and applies them
  * directly.
  */
-export function submit(s: ServerState, txns: readonly Txn[], ctx: ServerContext): void {
+export function submitTransactions(s: ServerState, txns: readonly Transaction[], ctx: ServerContext): void {
   ctx.rule('WR2');
-  if (!isAlone(ctx)) {
+  if (!isStandalone(ctx)) {
     ctx.down({ call: 'propose', commands: txns.map((txn) => JSON.stringify(txn)) });
     return;
   }
-  s.stable.tree = txns.reduce(applied, s.tree);
+  s.stable.tree = txns.reduce(applyTransaction, s.tree);
   ctx.persist();
-  applyAll(s, txns, ctx);
+  applyCommittedTransactions(s, txns, ctx);
 }
 
 /**
  * Applies committed transactions in order, replies to clients, fires watches and admits waiting
  * connections.
  */
-export function applyAll(s: ServerState, txns: readonly Txn[], ctx: ServerContext): void {
+export function applyCommittedTransactions(s: ServerState, txns: readonly Transaction[], ctx: ServerContext): void {
   ctx.rule('TX1');
   for (const txn of txns) {
     const before = s.tree;
-    s.tree = applied(before, txn);
-    settle(s, txn, before, ctx);
-    for (const child of gone(before, s.tree)) wake(s, child, ctx);
+    s.tree = applyTransaction(before, txn);
+    completeTransaction(s, txn, before, ctx);
+    for (const child of getDeletedZnodes(before, s.tree)) fireWatches(s, child, ctx);
   }
-  letIn(s, ctx);
+  admitReconnectedClients(s, ctx);
 }
 
 /**
  * Updates session tracking after a transaction, and replies if the client is connected to this
  * server.
  */
-function settle(s: ServerState, txn: Txn, before: Tree, ctx: ServerContext): void {
+function completeTransaction(s: ServerState, txn: Transaction, before: DataTree, ctx: ServerContext): void {
   if (txn.op === 'close') {
     s.tracked = s.tracked.filter(({ session }) => session !== txn.session);
     s.closing = s.closing.filter((session) => session !== txn.session);
     const conn = s.conns.find(({ session }) => session === txn.session);
-    if (conn !== undefined && conn.ready) close(s, conn, ctx);
+    if (conn !== undefined && conn.ready) closeConnection(s, conn, ctx);
     return;
   }
   if (txn.op === 'open') {
-    if (leads(s)) track(s, s.tree.zxid, txn.via, txn.conn, ctx);
-    if (txn.via === ctx.self) opened(s, s.tree.zxid, txn.client, txn.conn, ctx);
+    if (isEnsembleLeader(s)) trackSession(s, s.tree.zxid, txn.via, txn.conn, ctx);
+    if (txn.via === ctx.self) confirmNewSession(s, s.tree.zxid, txn.client, txn.conn, ctx);
     return;
   }
   if (txn.via !== ctx.self) return;
@@ -119,21 +119,21 @@ function settle(s: ServerState, txn: Txn, before: Tree, ctx: ServerContext): voi
   if (conn === undefined || !conn.ready) return;
   ctx.rule('TX2');
   if (txn.op === 'delete') {
-    answer(s, conn, { type: 'DeleteReply', node: txn.node }, ctx);
+    sendToClient(s, conn, { type: 'DeleteReply', node: txn.node }, ctx);
     return;
   }
   const { zxid, counter } = s.tree;
   if (counter === before.counter) return;
-  answer(s, conn, { type: 'CreateReply', node: before.counter, czxid: zxid }, ctx);
+  sendToClient(s, conn, { type: 'CreateReply', node: before.counter, czxid: zxid }, ctx);
 }
 
 /** Notifies every watcher of a deleted znode and removes the watches. */
-function wake(s: ServerState, { node }: Child, ctx: ServerContext): void {
-  const woken = s.watches.filter((watch) => watch.node === node);
-  if (!ctx.when('NT1', woken.length > 0, { gone: node })) return;
+function fireWatches(s: ServerState, { node }: Znode, ctx: ServerContext): void {
+  const fired = s.watches.filter((watch) => watch.node === node);
+  if (!ctx.when('NT1', fired.length > 0, { gone: node })) return;
   s.watches = s.watches.filter((watch) => watch.node !== node);
-  for (const { client } of woken) {
-    const conn = connOf(s, client);
-    if (conn !== undefined) answer(s, conn, { type: 'NodeDeleted', node }, ctx);
+  for (const { client } of fired) {
+    const conn = findConnection(s, client);
+    if (conn !== undefined) sendToClient(s, conn, { type: 'NodeDeleted', node }, ctx);
   }
 }

@@ -2,16 +2,16 @@
  * The outcomes that theory predicts for the ZooKeeper recipe under each fault, with reasons for
  * results that differ.
  */
-import type { Expected, Reason } from '../../../tests/fault-table/expected';
+import type { ExpectedFaultResults, DeviationReason } from '../../../tests/fault-table/expected';
 
-export const expected: readonly Expected[] = [
+export const expected: readonly ExpectedFaultResults[] = [
   // Candidates are only clients of the service, so crashed candidates do not affect any quorum.
   // Packet loss occasionally disconnects the leader, which keeps acting unless `careful` is on.
   // Clock jumps have no effect because no node reads the wall clock by default.
   ['zookeeper', 'H, H, H, H, V, H, H ?, H ?, H ?, V, H, V, H, X'],
 ];
 
-export const reasons: readonly Reason[] = [
+export const reasons: readonly DeviationReason[] = [
   {
     columns: 'zookeeper',
     row: 'drift-beyond',

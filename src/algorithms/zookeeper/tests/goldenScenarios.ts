@@ -2,9 +2,9 @@
  * Golden scenarios for the ZooKeeper recipe, covering session expiry, server failures and packet
  * loss.
  */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-export const golden: readonly Trouble[] = [
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'one server, leaders die, resign and come back',
     nodes: 5,

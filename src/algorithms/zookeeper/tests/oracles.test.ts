@@ -4,22 +4,22 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
-import { paramsOf } from '../../../engine/testing/driver';
+import { resolveTestParams as paramsOf } from '../../../engine/testing/driver';
 import type { Command, Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
-import { negotiated } from '../protocol/params';
-import { expiryOf } from '../protocol/sessions';
-import { playScenario } from './runs';
-import type { Played } from './runs';
+import { negotiateSessionTimeout } from '../protocol/params';
+import { computeSessionExpiry } from '../protocol/sessions';
+import { startScenarioRun } from './runs';
+import type { ZooKeeperTestRun } from './runs';
 import type { ZooKeeperParams } from '../protocol/types';
 
-type Given = NonNullable<Scenario['params']>;
+type ScenarioParams = NonNullable<Scenario['params']>;
 
-const sound = (given: Given): ZooKeeperParams => paramsOf(algorithm, given) as ZooKeeperParams;
+const resolveTestParams = (given: ScenarioParams): ZooKeeperParams => paramsOf(algorithm, given) as ZooKeeperParams;
 
-function run(nodes: number, commands: readonly Command[], params: Given = {}): Played {
+function startRun(nodes: number, commands: readonly Command[], params: ScenarioParams = {}): ZooKeeperTestRun {
   const network = { delayMs: 10 } as const;
-  return playScenario({
+  return startScenarioRun({
     v: 2,
     algorithm: 'zookeeper',
     nodes,
@@ -31,41 +31,41 @@ function run(nodes: number, commands: readonly Command[], params: Given = {}): P
 }
 
 /** Returns the znode owners on s1 in sequence number order. */
-function queue(played: Played): readonly NodeId[] {
+function getQueueOwners(played: ZooKeeperTestRun): readonly NodeId[] {
   return played.server('s1').tree.nodes.map(({ owner }) => owner);
 }
 
-function leaders({ facts }: Played): readonly NodeId[] {
+function getLeaders({ facts }: ZooKeeperTestRun): readonly NodeId[] {
   return facts.flatMap((fact) => (fact.fact === 'seated' ? [fact.node] : []));
 }
 
-const count = (played: Played, type: string): number => played.counts()[type] ?? 0;
+const countSent = (played: ZooKeeperTestRun, type: string): number => played.counts()[type] ?? 0;
 
 /**
  * Runs once to learn the queue order, then starts a run with commands that depend on that order.
  */
-function queued(
+function startRunWithQueueOrder(
   nodes: number,
-  deeds: (order: readonly NodeId[]) => readonly Command[],
-  params: Given = {},
-): readonly [played: Played, order: readonly NodeId[]] {
-  const order = queue(run(nodes, [], params).to(900));
-  return [run(nodes, deeds(order), params), order];
+  createCommands: (order: readonly NodeId[]) => readonly Command[],
+  params: ScenarioParams = {},
+): readonly [played: ZooKeeperTestRun, order: readonly NodeId[]] {
+  const order = getQueueOwners(startRun(nodes, [], params).to(900));
+  return [startRun(nodes, createCommands(order), params), order];
 }
 
 /**
  * Crashes the candidates in queue order, leaving enough time for each successor to become the
  * leader.
  */
-function oneAfterAnother(order: readonly NodeId[]): readonly Command[] {
+function crashInQueueOrder(order: readonly NodeId[]): readonly Command[] {
   return order.map((node, place) => ({ atMs: 1000 + 2000 * place, do: 'crash', node }));
 }
 
 describe('sessions', () => {
   it("O-L5: clamps the session timeout to between 2 and 20 ticks", () => {
-    expect(negotiated(1, 2_000_000)).toBe(4_000_000);
-    expect(negotiated(10_000_000, 2_000_000)).toBe(10_000_000);
-    expect(negotiated(60_000_000, 2_000_000)).toBe(40_000_000);
+    expect(negotiateSessionTimeout(1, 2_000_000)).toBe(4_000_000);
+    expect(negotiateSessionTimeout(10_000_000, 2_000_000)).toBe(10_000_000);
+    expect(negotiateSessionTimeout(60_000_000, 2_000_000)).toBe(40_000_000);
   });
 
   it.each([
@@ -74,13 +74,13 @@ describe('sessions', () => {
     [1999, 8000],
     [0, 8000],
   ])("O-L6: with a 6 s timeout and 2 s ticks, a session last active at %i ms expires at %i ms", (atMs, expiresMs) => {
-    const params = sound({ sessionTimeoutMs: 6000, tickMs: 2000 });
-    expect(expiryOf(atMs * 1000, 0, params)).toBe(expiresMs * 1000);
+    const params = resolveTestParams({ sessionTimeoutMs: 6000, tickMs: 2000 });
+    expect(computeSessionExpiry(atMs * 1000, 0, params)).toBe(expiresMs * 1000);
   });
 
   it("O-L6: a crashed candidate’s session expires after its timeout and at most one tick later", () => {
     for (const seed of ['1', '2', '3', '4', '5']) {
-      const played = playScenario({
+      const played = startScenarioRun({
         v: 2,
         algorithm: 'zookeeper',
         nodes: 1,
@@ -101,9 +101,9 @@ describe('sessions', () => {
   });
 
   it("O-L7: a client pings after one third of the session timeout and disconnects after two thirds", () => {
-    const params = sound({ sessionTimeoutMs: 6000, tickMs: 2000 });
+    const params = resolveTestParams({ sessionTimeoutMs: 6000, tickMs: 2000 });
     expect([params.silenceUs, params.idleUs]).toEqual([4_000_000, 2_000_000]);
-    const played = run(1, [{ atMs: 1000, do: 'crash', node: 's1', how: 'power' }], {
+    const played = startRun(1, [{ atMs: 1000, do: 'crash', node: 's1', how: 'power' }], {
       sessionTimeoutMs: 6000,
       tickMs: 2000,
     });
@@ -115,7 +115,7 @@ describe('sessions', () => {
   });
 
   it("a candidate abandons its session after four thirds of the timeout without a server", () => {
-    const played = run(1, [{ atMs: 1000, do: 'cut', from: 'n1', to: 's1' }]).to(3000);
+    const played = startRun(1, [{ atMs: 1000, do: 'cut', from: 'n1', to: 's1' }]).to(3000);
     const heard = played.steps.filter(
       ({ node, from, event }) => node === 'n1' && from === 's1' && event.kind === 'deliver',
     );
@@ -124,14 +124,14 @@ describe('sessions', () => {
   });
 
   it("a client pings at least every 10 s, however long its session timeout is", () => {
-    const { idleUs } = sound({ sessionTimeoutMs: 40_000, tickMs: 2000 });
+    const { idleUs } = resolveTestParams({ sessionTimeoutMs: 40_000, tickMs: 2000 });
     expect(idleUs).toBe(10_000_000);
   });
 
   it("a client notices a server crash after one message delay and connects to the next server", () => {
-    const server = run(6, [], { replicas: 3 }).to(1500).client('n1').server;
+    const server = startRun(6, [], { replicas: 3 }).to(1500).client('n1').server;
     const commands = [{ atMs: 1500, do: 'crash', node: server }] as const;
-    const played = run(6, commands, { replicas: 3 }).to(1500);
+    const played = startRun(6, commands, { replicas: 3 }).to(1500);
     const clients = played.view.candidates.filter((id) => played.client(id).server === server);
     expect(clients).toContain('n1');
     played.to(1510);
@@ -144,13 +144,13 @@ describe('sessions', () => {
     "a clock jump expires live sessions only with wallClock on (wallClock %s)",
     (wallClock) => {
       const commands = [{ atMs: 1500, do: 'clock', node: 's1', jumpMs: 60_000 }] as const;
-      const played = run(3, commands, { wallClock }).to(1700);
+      const played = startRun(3, commands, { wallClock }).to(1700);
       expect(played.applied('EX1')).toHaveLength(wallClock ? 1 : 0);
     },
   );
 
   it("Z7: the successor takes over within the timeout, one tick and one notification", () => {
-    const [played, order] = queued(5, ([first = '']) => [{ atMs: 1000, do: 'crash', node: first }]);
+    const [played, order] = startRunWithQueueOrder(5, ([first = '']) => [{ atMs: 1000, do: 'crash', node: first }]);
     played.to(3000);
     const at = played.facts.find((fact) => fact.fact === 'seated' && fact.node === order[1]);
     // Allows for a last ping in flight, then the notification, the read and its reply.
@@ -162,52 +162,52 @@ describe('the queue', () => {
   it.each([
     ['successor', 10, 9],
     ['herd', 10, 45],
-  ])("O-L9: in the %s variant, %i successive crashes cause %i notifications and queue reads", (variant, n, wanted) => {
-    const [played] = queued(n, oneAfterAnother, { variant });
+  ])("O-L9: in the %s variant, %i successive crashes cause %i notifications and queue reads", (variant, n, expected) => {
+    const [played] = startRunWithQueueOrder(n, crashInQueueOrder, { variant });
     played.to(1000 + 2000 * n);
-    expect(count(played, 'NodeDeleted')).toBe(wanted);
-    expect(played.applied('EL4')).toHaveLength(wanted);
+    expect(countSent(played, 'NodeDeleted')).toBe(expected);
+    expect(played.applied('EL4')).toHaveLength(expected);
   });
 
   it("O-L9: a leader crash among ten candidates notifies one, or nine in the herd variant", () => {
-    const woken = (variant: string): number => {
-      const dies = ([first = '']: readonly NodeId[]): readonly Command[] => [
+    const countNotified = (variant: string): number => {
+      const crashLeader = ([first = '']: readonly NodeId[]): readonly Command[] => [
         { atMs: 1000, do: 'crash', node: first },
       ];
-      const [played] = queued(10, dies, { variant });
-      return count(played.to(3000), 'NodeDeleted');
+      const [played] = startRunWithQueueOrder(10, crashLeader, { variant });
+      return countSent(played.to(3000), 'NodeDeleted');
     };
-    expect([woken('successor'), woken('herd')]).toEqual([1, 9]);
+    expect([countNotified('successor'), countNotified('herd')]).toEqual([1, 9]);
   });
 
   it("O-L10, C-Z7: a mid-queue crash notifies only the successor and keeps the leader", () => {
-    const [played, order] = queued(10, (all) => [{ atMs: 1000, do: 'crash', node: all[2] ?? '' }]);
+    const [played, order] = startRunWithQueueOrder(10, (all) => [{ atMs: 1000, do: 'crash', node: all[2] ?? '' }]);
     played.to(3000);
-    expect(leaders(played)).toEqual([order[0]]);
-    const told = played.steps.filter(({ message }) => message?.type === 'NodeDeleted');
-    expect(told.map(({ node }) => node)).toEqual([order[3]]);
+    expect(getLeaders(played)).toEqual([order[0]]);
+    const notifications = played.steps.filter(({ message }) => message?.type === 'NodeDeleted');
+    expect(notifications.map(({ node }) => node)).toEqual([order[3]]);
     expect(played.kernel.view.node(order[1] ?? '').role).toBe('queued');
     expect(played.kernel.view.node(order[3] ?? '').role).toBe('queued');
   });
 
   it("O-L11: candidates become the leader in sequence number order", () => {
-    const [played, order] = queued(6, oneAfterAnother);
+    const [played, order] = startRunWithQueueOrder(6, crashInQueueOrder);
     played.to(1000 + 2000 * 6);
-    expect(leaders(played)).toEqual(order);
+    expect(getLeaders(played)).toEqual(order);
   });
 
   it("C-Z10: no candidate leads while ZooKeeper is down, and one leads after it restarts", () => {
-    const played = run(10, [
+    const played = startRun(10, [
       { atMs: 1000, do: 'crash', node: 's1' },
       { atMs: 3000, do: 'restart', node: 's1' },
     ]);
     played.to(1900);
-    const believe = (): number =>
+    const countLeaders = (): number =>
       played.kernel.view.candidates.filter((id) => played.client(id).leads).length;
-    expect(believe()).toBe(0);
+    expect(countLeaders()).toBe(0);
     played.to(5000);
-    expect(believe()).toBe(1);
-    expect(played.kernel.view.seats).toHaveLength(1);
+    expect(countLeaders()).toBe(1);
+    expect(played.kernel.view.leaderships).toHaveLength(1);
   });
 
   it("C-Z11: five candidates that resign in turn each lead once per round", () => {
@@ -217,8 +217,8 @@ describe('the queue', () => {
       node: 'leader',
       action: 'resign',
     })) as readonly Command[];
-    const played = run(5, turns).to(1000 + 300 * 14);
-    const order = leaders(played);
+    const played = startRun(5, turns).to(1000 + 300 * 14);
+    const order = getLeaders(played);
     expect(order).toHaveLength(15);
     for (const round of [0, 5, 10]) {
       expect(new Set(order.slice(round, round + 5)).size).toBe(5);
@@ -226,12 +226,12 @@ describe('the queue', () => {
   });
 
   it("C-Z12: a leader whose session is killed rejoins the queue without split brain", () => {
-    const deeds = ([first = '']: readonly NodeId[]): readonly Command[] => [
+    const createCommands = ([first = '']: readonly NodeId[]): readonly Command[] => [
       { atMs: 1000, do: 'cut', from: first, to: 's1' },
       { atMs: 2500, do: 'join', from: first, to: 's1' },
       { atMs: 4000, do: 'act', node: 'leader', action: 'resign' },
     ];
-    const [played, order] = queued(2, deeds, { careful: true });
+    const [played, order] = startRunWithQueueOrder(2, createCommands, { careful: true });
     let most = 0;
     for (let ms = 1000; ms < 6000; ms += 5) {
       played.to(ms);
@@ -239,6 +239,6 @@ describe('the queue', () => {
     }
     expect(most).toBe(1);
     expect(played.applied('CC9')).toHaveLength(1);
-    expect(leaders(played)).toEqual([order[0], order[1], order[0]]);
+    expect(getLeaders(played)).toEqual([order[0], order[1], order[0]]);
   });
 });

@@ -3,13 +3,13 @@
  * views of a session.
  */
 import { describe, expect, it } from 'vitest';
-import type { Ornament } from '../../../engine/protocol';
-import { face } from '../presentation/visuals';
-import { playScenario } from './runs';
-import type { Played } from './runs';
+import type { Decoration } from '../../../engine/protocol';
+import { presentation } from '../presentation/visuals';
+import { startScenarioRun } from './runs';
+import type { ZooKeeperTestRun } from './runs';
 
-function play(replicas: number, variant = 'successor'): Played {
-  return playScenario({
+function startRun(replicas: number, variant = 'successor'): ZooKeeperTestRun {
+  return startScenarioRun({
     v: 2,
     algorithm: 'zookeeper',
     nodes: 4,
@@ -23,27 +23,27 @@ function play(replicas: number, variant = 'successor'): Played {
   });
 }
 
-function worn({ kernel: { view } }: Played, node: string): readonly Ornament[] {
-  return face.ornaments(view.node(node).state, view, node);
+function getDecorations({ kernel: { view } }: ZooKeeperTestRun, node: string): readonly Decoration[] {
+  return presentation.decorations(view.node(node).state, view, node);
 }
 
 describe("presentation", () => {
   it("has text for every decoration and variable, with one server or several", () => {
-    const texts = face.texts.en;
+    const texts = presentation.texts.en;
     for (const replicas of [1, 3]) {
-      const run = play(replicas);
+      const run = startRun(replicas);
       for (let ms = 50; ms < 3000; ms += 50) {
         run.to(ms);
         for (const id of run.kernel.view.ids) {
           const { up, kind, state, role } = run.kernel.view.node(id);
           if (!up) continue;
-          for (const one of worn(run, id)) {
+          for (const one of getDecorations(run, id)) {
             if ('label' in one) expect(texts[one.label ?? ''], one.kind).toBeTypeOf('string');
           }
-          expect(texts[face.roles[role]?.word ?? ''], role).toBeTypeOf('string');
-          const look = face.kinds?.[kind];
-          const own = (look?.variables ?? face.variables)(state);
-          const inner = look?.parts?.['fle']?.variables(run.kernel.view.part(id, 'fle')) ?? [];
+          expect(texts[presentation.roles[role]?.word ?? ''], role).toBeTypeOf('string');
+          const kindStyle = presentation.kinds?.[kind];
+          const own = (kindStyle?.variables ?? presentation.variables)(state);
+          const inner = kindStyle?.parts?.['fle']?.variables(run.kernel.view.part(id, 'fle')) ?? [];
           for (const { name, help } of [...own, ...inner]) {
             expect(texts[help ?? ''], name).toBeTypeOf('string');
           }
@@ -53,10 +53,10 @@ describe("presentation", () => {
   });
 
   it("shows the leader’s token, and each waiting candidate’s position and watched predecessor", () => {
-    const run = play(1).to(1000);
+    const run = startRun(1).to(1000);
     const order = run.server('s1').tree.nodes.map(({ owner }) => owner);
     for (const [place, id] of order.entries()) {
-      const marks = worn(run, id);
+      const marks = getDecorations(run, id);
       const queue = marks.find((one) => one.kind === 'queue');
       const sight = marks.find((one) => one.kind === 'sight');
       if (place === 0) expect([queue, sight]).toEqual([undefined, undefined]);
@@ -66,35 +66,35 @@ describe("presentation", () => {
       }
     }
     const [first = ''] = order;
-    expect(worn(run, first).find((one) => one.kind === 'token')).toMatchObject({
+    expect(getDecorations(run, first).find((one) => one.kind === 'token')).toMatchObject({
       value: run.client(first).czxid,
     });
   });
 
   it("shows every candidate watching the first znode in the herd variant", () => {
-    const run = play(1, 'herd').to(1000);
+    const run = startRun(1, 'herd').to(1000);
     const [first, ...others] = run.server('s1').tree.nodes.map(({ owner }) => owner);
     for (const id of others) {
-      expect(worn(run, id).find((one) => one.kind === 'sight')).toMatchObject({ to: first });
+      expect(getDecorations(run, id).find((one) => one.kind === 'sight')).toMatchObject({ to: first });
     }
   });
 
   it("shows both session timeouts and each candidate’s server connection", () => {
-    const run = play(3).to(1000);
+    const run = startRun(3).to(1000);
     for (const id of run.kernel.view.candidates) {
-      const lease = worn(run, id).find((one) => one.kind === 'lease');
+      const lease = getDecorations(run, id).find((one) => one.kind === 'lease');
       expect(lease).toMatchObject({
         holder: { timer: 'silence', of: id },
         service: { clock: 's3' },
       });
-      expect(worn(run, id).find((one) => one.kind === 'tie')?.to).toMatch(/^s[123]$/);
+      expect(getDecorations(run, id).find((one) => one.kind === 'tie')?.to).toMatch(/^s[123]$/);
     }
   });
 
   it("shows a disconnected leader’s session timer only when careful is off", () => {
     for (const careful of [true, false]) {
       const cut = { atMs: 1000, do: 'partition', groups: [['leader'], ['rest']] } as const;
-      const run = playScenario({
+      const run = startScenarioRun({
         v: 2,
         algorithm: 'zookeeper',
         nodes: 2,
@@ -103,8 +103,8 @@ describe("presentation", () => {
         params: { careful },
         commands: [cut],
       }).to(1000);
-      const [{ node: leader } = { node: '' }] = run.kernel.view.seats;
-      const lease = worn(run.to(1450), leader).find((one) => one.kind === 'lease');
+      const [{ node: leader } = { node: '' }] = run.kernel.view.leaderships;
+      const lease = getDecorations(run.to(1450), leader).find((one) => one.kind === 'lease');
       expect(lease).toMatchObject({ holder: careful ? null : { timer: 'expiry', of: leader } });
     }
   });

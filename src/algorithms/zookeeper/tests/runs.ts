@@ -1,11 +1,11 @@
 /** Test helpers that run ZooKeeper recipe scenarios and expose server and client states. */
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { Playing, scenarioOf } from '../../shared/testing/playing';
+import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/playing';
 import { algorithm as zookeeper } from '../index';
 import type { ClientState, ServerState } from '../protocol/types';
 
-export class Played extends Playing {
+export class ZooKeeperTestRun extends ServiceTestRun {
   server(node: NodeId): ServerState {
     return this.view.node(node).state as ServerState;
   }
@@ -16,10 +16,10 @@ export class Played extends Playing {
 }
 
 /** Starts a run from a scenario document, validated as strictly as a share link. */
-export function playDocument(document: unknown, algorithm: Algorithm = zookeeper): Played {
-  return new Played(scenarioOf(document, algorithm), algorithm);
+export function startRunFromDocument(document: unknown, algorithm: Algorithm = zookeeper): ZooKeeperTestRun {
+  return new ZooKeeperTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
 }
 
-export function playScenario(scenario: Scenario, algorithm: Algorithm = zookeeper): Played {
-  return new Played(scenario, algorithm);
+export function startScenarioRun(scenario: Scenario, algorithm: Algorithm = zookeeper): ZooKeeperTestRun {
+  return new ZooKeeperTestRun(scenario, algorithm);
 }

@@ -2,24 +2,24 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import { algorithm } from '../index';
-import { playDocument } from './runs';
-import type { Played } from './runs';
-import { examplesOf } from '../../../scenario/examples';
+import { startRunFromDocument } from './runs';
+import type { ZooKeeperTestRun } from './runs';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
-function play(id: string, untilMs: number): Played {
-  const preset = examplesOf(algorithm).find((one) => one.id === id);
-  return playDocument(preset?.scenario).to(untilMs);
+function runPreset(id: string, untilMs: number): ZooKeeperTestRun {
+  const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);
+  return startRunFromDocument(preset?.scenario).to(untilMs);
 }
 
 /** Lists the established leaders in order, each with its start time in milliseconds. */
-function seated({ facts }: Played): readonly (readonly [NodeId, number])[] {
+function listLeaderships({ facts }: ZooKeeperTestRun): readonly (readonly [NodeId, number])[] {
   return facts.flatMap((fact) =>
     fact.fact === 'seated' ? [[fact.node, fact.us / 1000] as const] : [],
   );
 }
 
 /** Returns the largest number of candidates that believed they were the leader at the same time. */
-function believersAtOnce({ facts }: Played): number {
+function countMaxSimultaneousLeaders({ facts }: ZooKeeperTestRun): number {
   const now = new Set<NodeId>();
   let most = 0;
   for (const fact of facts) {
@@ -32,78 +32,78 @@ function believersAtOnce({ facts }: Played): number {
   return most;
 }
 
-const sent = (run: Played, type: string): number => run.counts()[type] ?? 0;
+const countSent = (run: ZooKeeperTestRun, type: string): number => run.counts()[type] ?? 0;
 
 describe('presets', () => {
   it("typical: the session expires, and the one notified candidate becomes the leader", () => {
-    const run = play('typical', 2900);
-    const [[first], [next, atMs]] = seated(run) as [[string, number], [string, number]];
+    const run = runPreset('typical', 2900);
+    const [[first], [next, atMs]] = listLeaderships(run) as [[string, number], [string, number]];
     expect(next).not.toBe(first);
     // The 600 ms session timeout, at most one 200 ms tick, and a few message delays.
     expect(atMs).toBeGreaterThan(1000 + 400);
     expect(atMs).toBeLessThan(1000 + 600 + 200 + 4 * 15);
-    expect(sent(run, 'NodeDeleted')).toBe(1);
+    expect(countSent(run, 'NodeDeleted')).toBe(1);
   });
 
   it("best: the successor leads within a few messages, and the old leader is last in the queue", () => {
-    const run = play('best', 2000);
-    const [[first], [, atMs]] = seated(run) as [[string, number], [string, number]];
+    const run = runPreset('best', 2000);
+    const [[first], [, atMs]] = listLeaderships(run) as [[string, number], [string, number]];
     expect(atMs).toBeLessThan(1000 + 5 * 15);
     const { nodes } = run.server('s1').tree;
     expect(nodes.at(-1)?.owner).toBe(first);
   });
 
   it("worst: all candidates abandon their sessions, and their old znodes delay the election after the restart", () => {
-    const run = play('worst', 5000);
+    const run = runPreset('worst', 5000);
     expect(run.applied('CC9')).toHaveLength(5);
     for (const ms of run.applied('CC9')) expect(ms).toBeLessThan(1000 + 800);
-    const [, again] = seated(run);
+    const [, again] = listLeaderships(run);
     const [expired = 0] = run.applied('EX1');
     expect(expired).toBeGreaterThan(3000 + 600);
     expect(again?.[1]).toBeGreaterThan(expired);
   });
 
   it("stubborn: split brain lasts until the old leader abandons its session, unless careful is on", () => {
-    const scenario = examplesOf(algorithm).find((one) => one.id === 'stubborn')?.scenario as {
+    const scenario = getAlgorithmPresets(algorithm).find((one) => one.id === 'stubborn')?.scenario as {
       readonly params: object;
     };
-    const usual = play('stubborn', 5000);
-    const [, next] = seated(usual);
+    const usual = runPreset('stubborn', 5000);
+    const [, next] = listLeaderships(usual);
     expect(next?.[1]).toBeLessThan(usual.applied('CC9')[0] ?? 0);
-    expect(believersAtOnce(usual)).toBe(2);
+    expect(countMaxSimultaneousLeaders(usual)).toBe(2);
     const params = { ...scenario.params, careful: true };
-    const careful = playDocument({ ...scenario, params }).to(5000);
-    expect(careful.applied('EL5')[0]).toBeLessThan(seated(careful)[1]?.[1] ?? 0);
-    expect(believersAtOnce(careful)).toBe(1);
+    const careful = startRunFromDocument({ ...scenario, params }).to(5000);
+    expect(careful.applied('EL5')[0]).toBeLessThan(listLeaderships(careful)[1]?.[1] ?? 0);
+    expect(countMaxSimultaneousLeaders(careful)).toBe(1);
   });
 
   it("mid-queue: one candidate is notified, and the leader is unchanged", () => {
-    const run = play('mid-queue', 3000);
-    expect(seated(run)).toHaveLength(1);
-    expect(sent(run, 'NodeDeleted')).toBe(1);
+    const run = runPreset('mid-queue', 3000);
+    expect(listLeaderships(run)).toHaveLength(1);
+    expect(countSent(run, 'NodeDeleted')).toBe(1);
   });
 
   it("herd: all seven remaining candidates are notified", () => {
-    const run = play('herd', 3000);
-    expect(sent(run, 'NodeDeleted')).toBe(7);
+    const run = runPreset('herd', 3000);
+    expect(countSent(run, 'NodeDeleted')).toBe(7);
     expect(run.applied('EL4')).toHaveLength(7);
-    expect(seated(run)).toHaveLength(2);
+    expect(listLeaderships(run)).toHaveLength(2);
   });
 
   it.each(['pause', 'stubborn', 'drift', 'cut-off-server'])("%s: causes split brain", (id) => {
-    expect(believersAtOnce(play(id, 5000))).toBe(2);
+    expect(countMaxSimultaneousLeaders(runPreset(id, 5000))).toBe(2);
   });
 
   it("no other preset causes split brain", () => {
     const two = ['pause', 'stubborn', 'drift', 'cut-off-server'];
-    for (const { id } of examplesOf(algorithm).filter((one) => !two.includes(one.id))) {
-      expect(believersAtOnce(play(id, 5000)), id).toBeLessThanOrEqual(1);
+    for (const { id } of getAlgorithmPresets(algorithm).filter((one) => !two.includes(one.id))) {
+      expect(countMaxSimultaneousLeaders(runPreset(id, 5000)), id).toBeLessThanOrEqual(1);
     }
   });
 
   it("store-leader: no session expires, and the leader is unchanged", () => {
-    const run = play('store-leader', 4900);
-    const leaders = seated(run);
+    const run = runPreset('store-leader', 4900);
+    const leaders = listLeaderships(run);
     expect(run.applied('EX1')).toEqual([]);
     expect(run.applied('LE1')).toHaveLength(2);
     expect(leaders).toHaveLength(1);
@@ -111,22 +111,22 @@ describe('presets', () => {
   });
 
   it("expiry-saved: the crashed leader’s session lasts a full timeout after the ensemble failover", () => {
-    const run = play('expiry-saved', 6000);
+    const run = runPreset('expiry-saved', 6000);
     const [, again = 0] = run.applied('LE1');
     const [expired = 0] = run.applied('EX1');
     expect(again).toBeGreaterThan(2400);
     expect(expired).toBeGreaterThan(again + 600);
-    expect(seated(run).at(-1)?.[1]).toBeGreaterThan(expired);
+    expect(listLeaderships(run).at(-1)?.[1]).toBeGreaterThan(expired);
   });
 
   it("moved: writes from old connections are dropped", () => {
-    const run = play('moved', 4000);
+    const run = runPreset('moved', 4000);
     expect(run.applied('WR3')).toHaveLength(3);
     expect(run.server('s3').tree.nodes).toHaveLength(3);
   });
 
   it("lost-create: the candidate finds its znode and does not create a second one", () => {
-    const run = play('lost-create', 3000);
+    const run = runPreset('lost-create', 3000);
     expect(run.applied('VO3')).toHaveLength(1);
     const { nodes } = run.server('s1').tree;
     expect(nodes.filter(({ owner }) => owner === 'n1')).toHaveLength(1);
@@ -134,7 +134,7 @@ describe('presets', () => {
   });
 
   it("hard-times: fencing tokens never decrease across several ensemble elections", () => {
-    const run = play('hard-times', 12_000);
+    const run = runPreset('hard-times', 12_000);
     expect(run.applied('LE1').length).toBeGreaterThan(2);
     const tokens = run.facts.flatMap((fact) => (fact.fact === 'seated' ? [fact.attempt] : []));
     expect(tokens).toEqual([...tokens].sort((a, b) => a - b));

@@ -2,12 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
-import { playDocument } from './runs';
-import type { Played } from './runs';
+import { startRunFromDocument } from './runs';
+import type { ZooKeeperTestRun } from './runs';
 
 describe("a forwarded create that is manually duplicated in flight", () => {
-  const play = (commands: readonly Command[]) =>
-    playDocument({
+  const runWithCommands = (commands: readonly Command[]) =>
+    startRunFromDocument({
       v: 2,
       algorithm: 'zookeeper',
       nodes: 3,
@@ -16,15 +16,15 @@ describe("a forwarded create that is manually duplicated in flight", () => {
       params: { replicas: 3 },
       commands,
     }).to(2000);
-  const passedOn = ({ steps }: Played) =>
+  const getForwardedCreates = ({ steps }: ZooKeeperTestRun) =>
     steps.filter(
       ({ event, message }) =>
         event.kind === 'deliver' && message?.type === 'Request' && message['op'] === 'create',
     );
 
   it("creates only one znode for the session", () => {
-    const plain = play([]);
-    const [{ event, from, node }] = passedOn(plain) as [Step];
+    const plain = runWithCommands([]);
+    const [{ event, from, node }] = getForwardedCreates(plain) as [Step];
     const onLink = plain.steps.flatMap((step) =>
       step.effects.flatMap((one) =>
         one.do === 'send' && step.node === from && one.to === node ? [one.sent] : [],
@@ -32,15 +32,15 @@ describe("a forwarded create that is manually duplicated in flight", () => {
     );
     const message = `${from}>${node}#${onLink.indexOf(event.message ?? -1) + 1}`;
     const atMs = event.us / 1000 - 1;
-    const run = play([{ atMs, do: 'duplicate', message, type: 'Request' }]);
-    expect(passedOn(run)).toHaveLength(passedOn(plain).length + 1);
+    const run = runWithCommands([{ atMs, do: 'duplicate', message, type: 'Request' }]);
+    expect(getForwardedCreates(run)).toHaveLength(getForwardedCreates(plain).length + 1);
     const { nodes } = run.server('s1').tree;
     expect(nodes.map(({ owner }) => owner).sort()).toEqual(['n1', 'n2', 'n3']);
   });
 });
 
 describe("a Connect that is manually duplicated in flight", () => {
-  const run = playDocument({
+  const run = startRunFromDocument({
     v: 2,
     algorithm: 'zookeeper',
     nodes: 1,

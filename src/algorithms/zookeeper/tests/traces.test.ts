@@ -3,11 +3,11 @@
  * an ensemble failover. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { goldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/golden';
 import type { Command, Scenario } from '../../../scenario/types';
-import { playScenario } from './runs';
+import { startScenarioRun } from './runs';
 
-function service(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
+function createScenario(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {
     v: 2,
     algorithm: 'zookeeper',
@@ -20,15 +20,15 @@ function service(commands: readonly Command[], more: Partial<Scenario> = {}): Sc
 }
 
 const TRACES: readonly (readonly [string, Scenario, number])[] = [
-  ['queue', service([{ atMs: 150, do: 'crash', node: 'leader' }]), 1100],
+  ['queue', createScenario([{ atMs: 150, do: 'crash', node: 'leader' }]), 1100],
   [
     'resign',
-    service([{ atMs: 150, do: 'act', node: 'leader', action: 'resign' }], { nodes: 2 }),
+    createScenario([{ atMs: 150, do: 'act', node: 'leader', action: 'resign' }], { nodes: 2 }),
     300,
   ],
   [
     'service-gone',
-    service(
+    createScenario(
       [
         { atMs: 150, do: 'crash', node: 's1' },
         { atMs: 700, do: 'restart', node: 's1' },
@@ -39,7 +39,7 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
   ],
   [
     'three-servers',
-    service([{ atMs: 700, do: 'crash', node: 'store-leader' }], {
+    createScenario([{ atMs: 700, do: 'crash', node: 'store-leader' }], {
       nodes: 1,
       params: { replicas: 3 },
     }),
@@ -49,7 +49,7 @@ const TRACES: readonly (readonly [string, Scenario, number])[] = [
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, scenario, untilMs) => {
-    const { steps, facts } = playScenario(scenario).to(untilMs);
-    await expect(goldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
+    const { steps, facts } = startScenarioRun(scenario).to(untilMs);
+    await expect(formatGoldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

@@ -8,20 +8,20 @@ import { beforeAll, expect, it } from 'vitest';
 import type { Algorithm } from '../../../engine/protocol';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { CompareJob, Comparison } from '../../../lab/compare';
-import { compareBatch, runComparison, underOneScript } from '../../../lab/compare';
-import { CLUSTERS, FAULTS, scenariosOf } from './faults';
+import { runComparisonBatch, runComparison, applySharedFaults } from '../../../lab/compare';
+import { COMPARED_CLUSTERS, COMPARED_FAULTS, createComparedScenarios } from './faults';
 import type { ComparedFault } from './faults';
-import { pictureOf, tableOf } from './page';
-import { part } from '../../../lib/testing/amount';
+import { renderComparisonChart, formatComparisonTable } from './page';
+import { sampleTestCases } from '../../../lib/testing/amount';
 
 const PAGE = new URL('../../../../docs/experiments.md', import.meta.url);
-const PICTURE = new URL('../../../../docs/compared.svg', import.meta.url);
+const CHART = new URL('../../../../docs/compared.svg', import.meta.url);
 const RUNS = 1000;
 const FEWER_RUNS = 100;
 const TABLE_HEAD = '| Fault |';
 
 const algorithms = await Promise.all(
-  CLUSTERS.map(async ({ id }): Promise<Algorithm> => {
+  COMPARED_CLUSTERS.map(async ({ id }): Promise<Algorithm> => {
     const algorithm = await loadAlgorithm(id);
     if (algorithm === null) throw new Error(`There is no algorithm ${id}`);
     return algorithm;
@@ -29,47 +29,47 @@ const algorithms = await Promise.all(
 );
 
 /** Equivalent to running `sim compare --vary` on these scenarios. */
-function compared(fault: ComparedFault, atMs: number, runs: number): Promise<Comparison> {
-  const scenarios = underOneScript(scenariosOf(fault, atMs), algorithms, true);
+function runFaultComparison(fault: ComparedFault, atMs: number, runs: number): Promise<Comparison> {
+  const scenarios = applySharedFaults(createComparedScenarios(fault, atMs), algorithms, true);
   return runComparison({ scenarios, firstSeed: 1, runs }, <T>(_: string, jobs: readonly object[]) =>
-    Promise.resolve(jobs.map((job) => compareBatch(job as CompareJob, algorithms) as T)),
+    Promise.resolve(jobs.map((job) => runComparisonBatch(job as CompareJob, algorithms) as T)),
   );
 }
 
 beforeAll(async () => {
   if (process.env['UPDATE_COMPARED'] !== '1') return;
   const all: Comparison[] = [];
-  for (const fault of FAULTS) all.push(await compared(fault, 1000, RUNS));
+  for (const fault of COMPARED_FAULTS) all.push(await runFaultComparison(fault, 1000, RUNS));
   const page = readFileSync(PAGE, 'utf8');
   writeFileSync(
     PAGE,
-    page.replace(/^\| Fault \|.*\n(\|.*\n)*/m, () => tableOf(all)),
+    page.replace(/^\| Fault \|.*\n(\|.*\n)*/m, () => formatComparisonTable(all)),
   );
-  writeFileSync(PICTURE, pictureOf(all));
+  writeFileSync(CHART, renderComparisonChart(all));
 }, 600_000);
 
 /** Returns the cluster IDs for a table row, lowest value first. */
-function orderOn(page: string, fault: string, figure: string): readonly string[] {
+function readRanking(page: string, fault: string, metric: string): readonly string[] {
   const lines = page.slice(page.indexOf(TABLE_HEAD)).split('\n');
   const from = lines.findIndex((line) => line.startsWith(`| ${fault} `));
   const cells =
     lines
       .slice(from)
-      .find((line) => line.includes(`| ${figure} |`))
+      .find((line) => line.includes(`| ${metric} |`))
       ?.split('|') ?? [];
-  const values = cells.slice(3, 3 + CLUSTERS.length).map((cell) => parseInt(cell, 10));
-  expect(values).toHaveLength(CLUSTERS.length);
+  const values = cells.slice(3, 3 + COMPARED_CLUSTERS.length).map((cell) => parseInt(cell, 10));
+  expect(values).toHaveLength(COMPARED_CLUSTERS.length);
   expect(values.every(Number.isFinite)).toBe(true);
-  const order = [...CLUSTERS.keys()].sort((a, b) => (values[a] ?? 0) - (values[b] ?? 0));
-  return order.map((index) => CLUSTERS[index]?.id ?? '');
+  const order = [...COMPARED_CLUSTERS.keys()].sort((a, b) => (values[a] ?? 0) - (values[b] ?? 0));
+  return order.map((index) => COMPARED_CLUSTERS[index]?.id ?? '');
 }
 
-it.each(part([1300, 1000, 1700]))("keeps the documented ranking with a crash at %i ms", async (atMs) => {
-  const [crash] = FAULTS as readonly [ComparedFault];
-  const few = tableOf([await compared(crash, atMs, FEWER_RUNS)]);
+it.each(sampleTestCases([1300, 1000, 1700]))("keeps the documented ranking with a crash at %i ms", async (atMs) => {
+  const [crash] = COMPARED_FAULTS as readonly [ComparedFault];
+  const few = formatComparisonTable([await runFaultComparison(crash, atMs, FEWER_RUNS)]);
   const page = readFileSync(PAGE, 'utf8');
-  for (const figure of ['Election messages', 'Time without a leader']) {
-    const order = orderOn(page, crash.name, figure);
-    expect(orderOn(few, crash.name, figure)).toEqual(order);
+  for (const metric of ['Election messages', 'Time without a leader']) {
+    const order = readRanking(page, crash.name, metric);
+    expect(readRanking(few, crash.name, metric)).toEqual(order);
   }
 });

@@ -5,7 +5,7 @@
 import type { Command, Scenario } from '../../../scenario/types';
 
 /** In the order of the table's columns. */
-export const CLUSTERS = [
+export const COMPARED_CLUSTERS = [
   { id: 'bully', name: 'Bully' },
   { id: 'raft', name: 'Raft' },
   { id: 'zookeeper', name: 'ZooKeeper' },
@@ -17,7 +17,7 @@ export interface ComparedFault {
   readonly commands: (atMs: number) => readonly Command[];
 }
 
-export const FAULTS: readonly ComparedFault[] = [
+export const COMPARED_FAULTS: readonly ComparedFault[] = [
   {
     name: 'Leader crash',
     commands: (atMs) => [{ atMs, do: 'crash', node: 'leader' }],
@@ -36,8 +36,8 @@ export const FAULTS: readonly ComparedFault[] = [
 ];
 
 /** Returns one scenario per cluster, with the fault's commands. */
-export function scenariosOf({ commands }: ComparedFault, atMs: number): readonly Scenario[] {
-  return CLUSTERS.map(({ id }) => ({
+export function createComparedScenarios({ commands }: ComparedFault, atMs: number): readonly Scenario[] {
+  return COMPARED_CLUSTERS.map(({ id }) => ({
     v: 2,
     algorithm: id,
     nodes: 5,

@@ -1,19 +1,19 @@
 /** Renders comparison results as the table and the chart in docs/experiments.md. */
 import type { ClusterReport, Comparison } from '../../../lab/compare';
-import type { Measure } from '../../../lab/measures';
-import { measure } from '../../../lab/measures';
-import { CLUSTERS, FAULTS } from './faults';
+import type { MetricDistribution } from '../../../lab/measures';
+import { computeDistribution } from '../../../lab/measures';
+import { COMPARED_CLUSTERS, COMPARED_FAULTS } from './faults';
 
 /** A metric of the table: its title, its unit and how to read it from a report. */
-export interface Figure {
+export interface ComparisonMetric {
   readonly title: string;
   readonly unit: string;
-  readonly of: (cluster: ClusterReport) => Measure;
+  readonly of: (cluster: ClusterReport) => MetricDistribution;
 }
 
-const NONE = measure([]);
+const NONE = computeDistribution([]);
 
-export const FIGURES: readonly Figure[] = [
+export const COMPARISON_METRICS: readonly ComparisonMetric[] = [
   {
     title: 'Election messages',
     unit: '',
@@ -33,25 +33,25 @@ export const FIGURES: readonly Figure[] = [
 
 const NEVER = 'never recovered';
 
-const whole = (value: number | null): string =>
+const formatRounded = (value: number | null): string =>
   value === null ? NEVER : String(Math.round(value));
 
 /** Formats `192 (165–240) ms`, or a single number if the 5th and 95th percentiles are equal. */
-function cell({ of, unit }: Figure, cluster: ClusterReport): string {
+function formatCell({ of, unit }: ComparisonMetric, cluster: ClusterReport): string {
   const { p5, p50, p95, neverRecovered } = of(cluster);
   if (p50 === null) return neverRecovered > 0 ? NEVER : '–';
-  const span = whole(p5) === whole(p95) ? '' : ` (${whole(p5)}–${whole(p95)})`;
-  return `${whole(p50)}${span}${unit}`;
+  const span = formatRounded(p5) === formatRounded(p95) ? '' : ` (${formatRounded(p5)}–${formatRounded(p95)})`;
+  return `${formatRounded(p50)}${span}${unit}`;
 }
 
 /** One row per fault and metric, and one column per cluster. */
-export function tableOf(comparisons: readonly Comparison[]): string {
-  const head = ['Fault', 'Median (5th–95th percentile)', ...CLUSTERS.map(({ name }) => name)];
+export function formatComparisonTable(comparisons: readonly Comparison[]): string {
+  const head = ['Fault', 'Median (5th–95th percentile)', ...COMPARED_CLUSTERS.map(({ name }) => name)];
   const rows = comparisons.flatMap(({ clusters }, index) =>
-    FIGURES.map((figure, place) => [
-      place === 0 ? (FAULTS[index]?.name ?? '') : '',
-      figure.title,
-      ...clusters.map((cluster) => cell(figure, cluster)),
+    COMPARISON_METRICS.map((metric, metricIndex) => [
+      metricIndex === 0 ? (COMPARED_FAULTS[index]?.name ?? '') : '',
+      metric.title,
+      ...clusters.map((cluster) => formatCell(metric, cluster)),
     ]),
   );
   return [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`).join('');
@@ -64,9 +64,9 @@ const BETWEEN = 30;
 const LINE = 22;
 const TOP = 64;
 const GAP = 18;
-const BLOCK = CLUSTERS.length * LINE + GAP;
-const BOTTOM = TOP + BLOCK * FAULTS.length;
-const COLOURS = ['#0072b2', '#d55e00', '#009e73'] as const;
+const BLOCK = COMPARED_CLUSTERS.length * LINE + GAP;
+const BOTTOM = TOP + BLOCK * COMPARED_FAULTS.length;
+const COLORS = ['#0072b2', '#d55e00', '#009e73'] as const;
 
 /** Rounds up to an axis maximum that divides into four round ticks. */
 function roundUp(ms: number): number {
@@ -75,17 +75,17 @@ function roundUp(ms: number): number {
   }
 }
 
-const text = (x: number, y: number, anchor: string, words: string): string =>
-  `<text x="${x}" y="${y}" text-anchor="${anchor}">${words}</text>`;
+const text = (x: number, y: number, anchor: string, label: string): string =>
+  `<text x="${x}" y="${y}" text-anchor="${anchor}">${label}</text>`;
 
 /**
  * Draws one metric for all clusters and faults: a bar from the 5th to the 95th percentile, with a
  * mark at the median.
  */
-function panel(figure: Figure, left: number, comparisons: readonly Comparison[]): string[] {
-  const isEndless = (cluster: ClusterReport): boolean => figure.of(cluster).p50 === null;
+function drawPanel(metric: ComparisonMetric, left: number, comparisons: readonly Comparison[]): string[] {
+  const isEndless = (cluster: ClusterReport): boolean => metric.of(cluster).p50 === null;
   const shown = comparisons.flatMap(({ clusters }) => clusters.filter((one) => !isEndless(one)));
-  const longest = roundUp(Math.max(...shown.map((one) => figure.of(one).p95 ?? 0)));
+  const longest = roundUp(Math.max(...shown.map((one) => metric.of(one).p95 ?? 0)));
   const x = (ms: number | null): number => Math.round(left + (PANEL * (ms ?? longest)) / longest);
   const ticks = [0, 1, 2, 3, 4].flatMap((tick) => {
     const ms = (tick * longest) / 4;
@@ -95,30 +95,30 @@ function panel(figure: Figure, left: number, comparisons: readonly Comparison[])
   const bars = comparisons.flatMap(({ clusters }, row) =>
     clusters.flatMap((cluster, index) => {
       const y = TOP + row * BLOCK + index * LINE;
-      const { p5, p50, p95 } = figure.of(cluster);
+      const { p5, p50, p95 } = metric.of(cluster);
       const [from, to] = isEndless(cluster) ? [left, left + PANEL] : [x(p5), x(p95)];
       const size = `width="${Math.max(2, to - from)}" height="14"`;
-      const bar = `<rect x="${from}" y="${y}" ${size} fill="${COLOURS[index]}" opacity="0.35"/>`;
+      const bar = `<rect x="${from}" y="${y}" ${size} fill="${COLORS[index]}" opacity="0.35"/>`;
       if (isEndless(cluster)) return [bar, text(left + PANEL / 2, y + 12, 'middle', NEVER)];
-      const mark = `<rect x="${x(p50) - 2}" y="${y - 2}" width="4" height="18" fill="${COLOURS[index]}"/>`;
+      const mark = `<rect x="${x(p50) - 2}" y="${y - 2}" width="4" height="18" fill="${COLORS[index]}"/>`;
       return [bar, mark];
     }),
   );
-  return [text(left, TOP - 16, 'start', `${figure.title} (ms)`), ...ticks, ...bars];
+  return [text(left, TOP - 16, 'start', `${metric.title} (ms)`), ...ticks, ...bars];
 }
 
 /** Draws the table's time metrics side by side. */
-export function pictureOf(comparisons: readonly Comparison[]): string {
-  const names = CLUSTERS.flatMap(({ name }, index) => [
-    `<rect x="${NAMES + 110 * index}" y="10" width="12" height="12" fill="${COLOURS[index]}"/>`,
+export function renderComparisonChart(comparisons: readonly Comparison[]): string {
+  const names = COMPARED_CLUSTERS.flatMap(({ name }, index) => [
+    `<rect x="${NAMES + 110 * index}" y="10" width="12" height="12" fill="${COLORS[index]}"/>`,
     text(NAMES + 110 * index + 18, 21, 'start', name),
   ]);
-  const faults = FAULTS.map(({ name }, row) =>
+  const faults = COMPARED_FAULTS.map(({ name }, row) =>
     text(8, TOP + row * BLOCK + LINE * 1.5 - 2, 'start', name),
   );
-  const times = FIGURES.filter(({ unit }) => unit !== '');
-  const panels = times.flatMap((figure, index) =>
-    panel(figure, NAMES + index * (PANEL + BETWEEN), comparisons),
+  const times = COMPARISON_METRICS.filter(({ unit }) => unit !== '');
+  const panels = times.flatMap((metric, index) =>
+    drawPanel(metric, NAMES + index * (PANEL + BETWEEN), comparisons),
   );
   const [width, height] = [NAMES + times.length * (PANEL + BETWEEN), BOTTOM + 14];
   const size = `width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"`;

@@ -5,15 +5,15 @@
 import type { Scenario } from '../../../scenario/types';
 
 /** `name` labels the mode's line in the chart. */
-export const WAYS = [
+export const READ_MODES = [
   { reads: 'leader', name: 'Leader serves all reads' },
   { reads: 'local', name: 'Any server serves reads' },
 ] as const;
 
-export type Way = (typeof WAYS)[number];
+export type ReadMode = (typeof READ_MODES)[number];
 
 /** Five servers that take 8 ms per request. 90% of the requests are reads. */
-export function scenarioOf({ reads }: Way): Scenario {
+export function createBottleneckScenario({ reads }: ReadMode): Scenario {
   return {
     v: 2,
     algorithm: 'raft',

@@ -4,59 +4,59 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
-import { loadDocument } from '../../../scenario/load';
+import { loadScenarioDocument } from '../../../scenario/load';
 import type { LabJob } from '../../../lab/batch';
-import { LAB_JOBS } from '../../../lab/jobs';
+import { LAB_JOB_HANDLERS } from '../../../lab/jobs';
 import { runLab } from '../../../lab/lab';
-import { changed } from '../../../lab/sweep';
-import { WAYS, scenarioOf } from './bottleneck';
-import type { Way } from './bottleneck';
-import { pictureOf } from './picture';
-import type { Waited } from './picture';
+import { withSweepValue } from '../../../lab/sweep';
+import { READ_MODES, createBottleneckScenario } from './bottleneck';
+import type { ReadMode } from './bottleneck';
+import { renderResponseTimeChart } from './picture';
+import type { ResponseTimePoint } from './picture';
 
 const PAGE = new URL('../../../../docs/cost.md', import.meta.url);
-const PICTURE = new URL('../../../../docs/cost.svg', import.meta.url);
+const CHART = new URL('../../../../docs/cost.svg', import.meta.url);
 const USERS = [1, 4, 8, 10, 12, 14, 16, 20];
 const SEEDS = 100;
 const TABLE_HEAD = '| Clients |';
 
 /** Returns the mean of `waitMs` that `sim sweep` prints for the same scenario. */
-async function waited(way: Way, users: number, runs: number): Promise<Waited> {
-  const loaded = await loadDocument(changed(scenarioOf(way), 'workload.clients', users), 'link');
+async function measureMeanWait(readMode: ReadMode, users: number, runs: number): Promise<ResponseTimePoint> {
+  const loaded = await loadScenarioDocument(withSweepValue(createBottleneckScenario(readMode), 'workload.clients', users), 'link');
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const { scenario } = loaded.value;
   const { report } = await runLab(
     { scenario, election: 'last', firstSeed: 1, runs },
     <T>(_: string, jobs: readonly object[]) =>
-      Promise.all(jobs.map((job) => LAB_JOBS.lab(job as LabJob) as Promise<T>)),
+      Promise.all(jobs.map((job) => LAB_JOB_HANDLERS.lab(job as LabJob) as Promise<T>)),
   );
   return { users, ms: Math.round(report.measures.workload?.['waitMs']?.mean ?? NaN) };
 }
 
 beforeAll(async () => {
   if (process.env['UPDATE_COST'] !== '1') return;
-  const lines: Waited[][] = [];
-  for (const way of WAYS) {
+  const lines: ResponseTimePoint[][] = [];
+  for (const readMode of READ_MODES) {
     const line = [];
-    for (const users of USERS) line.push(await waited(way, users, SEEDS));
+    for (const users of USERS) line.push(await measureMeanWait(readMode, users, SEEDS));
     lines.push(line);
   }
-  const head = ['Clients', ...WAYS.map(({ name }) => name)];
+  const head = ['Clients', ...READ_MODES.map(({ name }) => name)];
   const rows = USERS.map((users, at) => [`${users}`, ...lines.map((line) => `${line[at]?.ms} ms`)]);
   const table = [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |\n`);
   const page = readFileSync(PAGE, 'utf8');
   writeFileSync(PAGE, `${page.slice(0, page.indexOf(TABLE_HEAD))}${table.join('')}`);
-  writeFileSync(PICTURE, pictureOf(lines));
+  writeFileSync(CHART, renderResponseTimeChart(lines));
 }, 1_200_000);
 
 it("reproduces the documented response times for few and for many clients", async () => {
   const lines = readFileSync(PAGE, 'utf8').split('\n');
   for (const users of [4, 20]) {
     const cells = lines.find((line) => line.startsWith(`| ${users} |`))?.split('|') ?? [];
-    for (const [at, way] of WAYS.entries()) {
-      const { ms } = await waited(way, users, 2);
-      const told = parseInt(cells[at + 2] ?? '', 10);
-      expect(Math.abs(ms - told), `${users} users, ${way.name}`).toBeLessThan(0.15 * told);
+    for (const [at, readMode] of READ_MODES.entries()) {
+      const { ms } = await measureMeanWait(readMode, users, 2);
+      const documented = parseInt(cells[at + 2] ?? '', 10);
+      expect(Math.abs(ms - documented), `${users} users, ${readMode.name}`).toBeLessThan(0.15 * documented);
     }
   }
 });

@@ -1,22 +1,22 @@
 /** The chart in docs/cost.md: response time by number of clients, with one line per read mode. */
-import { WAYS } from './bottleneck';
+import { READ_MODES } from './bottleneck';
 
 /** The mean response time over all runs with this number of clients. */
-export interface Waited {
+export interface ResponseTimePoint {
   readonly users: number;
   readonly ms: number;
 }
 
 const [LEFT, TOP, WIDTH, HEIGHT] = [50, 46, 560, 230] as const;
-const LOOKS = [
+const LINE_STYLES = [
   { colour: '#d55e00', dash: '' },
   { colour: '#0072b2', dash: ' stroke-dasharray="7 4"' },
 ] as const;
 
-const text = (x: number, y: number, anchor: string, words: string): string =>
-  `<text x="${x}" y="${y}" text-anchor="${anchor}">${words}</text>`;
+const text = (x: number, y: number, anchor: string, label: string): string =>
+  `<text x="${x}" y="${y}" text-anchor="${anchor}">${label}</text>`;
 
-export function pictureOf(lines: readonly (readonly Waited[])[]): string {
+export function renderResponseTimeChart(lines: readonly (readonly ResponseTimePoint[])[]): string {
   const all = lines.flat();
   const usersMax = Math.max(...all.map(({ users }) => users));
   const msMax = 20 * Math.ceil(Math.max(...all.map(({ ms }) => ms)) / 20);
@@ -30,12 +30,12 @@ export function pictureOf(lines: readonly (readonly Waited[])[]): string {
     text(x(users), TOP + HEIGHT + 20, 'middle', String(users)),
   );
   const curves = lines.flatMap((line, at) => {
-    const { colour, dash } = LOOKS[at] ?? LOOKS[0];
+    const { colour, dash } = LINE_STYLES[at] ?? LINE_STYLES[0];
     const path = line.map(({ users, ms }) => `${x(users)} ${y(ms)}`).join('L');
     const [last] = line.slice(-1);
     return [
       `<path d="M${path}" fill="none" stroke="${colour}" stroke-width="3"${dash}/>`,
-      text(LEFT + WIDTH, y(last?.ms ?? 0) - 10, 'end', WAYS[at]?.name ?? ''),
+      text(LEFT + WIDTH, y(last?.ms ?? 0) - 10, 'end', READ_MODES[at]?.name ?? ''),
     ];
   });
   const [width, height] = [LEFT + WIDTH + 20, TOP + HEIGHT + 46];

@@ -6,36 +6,36 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import type { Service } from './outages';
-import { OUTAGES, SERVICES, cellOf } from './outages';
-import { isDeep } from '../../../lib/testing/amount';
+import type { CoordinationService } from './outages';
+import { SERVICE_FAULTS, COORDINATION_SERVICES, formatOutageCell } from './outages';
+import { isDeepTestRun } from '../../../lib/testing/amount';
 
 const PAGE = new URL('../../../../docs/figures.md', import.meta.url);
 const isUpdate = process.env['UPDATE_OUTAGES'] === '1';
-const isWhole = isUpdate || isDeep;
+const isFullRun = isUpdate || isDeepTestRun;
 const HEAD = '| fault |';
 
 /** Returns the table's rows as arrays of cells. */
-function written(text: string): readonly (readonly string[])[] {
+function parseTable(text: string): readonly (readonly string[])[] {
   const lines = text.slice(text.indexOf(HEAD)).split('\n');
   const rows = lines.slice(0, lines.indexOf(''));
   return rows.map((line) => line.split('|').map((cell) => cell.trim()));
 }
 
-async function column(service: Service): Promise<readonly string[]> {
+async function measureColumn(service: CoordinationService): Promise<readonly string[]> {
   const algorithm = await loadAlgorithm(service.algorithm);
   if (algorithm === null) throw new Error(`There is no ${service.algorithm}`);
-  const cells = OUTAGES.map((outage) => cellOf(service, outage, algorithm));
-  return [service.algorithm, '---', service.promise, ...cells];
+  const cells = SERVICE_FAULTS.map((outage) => formatOutageCell(service, outage, algorithm));
+  return [service.algorithm, '---', service.documentedBehavior, ...cells];
 }
 
 it("reproduces the service outage table in docs/figures.md", async () => {
   const text = readFileSync(PAGE, 'utf8');
-  const shown = written(text);
-  const services = isWhole ? SERVICES : SERVICES.slice(-1);
-  const columns = await Promise.all(services.map(column));
+  const documented = parseTable(text);
+  const services = isFullRun ? COORDINATION_SERVICES : COORDINATION_SERVICES.slice(-1);
+  const columns = await Promise.all(services.map(measureColumn));
   if (isUpdate) {
-    const names = ['fault', '---', 'documented behavior', ...OUTAGES.map(({ what }) => what)];
+    const names = ['fault', '---', 'documented behavior', ...SERVICE_FAULTS.map(({ what }) => what)];
     const rows = names.map((name, at) => [name, ...columns.map((one) => one[at])].join(' | '));
     const table = rows.map((row) => `| ${row} |`).join('\n');
     const rest = text.slice(text.indexOf(HEAD));
@@ -46,7 +46,7 @@ it("reproduces the service outage table in docs/figures.md", async () => {
     return;
   }
   for (const [at, cells] of columns.entries()) {
-    const place = 2 + SERVICES.length - services.length + at;
-    expect(shown.map((row) => row[place])).toEqual(cells);
+    const columnIndex = 2 + COORDINATION_SERVICES.length - services.length + at;
+    expect(documented.map((row) => row[columnIndex])).toEqual(cells);
   }
 }, 120_000);

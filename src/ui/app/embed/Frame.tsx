@@ -5,59 +5,59 @@ import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Problem } from '../../../scenario/types';
-import { AppContext, useApp, useTick } from '../../state/context/app';
+import { AppContext, useApp, useSessionTick } from '../../state/context/app';
 import { Announcer } from '../../components/Announcer';
-import { useCaption, useNamed } from '../../features/caption/captionWords';
-import { ErrorBoundary, Part } from '../../components/ErrorBoundary';
-import { Press } from '../../components/Press';
+import { useCaption, useHighlightCaptionNodes } from '../../features/caption/captionWords';
+import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
+import { Button } from '../../components/Press';
 import { Tooltips } from '../../components/Tooltips';
-import { instant } from '../../../i18n/format';
-import { TermHost } from '../../features/glossary/TermHost';
-import { WithTerms } from '../../features/glossary/WithTerms';
-import { TextTwin } from '../../features/stage/TextTwin';
-import { useSpot } from '../../features/stage/useSpot';
+import { formatTime } from '../../../i18n/format';
+import { GlossaryCardHost } from '../../features/glossary/TermHost';
+import { GlossaryText } from '../../features/glossary/WithTerms';
+import { StageTextAlternative } from '../../features/stage/TextTwin';
+import { useCaptionHighlight } from '../../features/stage/useSpot';
 import { useStage } from '../../features/stage/useStage';
-import { Words } from '../../features/stage/StageLegend';
-import { Scrubber } from '../../features/leader-bar/Strip';
-import type { Framed } from './framed';
+import { StageLegend } from '../../features/stage/StageLegend';
+import { LeaderBarScrubber } from '../../features/leader-bar/Strip';
+import type { EmbeddedApp } from './framed';
 
 interface Props {
-  readonly framed: Framed;
+  readonly embedded: EmbeddedApp;
   /** Whether to show the leader bar and the step buttons. */
   readonly controls: boolean;
   /** Whether the link was created by a different version of Conclave. */
-  readonly mayDiffer: boolean;
+  readonly isOtherVersion: boolean;
 }
 
-export function Frame({ framed, controls, mayDiffer }: Props): ReactNode {
+export function EmbedPage({ embedded, controls, isOtherVersion }: Props): ReactNode {
   const { t } = useTranslation();
   return (
-    <AppContext value={framed.app}>
+    <AppContext value={embedded.app}>
       <main className="frame">
-        <Name />
+        <EmbedTitle />
         <div className="frame__stage">
-          <Part name="stage" plain={<TextTwin seen />}>
-            <Picture />
-            <TextTwin />
-          </Part>
+          <SectionBoundary name="stage" fallbackContent={<StageTextAlternative visible />}>
+            <ReadOnlyStage />
+            <StageTextAlternative />
+          </SectionBoundary>
         </div>
-        <Part name="caption">
-          <Sentence />
-        </Part>
+        <SectionBoundary name="caption">
+          <EmbedCaption />
+        </SectionBoundary>
         {controls && (
-          <Part name="strip">
-            <Scrubber />
-          </Part>
+          <SectionBoundary name="strip">
+            <LeaderBarScrubber />
+          </SectionBoundary>
         )}
         <section className="frame__bar" aria-label={t('app.time')}>
-          <Part name="transport">
-            <Buttons steps={controls} />
-            <ToPage link={framed.link} />
-          </Part>
+          <SectionBoundary name="transport">
+            <PlaybackButtons steps={controls} />
+            <FullPageLink link={embedded.link} />
+          </SectionBoundary>
         </section>
-        {mayDiffer && <p className="frame__warning">{t('frame.otherVersion')}</p>}
+        {isOtherVersion && <p className="frame__warning">{t('frame.otherVersion')}</p>}
       </main>
-      <ErrorBoundary instead={() => null}>
+      <ErrorBoundary fallback={() => null}>
         <Tooltips />
       </ErrorBoundary>
     </AppContext>
@@ -65,7 +65,7 @@ export function Frame({ framed, controls, mayDiffer }: Props): ReactNode {
 }
 
 /** Gives the embedded page a title for screen readers. */
-function Name(): ReactNode {
+function EmbedTitle(): ReactNode {
   const { session, algorithms } = useApp();
   const { name, algorithm } = session.scenario;
   const title = name ?? algorithms.find(({ id }) => id === algorithm)?.name;
@@ -78,26 +78,26 @@ function Name(): ReactNode {
 }
 
 /** A non-interactive cluster view. Screen readers get the text alternative instead. */
-function Picture(): ReactNode {
+function ReadOnlyStage(): ReactNode {
   const svg = useRef<SVGSVGElement>(null);
   const stage = useStage(svg);
-  useSpot(svg, stage);
+  useCaptionHighlight(svg, stage);
   return (
     <div className="stage">
       <div className="stage-frame">
         <svg ref={svg} aria-hidden="true" />
       </div>
-      <Words told={stage.told} words={stage.words} />
+      <StageLegend told={stage.told} words={stage.words} />
     </div>
   );
 }
 
-function Sentence(): ReactNode {
+function EmbedCaption(): ReactNode {
   const { stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
-  const words = useCaption();
-  useNamed(words);
-  const { text, when, aloud } = words;
+  const caption = useCaption();
+  useHighlightCaptionNodes(caption);
+  const { text, when, aloud } = caption;
   return (
     <div className="caption frame__caption" tabIndex={-1} data-terms>
       <p dir="auto" className="caption__text" data-caption>
@@ -106,22 +106,22 @@ function Sentence(): ReactNode {
             <bdi>{when}</bdi>
           </span>
         )}
-        <WithTerms key={text} text={text} />
+        <GlossaryText key={text} text={text} />
       </p>
       <Announcer text={aloud ? text : null} playing={playing} />
-      <TermHost />
+      <GlossaryCardHost />
     </div>
   );
 }
 
-function Buttons({ steps }: { readonly steps: boolean }): ReactNode {
+function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, stores, controls } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
-  useTick();
+  useSessionTick();
   return (
     <>
-      <Press
+      <Button
         className="button--strong button--play"
         label={t(playing ? 'time.pause' : 'time.play')}
         icon={playing ? Pause : Play}
@@ -129,9 +129,9 @@ function Buttons({ steps }: { readonly steps: boolean }): ReactNode {
       />
       {steps && (
         <>
-          <Press label={t('frame.back')} icon={SkipBack} onPress={controls.beatBack} />
-          <Press label={t('frame.on')} icon={SkipForward} onPress={controls.beatForward} />
-          <span className="frame__clock mono">{instant(session.playhead.us, i18n.language)}</span>
+          <Button label={t('frame.back')} icon={SkipBack} onPress={controls.beatBack} />
+          <Button label={t('frame.on')} icon={SkipForward} onPress={controls.beatForward} />
+          <span className="frame__clock mono">{formatTime(session.playhead.us, i18n.language)}</span>
         </>
       )}
     </>
@@ -139,26 +139,26 @@ function Buttons({ steps }: { readonly steps: boolean }): ReactNode {
 }
 
 /** The full app is in the same folder. Naming `index.html` explicitly works on every host. */
-const addressOf = (link: string): string => new URL(`./index.html${link}`, location.href).href;
+const getFullPageUrl = (link: string): string => new URL(`./index.html${link}`, location.href).href;
 
 /**
  * Keeps `href` up to date at all times, so that the link can be copied when a sandboxed iframe
  * cannot open it.
  */
-function ToPage({ link }: Pick<Framed, 'link'>): ReactNode {
+function FullPageLink({ link }: Pick<EmbeddedApp, 'link'>): ReactNode {
   const { t } = useTranslation();
   const { controls } = useApp();
-  useTick();
+  useSessionTick();
   return (
     <a
       className="frame__whole"
-      href={addressOf(link())}
+      href={getFullPageUrl(link())}
       target="_blank"
       rel="noopener"
       data-tip={t('frame.wholeTip')}
       onClick={(event) => {
         controls.pause();
-        event.currentTarget.href = addressOf(link());
+        event.currentTarget.href = getFullPageUrl(link());
       }}
     >
       {t('frame.whole')}
@@ -168,7 +168,7 @@ function ToPage({ link }: Pick<Framed, 'link'>): ReactNode {
 }
 
 /** Lists the problems with the embed URL and how to fix them. */
-export function FrameTrouble({ problems }: { readonly problems: readonly Problem[] }): ReactNode {
+export function EmbedErrorPage({ problems }: { readonly problems: readonly Problem[] }): ReactNode {
   const { t } = useTranslation();
   const title = t('frame.trouble');
   return (

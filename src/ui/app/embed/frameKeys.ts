@@ -4,12 +4,12 @@
  */
 import type { Controls } from '../../state/player/controls';
 
-type Act = keyof Pick<
+type PlaybackAction = keyof Pick<
   Controls,
   'toggle' | 'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'toStart' | 'toEnd'
 >;
 
-const KEYS: { readonly [key: string]: Act } = {
+const KEYS: { readonly [key: string]: PlaybackAction } = {
   ' ': 'toggle',
   ArrowRight: 'storyForward',
   ArrowLeft: 'storyBack',
@@ -19,13 +19,13 @@ const KEYS: { readonly [key: string]: Act } = {
   End: 'toEnd',
 };
 
-export function bindFrameKeys(controls: Controls): void {
+export function bindEmbedShortcuts(controls: Controls): void {
   window.addEventListener('keydown', (event) => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
-    const act = KEYS[event.shiftKey ? `Shift+${event.key}` : event.key];
+    const action = KEYS[event.shiftKey ? `Shift+${event.key}` : event.key];
     const isButton = event.target instanceof Element && event.target.closest('button, a') !== null;
-    if (act === undefined || (event.key === ' ' && isButton)) return;
+    if (action === undefined || (event.key === ' ' && isButton)) return;
     event.preventDefault();
-    controls[act]();
+    controls[action]();
   });
 }

@@ -2,119 +2,119 @@
  * Creates a read-only app for an embedded run. It plays within the time range in the URL and stores
  * nothing.
  */
-import { registry } from '../../../algorithms/registry';
+import { algorithmRegistry } from '../../../algorithms/registry';
 import type { Micros } from '../../../engine/protocol';
-import type { FrameLook } from '../../../scenario/frameLink';
+import type { EmbedOptions } from '../../../scenario/frameLink';
 import { encodeLink } from '../../../scenario/link';
-import type { Loaded } from '../../../scenario/load';
-import { untilUsOf } from '../../../scenario/shift';
+import type { LoadedScenario } from '../../../scenario/load';
+import { getRunEndUs } from '../../../scenario/shift';
 import type { LinkedRun } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import type { App, Modes } from '../../state/context/app';
-import { browserFrames, createFrameLoop } from '../../lib/frame';
-import type { Ways } from '../../state/context/runAccess';
-import type { AddressSync } from '../../state/player/addressSync';
+import type { App, ModeHandlers } from '../../state/context/app';
+import { createBrowserFrameScheduler, createFrameLoop } from '../../lib/frame';
+import type { RunAccess } from '../../state/context/runAccess';
+import type { UrlSync } from '../../state/player/addressSync';
 import type { Controls } from '../../state/player/controls';
 import { createControls } from '../../state/player/controls';
-import { atEnd } from '../../state/player/end';
+import { isAtRunEnd } from '../../state/player/end';
 import type { Player } from '../../state/player/player';
 import { createPlayer } from '../../state/player/player';
-import { createHands } from '../../state/context/hands';
-import type { Stores } from '../../state/stores/stores';
-import { createStores } from '../../state/stores/stores';
-import { takeHints } from '../../state/stores/viewHints';
+import { createGestureState } from '../../state/context/hands';
+import type { RunStores } from '../../state/stores/stores';
+import { createRunStores } from '../../state/stores/stores';
+import { applyViewHints } from '../../state/stores/viewHints';
 
-export interface Framed {
+export interface EmbeddedApp {
   readonly app: App;
   /** Returns a share link to the current event, including any compared runs. */
   readonly link: () => string;
 }
 
 /** The time range of the run that is shown. */
-interface Stretch {
+interface PlaybackRange {
   readonly fromUs: Micros;
   readonly toUs: Micros;
   readonly loops: boolean;
 }
 
 /** Returns the time at which playback ends or loops, or null if the run has no end. */
-export function endOf({ scenario }: Pick<Loaded, 'scenario'>, { toMs }: FrameLook): Micros | null {
-  return toMs === null ? untilUsOf(scenario) : Math.round(toMs * 1000);
+export function getPlaybackEndUs({ scenario }: Pick<LoadedScenario, 'scenario'>, { toMs }: EmbedOptions): Micros | null {
+  return toMs === null ? getRunEndUs(scenario) : Math.round(toMs * 1000);
 }
 
-const closed = (): never => {
+const throwUnsupported = (): never => {
   throw new Error('An embedded view cannot open a different run.');
 };
 
-const WAYS: Ways = {
-  openStart: closed,
-  openScenario: closed,
-  openPlace: closed,
-  load: closed,
-  openLink: closed,
-  openFile: closed,
-  keepWork: closed,
+const DISABLED_RUN_ACCESS: RunAccess = {
+  openStart: throwUnsupported,
+  openScenario: throwUnsupported,
+  openAtPosition: throwUnsupported,
+  load: throwUnsupported,
+  openLink: throwUnsupported,
+  openFile: throwUnsupported,
+  keepWork: throwUnsupported,
   hasWork: () => false,
-  content: closed,
-  link: closed,
-  address: closed,
-  addressAtOnce: () => null,
-  saveFile: closed,
+  content: throwUnsupported,
+  link: throwUnsupported,
+  getUrlFragment: throwUnsupported,
+  getUrlFragmentSync: () => null,
+  saveFile: throwUnsupported,
 };
 
-const MODES: Modes = {
-  resumeLesson: closed,
-  openLessonEditor: closed,
-  togglePresentation: closed,
-  openSpeakerNotes: closed,
+const DISABLED_MODES: ModeHandlers = {
+  resumeLesson: throwUnsupported,
+  openLessonEditor: throwUnsupported,
+  togglePresentation: throwUnsupported,
+  openSpeakerNotes: throwUnsupported,
 };
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 /** The embedded view never changes its URL. */
-const ADDRESS: AddressSync = {
-  edited: nothing,
-  settled: nothing,
-  moving: nothing,
-  opened: nothing,
-  cancel: nothing,
+const NO_URL_SYNC: UrlSync = {
+  edited: noop,
+  settled: noop,
+  moving: noop,
+  opened: noop,
+  cancel: noop,
 };
 
-export function createFramed(loaded: Loaded, fragment: string, look: FrameLook): Framed {
+export function createEmbeddedApp(loaded: LoadedScenario, fragment: string, options: EmbedOptions): EmbeddedApp {
   const { scenario, algorithm, at } = loaded;
   const session = createSession(scenario, algorithm, at?.event ?? scenario.view?.at);
-  const stores = createStores();
-  const frames = createFrameLoop(browserFrames());
-  takeHints(stores, scenario.view);
+  const stores = createRunStores();
+  const frames = createFrameLoop(createBrowserFrameScheduler());
+  applyViewHints(stores, scenario.view);
   const player = createPlayer({
     session,
     stores,
     frames,
     onSettled: () => controls.changed('moved'),
   });
-  const all = createControls({
+  const baseControls = createControls({
     session,
     stores,
     frames,
     player,
-    address: ADDRESS,
-    edit: closed,
-    drawSeed: closed,
+    address: NO_URL_SYNC,
+    edit: throwUnsupported,
+    drawSeed: throwUnsupported,
   });
-  const stretch: Stretch = {
-    fromUs: Math.round((look.fromMs ?? 0) * 1000),
+  const range: PlaybackRange = {
+    fromUs: Math.round((options.fromMs ?? 0) * 1000),
     // A run's natural end needs no marker unless playback loops there.
-    toUs: (look.toMs === null && !look.loop ? null : endOf(loaded, look)) ?? Infinity,
-    loops: look.loop,
+    toUs: (options.toMs === null && !options.loop ? null : getPlaybackEndUs(loaded, options)) ?? Infinity,
+    loops: options.loop,
   };
-  const controls = replaying(all, { session, stores }, stretch);
-  if (look.fromMs !== null || look.toMs !== null || look.loop) {
-    markStretch(stores, stretch);
-    stayWithin(stretch, { session, stores, frames, controls, player });
+  const controls = limitControlsToRange(baseControls, { session, stores }, range);
+  if (options.fromMs !== null || options.toMs !== null || options.loop) {
+    showRangeAsLoop(stores, range);
+    keepPlayheadInRange(range, { session, stores, frames, controls, player });
   }
-  const beside = loaded.beside?.map(linkedRun);
+  const comparedRuns = loaded.beside?.map(toLinkedRun);
   const link = (): string => {
-    const made = encodeLink({ ...session.toLink(), ...(beside && { beside }) });
+    const made = encodeLink({ ...session.toLink(), ...(comparedRuns && { beside: comparedRuns }) });
     return made.ok ? made.value : fragment;
   };
   const app: App = {
@@ -122,15 +122,15 @@ export function createFramed(loaded: Loaded, fragment: string, look: FrameLook):
     stores,
     frames,
     controls,
-    hands: createHands(),
-    ways: WAYS,
-    modes: MODES,
-    algorithms: registry,
+    gestures: createGestureState(),
+    runAccess: DISABLED_RUN_ACCESS,
+    modes: DISABLED_MODES,
+    algorithms: algorithmRegistry,
   };
   return { app, link };
 }
 
-function linkedRun(loaded: Loaded): LinkedRun {
+function toLinkedRun(loaded: LoadedScenario): LinkedRun {
   const { made } = loaded;
   const { scenario, at } = loaded.saved ?? loaded;
   if (made === null) throw new Error('the share link is missing its version information');
@@ -138,13 +138,13 @@ function linkedRun(loaded: Loaded): LinkedRun {
 }
 
 /** Makes the end of the range act as the end of the run. Pressing Play there restarts the range. */
-function replaying(
+function limitControlsToRange(
   controls: Controls,
   { session, stores }: Pick<App, 'session' | 'stores'>,
-  { fromUs, toUs }: Stretch,
+  { fromUs, toUs }: PlaybackRange,
 ): Controls {
   const play = (): void => {
-    if (atEnd(session) || session.playhead.us >= toUs) session.seekUs(fromUs);
+    if (isAtRunEnd(session) || session.playhead.us >= toUs) session.seekUs(fromUs);
     controls.play();
   };
   const toggle = (): void => {
@@ -160,7 +160,7 @@ function replaying(
  * Shows the range on the leader bar as a loop. The markers are read-only, so any change is
  * reverted.
  */
-function markStretch({ time }: Stores, { fromUs, toUs }: Stretch): void {
+function showRangeAsLoop({ time }: RunStores, { fromUs, toUs }: PlaybackRange): void {
   const loop = { fromUs, toUs: toUs === Infinity ? null : toUs };
   time.setState({ loop });
   time.subscribe((now) => {
@@ -168,7 +168,7 @@ function markStretch({ time }: Stores, { fromUs, toUs }: Stretch): void {
   });
 }
 
-interface Within extends Pick<App, 'session' | 'stores' | 'frames' | 'controls'> {
+interface PlaybackContext extends Pick<App, 'session' | 'stores' | 'frames' | 'controls'> {
   readonly player: Player;
 }
 
@@ -176,21 +176,21 @@ interface Within extends Pick<App, 'session' | 'stores' | 'frames' | 'controls'>
  * Moves the playhead back into the range before each frame is drawn. Without looping, playback
  * pauses at the end of the range.
  */
-function stayWithin({ fromUs, toUs, loops }: Stretch, within: Within): void {
-  const { session, stores, frames, controls, player } = within;
-  const keep = (): void => {
+function keepPlayheadInRange({ fromUs, toUs, loops }: PlaybackRange, context: PlaybackContext): void {
+  const { session, stores, frames, controls, player } = context;
+  const clampPlayhead = (): void => {
     const { us } = session.playhead;
     const nearest = Math.min(toUs, Math.max(fromUs, us));
     // A seek is in progress, or the run ended before the range starts.
-    if (player.seeking() || (nearest > us && atEnd(session))) return;
-    const rests = nearest === toUs && !loops && stores.player.getState().playing;
+    if (player.isSeeking() || (nearest > us && isAtRunEnd(session))) return;
+    const shouldPause = nearest === toUs && !loops && stores.player.getState().playing;
     if (nearest > session.frontier.us) controls.seekUs(nearest);
     else if (nearest !== us) {
       session.seekUs(nearest);
       controls.changed('moved');
     }
-    if (rests) controls.pause();
+    if (shouldPause) controls.pause();
   };
-  keep();
-  frames.on('player', keep);
+  clampPlayhead();
+  frames.on('player', clampPlayhead);
 }

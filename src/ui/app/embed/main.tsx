@@ -16,63 +16,63 @@ import '../../../styles/strip.css';
 import './embed.css';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { texts } from '../../../narration/texts';
+import { narrationTexts } from '../../../narration/texts';
 import { loadProperties } from '../../../properties/registry';
-import type { FrameTheme } from '../../../scenario/frameLink';
-import { readFrameLink } from '../../../scenario/frameLink';
-import { loadLink } from '../../../scenario/load';
+import type { EmbedTheme } from '../../../scenario/frameLink';
+import { parseEmbedLink } from '../../../scenario/frameLink';
+import { loadScenarioLink } from '../../../scenario/load';
 import type { Problem } from '../../../scenario/types';
 import { findVersionWarning } from '../../../scenario/versionWarning';
 import type { Theme } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
-import { showTheme } from '../../state/persistence/theme';
-import { frameTexts } from '../../../i18n/en/frame';
-import { page } from '../../../i18n/en/page';
-import { stage } from '../../../i18n/en/stage';
-import { startWords } from '../../../i18n/words';
+import { applyTheme } from '../../state/persistence/theme';
+import { embedTexts } from '../../../i18n/en/frame';
+import { pageTexts } from '../../../i18n/en/page';
+import { stageTexts } from '../../../i18n/en/stage';
+import { initTranslations } from '../../../i18n/words';
 import '../points';
-import { Frame, FrameTrouble } from './Frame';
-import { createFramed, endOf } from './framed';
-import { bindFrameKeys } from './frameKeys';
+import { EmbedPage, EmbedErrorPage } from './Frame';
+import { createEmbeddedApp, getPlaybackEndUs } from './framed';
+import { bindEmbedShortcuts } from './frameKeys';
 
-const THEMES: Readonly<Record<FrameTheme, Theme>> = {
+const THEMES: Readonly<Record<EmbedTheme, Theme>> = {
   auto: 'system',
   light: 'paper',
   dark: 'night',
 };
 
 /** Returns the embedded run that the fragment describes, or an error page. */
-async function shown(fragment: string): Promise<ReactNode> {
-  const refused = (problems: readonly Problem[]): ReactNode => <FrameTrouble problems={problems} />;
-  const address = readFrameLink(fragment);
-  if (!address.ok) return refused(address.problems);
-  const { link, look } = address.value;
-  pageStore.setState({ theme: THEMES[look.theme] });
-  const loaded = await loadLink(link);
-  if (!loaded.ok) return refused(loaded.problems);
-  if (look.loop && endOf(loaded.value, look) === null) {
-    const [problem, hint] = [frameTexts['frame.endless'], frameTexts['frame.endlessHint']];
-    return refused([{ path: 'loop', problem, hint }]);
+async function loadContent(fragment: string): Promise<ReactNode> {
+  const renderError = (problems: readonly Problem[]): ReactNode => <EmbedErrorPage problems={problems} />;
+  const parsed = parseEmbedLink(fragment);
+  if (!parsed.ok) return renderError(parsed.problems);
+  const { link, look: options } = parsed.value;
+  pageStore.setState({ theme: THEMES[options.theme] });
+  const loaded = await loadScenarioLink(link);
+  if (!loaded.ok) return renderError(loaded.problems);
+  if (options.loop && getPlaybackEndUs(loaded.value, options) === null) {
+    const [problem, hint] = [embedTexts['frame.endless'], embedTexts['frame.endlessHint']];
+    return renderError([{ path: 'loop', problem, hint }]);
   }
   const { id, workload } = loaded.value.algorithm;
   await loadProperties(id, workload?.id);
-  const framed = createFramed(loaded.value, link, look);
-  bindFrameKeys(framed.app.controls);
-  const mayDiffer = findVersionWarning(loaded.value) !== null;
-  return <Frame framed={framed} controls={look.controls} mayDiffer={mayDiffer} />;
+  const embedded = createEmbeddedApp(loaded.value, link, options);
+  bindEmbedShortcuts(embedded.app.controls);
+  const isOtherVersion = findVersionWarning(loaded.value) !== null;
+  return <EmbedPage embedded={embedded} controls={options.controls} isOtherVersion={isOtherVersion} />;
 }
 
 async function boot(): Promise<void> {
-  startWords({ ...page, ...stage, ...frameTexts }, texts);
-  pageStore.setState({ framed: true });
-  showTheme();
+  initTranslations({ ...pageTexts, ...stageTexts, ...embedTexts }, narrationTexts);
+  pageStore.setState({ isEmbedded: true });
+  applyTheme();
   const root = document.getElementById('root');
   if (root === null) throw new Error('the frame has no #root');
   // A new URL means a different run, so start from scratch.
   window.addEventListener('hashchange', () => window.location.reload());
-  const content = await shown(window.location.hash).catch((error: unknown) => {
+  const content = await loadContent(window.location.hash).catch((error: unknown) => {
     const problem = error instanceof Error ? error.message : String(error);
-    return <FrameTrouble problems={[{ path: '', problem, hint: '' }]} />;
+    return <EmbedErrorPage problems={[{ path: '', problem, hint: '' }]} />;
   });
   createRoot(root).render(content);
 }

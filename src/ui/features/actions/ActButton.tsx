@@ -4,37 +4,37 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PageActId } from '../../state/actions/pageActs';
-import { pageAct, shortcut } from '../../state/actions/pageActs';
-import { useApp, useTick } from '../../state/context/app';
-import type { PressProps } from '../../components/Press';
-import { Press } from '../../components/Press';
+import type { PageActionId } from '../../state/actions/pageActs';
+import { getPageAction, getActionShortcut } from '../../state/actions/pageActs';
+import { useApp, useSessionTick } from '../../state/context/app';
+import type { ButtonProps } from '../../components/Press';
+import { Button } from '../../components/Press';
 
-interface Props extends Partial<PressProps> {
-  readonly act: PageActId;
+interface Props extends Partial<ButtonProps> {
+  readonly action: PageActionId;
   /** Shows the label beside the icon. */
-  readonly named?: boolean;
+  readonly showLabel?: boolean;
   /** Omits the shortcut hint, for places where shortcuts are inactive. */
-  readonly keyless?: boolean;
+  readonly hideShortcut?: boolean;
 }
 
 /** Explicit props override the action's defaults. */
-export function ActButton({ act: id, named, keyless, ...given }: Props): ReactNode {
+export function ActionButton({ action: id, showLabel, hideShortcut, ...overrides }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const app = useApp();
-  useTick();
-  const { icon, blocked, go, keys } = pageAct(id);
-  const why = blocked?.(app) ?? null;
-  const label = given.label ?? t(`button.${id}`);
+  useSessionTick();
+  const { icon, blocked, go, keys } = getPageAction(id);
+  const blockedReason = blocked?.(app) ?? null;
+  const label = overrides.label ?? t(`button.${id}`);
   return (
-    <Press
+    <Button
       {...(icon !== undefined && { icon })}
-      {...(named === true && { children: label })}
-      {...(keyless !== true && keys.length > 0 && { shortcut: shortcut(id) })}
-      reason={why === null ? null : t(why)}
-      {...(i18n.exists(`word.${id}`) && { word: t(`word.${id}`) })}
+      {...(showLabel === true && { children: label })}
+      {...(hideShortcut !== true && keys.length > 0 && { shortcut: getActionShortcut(id) })}
+      disabledReason={blockedReason === null ? null : t(blockedReason)}
+      {...(i18n.exists(`word.${id}`) && { iconLabel: t(`word.${id}`) })}
       onPress={() => go(app, '')}
-      {...given}
+      {...overrides}
       label={label}
     />
   );

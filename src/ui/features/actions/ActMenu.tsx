@@ -7,23 +7,23 @@ import type { KeyboardEvent, ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Belongs } from '../../../scene/placeBox';
-import { ofLink, ofNode, ofPoint } from '../../../scene/placeBox';
+import type { PopoverAnchor } from '../../../scene/placeBox';
+import { createLinkAnchor, createNodeAnchor, createPointAnchor } from '../../../scene/placeBox';
 import type { Point, Scene } from '../../../scene/types';
-import type { Subject } from '../../state/stores/actStore';
-import { openActs } from '../../state/stores/actStore';
-import { useApp, useTick } from '../../state/context/app';
-import { LinkFacts } from './LinkFacts';
-import type { Choice } from '../../state/actions/act';
-import { iconOf, offers } from '../../state/actions/all';
-import { take } from '../../state/actions/doing';
-import { Entries, Title } from './menuItems';
+import type { ActionTarget } from '../../state/stores/actStore';
+import { openActionMenu } from '../../state/stores/actStore';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { LinkStatus } from './LinkFacts';
+import type { ActionChoice } from '../../state/actions/act';
+import { getActionIcon, getAvailableActions } from '../../state/actions/all';
+import { runMenuChoice } from '../../state/actions/doing';
+import { ActionMenuItems, ActionMenuTitle } from './menuItems';
 import { Menu } from '../../components/Menu';
-import { usePlaced } from '../../components/placed';
-import { useActWords } from './words';
+import { usePopoverPlacement } from '../../components/placed';
+import { useActionLabels } from './words';
 import './acts.css';
 
-export interface ActMenuProps {
+export interface ActionMenuProps {
   readonly scene: () => Scene | null;
   /** Available width: the stage minus any open panel. */
   readonly width: number;
@@ -31,15 +31,15 @@ export interface ActMenuProps {
   readonly onClose: () => void;
 }
 
-function belongsTo(scene: Scene, subject: Subject, at: Point | null): Belongs {
+function getAnchor(scene: Scene, subject: ActionTarget, at: Point | null): PopoverAnchor {
   switch (subject.of) {
     case 'node':
-      return ofNode(scene, subject.node);
+      return createNodeAnchor(scene, subject.node);
     case 'link':
-      return ofLink(scene, subject.from, subject.to, at);
+      return createLinkAnchor(scene, subject.from, subject.to, at);
     case 'message':
     case 'network':
-      return ofPoint(at ?? scene.table);
+      return createPointAnchor(at ?? scene.table);
   }
 }
 
@@ -48,39 +48,39 @@ function focusAdjacentItem(item: HTMLElement, offset: 1 | -1): void {
   items.at((items.indexOf(item) + offset) % items.length)?.focus();
 }
 
-export function ActMenu({ scene, width, onClose }: ActMenuProps): ReactNode {
+export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { subject, act, byKey, at } = useStore(app.stores.acts);
-  const words = useActWords();
+  const labels = useActionLabels();
   const box = useRef<HTMLDivElement>(null);
   const usedKeyboard = useRef(byKey);
   // What the DOM shows, which is one render behind the store.
-  const [rendered, setRendered] = useState({ subject: '', inside: '' });
-  useTick();
-  const placed = useStore(app.stores.view, ({ positions }) => positions);
-  const all = subject === null ? [] : offers(app.session, placed, subject, true);
+  const [rendered, setRendered] = useState({ anchorKey: '', contentKey: '' });
+  useSessionTick();
+  const nodePositions = useStore(app.stores.view, ({ positions }) => positions);
+  const all = subject === null ? [] : getAvailableActions(app.session, nodePositions, subject, true);
   const open = all.find((offer) => offer.act.id === act) ?? null;
-  const place = subject === null ? '' : JSON.stringify(subject);
+  const subjectKey = subject === null ? '' : JSON.stringify(subject);
 
-  usePlaced(box, {
+  usePopoverPlacement(box, {
     scene,
     width,
     ...rendered,
-    scrolls: true,
-    belongs: (now) => (subject === null ? ofPoint(now.table) : belongsTo(now, subject, at)),
+    canScroll: true,
+    getAnchor: (now) => (subject === null ? createPointAnchor(now.table) : getAnchor(now, subject, at)),
   });
 
   if (subject === null) return null;
   const back = (): void => {
     if (open === null) onClose();
-    else openActs(app.stores.acts, subject, usedKeyboard.current);
+    else openActionMenu(app.stores.acts, subject, usedKeyboard.current);
   };
   const onLayout = (): void => {
     const count = box.current?.querySelectorAll('[role=menuitem]').length ?? 0;
     const inside = `${act} ${count}`;
-    if (count === 0 || (rendered.subject === place && rendered.inside === inside)) return;
-    setRendered({ subject: place, inside });
+    if (count === 0 || (rendered.anchorKey === subjectKey && rendered.contentKey === inside)) return;
+    setRendered({ anchorKey: subjectKey, contentKey: inside });
   };
   // React Aria handles the vertical list. This adds the horizontal keys: between levels, and along the row of icons.
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -95,27 +95,27 @@ export function ActMenu({ scene, width, onClose }: ActMenuProps): ReactNode {
     event.preventDefault();
     event.stopPropagation();
   };
-  const choose = (choice: Choice): void => {
+  const choose = (choice: ActionChoice): void => {
     if (!('opens' in choice)) onClose();
-    take(app, choice, usedKeyboard.current);
+    runMenuChoice(app, choice, usedKeyboard.current);
   };
-  const icons = open === null ? all.filter((offer) => iconOf(offer.act) !== null) : [];
+  const icons = open === null ? all.filter((offer) => getActionIcon(offer.act) !== null) : [];
   const title =
     open === null
-      ? words.subject(subject)
-      : t('menu.title', { act: words.act(open.act), subject: words.subject(subject) });
+      ? labels.subject(subject)
+      : t('menu.title', { act: labels.action(open.act), subject: labels.subject(subject) });
   return (
     <div ref={box} className="act-menu" onKeyDownCapture={onKeyDown} data-scrolls>
-      {icons.length === 0 && <Title text={title} onBack={open === null ? null : back} />}
-      {subject.of === 'link' && open === null && <LinkFacts link={subject} />}
-      <Menu key={`${place} ${act}`} label={title} onLayout={onLayout}>
-        <Entries
+      {icons.length === 0 && <ActionMenuTitle text={title} onBack={open === null ? null : back} />}
+      {subject.of === 'link' && open === null && <LinkStatus link={subject} />}
+      <Menu key={`${subjectKey} ${act}`} label={title} onLayout={onLayout}>
+        <ActionMenuItems
           title={title}
           offers={all}
           icons={icons}
           open={open}
-          onOpen={(offer) => openActs(app.stores.acts, subject, usedKeyboard.current, offer.act.id)}
-          onTake={choose}
+          onOpen={(offer) => openActionMenu(app.stores.acts, subject, usedKeyboard.current, offer.act.id)}
+          onSelect={choose}
         />
       </Menu>
     </div>

@@ -5,36 +5,36 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import { blockedTypes, rulesNow, networkRulesNow } from '../../../scene/networkRules';
-import { useApp, useTick } from '../../state/context/app';
-import { rulesWords } from './rulesWords';
+import { getBlockedMessageTypes, getEffectiveLinkRules, getCurrentNetworkRules } from '../../../scene/networkRules';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { describeLinkRules } from './rulesWords';
 
-export interface LinkFactsProps {
+export interface LinkStatusProps {
   readonly link: { readonly from: NodeId; readonly to: NodeId };
 }
 
-export function LinkFacts({ link }: LinkFactsProps): ReactNode {
+export function LinkStatus({ link }: LinkStatusProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  useTick();
-  const said = (from: NodeId, to: NodeId): string => {
+  useSessionTick();
+  const describe = (from: NodeId, to: NodeId): string => {
     if (!session.world.linked(from, to)) return t('rules.cut');
-    const stopped = blockedTypes(networkRulesNow(session), from, to);
+    const blocked = getBlockedMessageTypes(getCurrentNetworkRules(session), from, to);
     return [
-      ...rulesWords(rulesNow(session, from, to)).map(({ key, values }) => t(key, { ...values })),
-      ...(stopped.length === 0 ? [] : [t('rules.blocked', { types: stopped.join(', ') })]),
+      ...describeLinkRules(getEffectiveLinkRules(session, from, to)).map(({ key, values }) => t(key, { ...values })),
+      ...(blocked.length === 0 ? [] : [t('rules.blocked', { types: blocked.join(', ') })]),
     ].join(', ');
   };
-  const there = said(link.from, link.to);
-  const back = said(link.to, link.from);
-  if (there === back) return <p className="act-menu__facts">{there}</p>;
+  const forward = describe(link.from, link.to);
+  const backward = describe(link.to, link.from);
+  if (forward === backward) return <p className="act-menu__facts">{forward}</p>;
   return (
     <>
       <p className="act-menu__facts">
-        {t('rules.way', { from: link.from, to: link.to, rules: there })}
+        {t('rules.way', { from: link.from, to: link.to, rules: forward })}
       </p>
       <p className="act-menu__facts">
-        {t('rules.way', { from: link.to, to: link.from, rules: back })}
+        {t('rules.way', { from: link.to, to: link.from, rules: backward })}
       </p>
     </>
   );

@@ -3,32 +3,32 @@ import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { selectMessage } from '../../state/stores/selectionStore';
-import { useApp, useTick } from '../../state/context/app';
-import { askedOf } from '../../lib/unclear';
-import type { Choice } from '../../state/actions/act';
-import { offers } from '../../state/actions/all';
-import { flightOf } from '../../state/actions/messageActs';
-import { delayMsIn } from './rulesForm';
-import { useActWords } from './words';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { getAmbiguousNumberError } from '../../lib/unclear';
+import type { ActionChoice } from '../../state/actions/act';
+import { getAvailableActions } from '../../state/actions/all';
+import { findFlight } from '../../state/actions/messageActs';
+import { parseDelayMs } from './rulesForm';
+import { useActionLabels } from './words';
 import './acts.css';
 
-export function MessageActs({ sent }: { readonly sent: number }): ReactNode {
+export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
   const { t } = useTranslation();
   const { session, controls, stores } = useApp();
-  const words = useActWords();
-  useTick();
+  const labels = useActionLabels();
+  useSessionTick();
   const id = useId();
   const [typed, setTyped] = useState('50');
-  const flight = flightOf(session, sent);
+  const flight = findFlight(session, sent);
   if (flight === undefined) return <p className="message-card__ended">{t('message.ended')}</p>;
-  const all = offers(session, stores.view.getState().positions, { of: 'message', sent }, true);
-  const choose = (choice: Choice): void => {
+  const all = getAvailableActions(session, stores.view.getState().positions, { of: 'message', sent }, true);
+  const choose = (choice: ActionChoice): void => {
     if (!('deed' in choice)) return;
     selectMessage(stores.selection, null);
     controls.act(choice.deed);
   };
-  const ms = delayMsIn(typed);
-  const problem = ms === null ? (askedOf(t, typed) ?? t('rules.refused.delay')) : null;
+  const ms = parseDelayMs(typed);
+  const problem = ms === null ? (getAmbiguousNumberError(t, typed) ?? t('rules.refused.delay')) : null;
   const delay = all.find(({ act }) => act.id === 'delayOne')?.choices[0];
   return (
     <div className="message-acts">
@@ -41,7 +41,7 @@ export function MessageActs({ sent }: { readonly sent: number }): ReactNode {
             className="button button--outlined"
             onClick={() => choice !== undefined && choose(choice)}
           >
-            {words.act(act)}
+            {labels.action(act)}
           </button>
         ))}
       {delay !== undefined && 'deed' in delay && delay.deed.do === 'delay' && (

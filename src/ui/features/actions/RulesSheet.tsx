@@ -7,39 +7,39 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
-import { rulesNow } from '../../../scene/networkRules';
+import { getEffectiveLinkRules } from '../../../scene/networkRules';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { askedOf } from '../../lib/unclear';
-import type { OfRules } from '../../state/actions/linkActs';
-import type { Fields } from './rulesForm';
-import { changes, fieldsOf } from './rulesForm';
+import { Button } from '../../components/Press';
+import { getAmbiguousNumberError } from '../../lib/unclear';
+import type { LinkSettingsTarget } from '../../state/actions/linkActs';
+import type { LinkRulesFields } from './rulesForm';
+import { getChangedLinkRules, linkRulesToFields } from './rulesForm';
 import './acts.css';
 
 /** A scope is `all`, `n1>n2` for one direction, or `n1-n2` for both. */
-function scopes(subject: OfRules): readonly string[] {
+function getScopes(subject: LinkSettingsTarget): readonly string[] {
   if (subject.of === 'network') return ['all'];
   const { from, to } = subject;
   return [`${from}-${to}`, `${from}>${to}`, `${to}>${from}`, 'all'];
 }
 
-function endsOf(scope: string, ids: readonly NodeId[]): readonly [NodeId, NodeId] {
+function getEndpoints(scope: string, ids: readonly NodeId[]): readonly [NodeId, NodeId] {
   const [from = '', to = ''] = scope === 'all' ? ids : scope.split(/[->]/);
   return [from, to];
 }
 
-export function RulesSheet(): ReactNode {
+export function LinkRulesDialog(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const rulesOf = useStore(stores.acts, (state) => state.rulesOf);
-  const subject: OfRules = rulesOf.of === 'link' ? rulesOf : { of: 'network' };
-  const all = scopes(subject);
+  const subject: LinkSettingsTarget = rulesOf.of === 'link' ? rulesOf : { of: 'network' };
+  const all = getScopes(subject);
   const [scope, setScope] = useState(all[0] ?? 'all');
-  const [from, to] = endsOf(scope, session.world.ids);
-  const said = (one: string): string => {
+  const [from, to] = getEndpoints(scope, session.world.ids);
+  const formatScope = (one: string): string => {
     if (one === 'all') return t('rules.scope.all');
-    const [a, b] = endsOf(one, []);
+    const [a, b] = getEndpoints(one, []);
     return t(one.includes('>') ? 'rules.scope.one' : 'rules.scope.both', { from: a, to: b });
   };
   return (
@@ -53,13 +53,13 @@ export function RulesSheet(): ReactNode {
         >
           {all.map((one) => (
             <option key={one} value={one}>
-              {said(one)}
+              {formatScope(one)}
             </option>
           ))}
         </select>
       )}
       {all.length === 1 && <p>{t('rules.scope.all')}</p>}
-      <Form key={scope} scope={scope} from={from} to={to} />
+      <LinkRulesForm key={scope} scope={scope} from={from} to={to} />
     </div>
   );
 }
@@ -70,15 +70,15 @@ interface FormProps {
   readonly to: NodeId;
 }
 
-function Form({ scope, from, to }: FormProps): ReactNode {
+function LinkRulesForm({ scope, from, to }: FormProps): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();
-  const [before] = useState(() => fieldsOf(rulesNow(session, from, to)));
-  const [fields, setFields] = useState<Fields>(before);
-  const set = changes(before, fields);
-  const { from: least, to: most, loss, duplicate } = fields;
-  const asked = askedOf(t, least, most, loss, duplicate);
-  const problem = 'refused' in set ? (asked ?? t(set.refused)) : null;
+  const [before] = useState(() => linkRulesToFields(getEffectiveLinkRules(session, from, to)));
+  const [fields, setFields] = useState<LinkRulesFields>(before);
+  const set = getChangedLinkRules(before, fields);
+  const { from: minDelay, to: maxDelay, loss, duplicate } = fields;
+  const ambiguityMessage = getAmbiguousNumberError(t, minDelay, maxDelay, loss, duplicate);
+  const problem = 'refused' in set ? (ambiguityMessage ?? t(set.refused)) : null;
   const close = (): void => pageStore.setState({ dialog: null });
   const apply = (): void => {
     if ('refused' in set) return;
@@ -98,39 +98,39 @@ function Form({ scope, from, to }: FormProps): ReactNode {
         apply();
       }}
     >
-      <Figures fields={fields} onChange={(part) => setFields({ ...fields, ...part })} />
-      <Order fifo={fields.fifo} onChange={(fifo) => setFields({ ...fields, fifo })} />
+      <NumberFields fields={fields} onChange={(part) => setFields({ ...fields, ...part })} />
+      <OrderingField fifo={fields.fifo} onChange={(fifo) => setFields({ ...fields, fifo })} />
       <p className="rules__help">{t('rules.help')}</p>
       <p className="rules__problem" role="status">
         {problem ?? ''}
       </p>
       <div className="rules__done">
-        <Press
+        <Button
           className="button--strong"
           label={t('rules.apply')}
-          reason={problem}
+          disabledReason={problem}
           submits
           onPress={() => undefined}
         >
           {t('rules.apply')}
-        </Press>
-        <Press className="button--outlined" label={t('rules.cancel')} onPress={close}>
+        </Button>
+        <Button className="button--outlined" label={t('rules.cancel')} onPress={close}>
           {t('rules.cancel')}
-        </Press>
+        </Button>
       </div>
     </form>
   );
 }
 
-interface FiguresProps {
-  readonly fields: Fields;
-  readonly onChange: (part: Partial<Fields>) => void;
+interface NumberFieldsProps {
+  readonly fields: LinkRulesFields;
+  readonly onChange: (part: Partial<LinkRulesFields>) => void;
 }
 
 /** Inputs for delay, loss and duplication. */
-function Figures({ fields, onChange }: FiguresProps): ReactNode {
+function NumberFields({ fields, onChange }: NumberFieldsProps): ReactNode {
   const { t } = useTranslation();
-  const figure = (name: 'loss' | 'duplicate' | 'from' | 'to', label: string): ReactNode => (
+  const renderInput = (name: 'loss' | 'duplicate' | 'from' | 'to', label: string): ReactNode => (
     <input
       className="field"
       inputMode="decimal"
@@ -144,23 +144,23 @@ function Figures({ fields, onChange }: FiguresProps): ReactNode {
       <div className="rules__line">
         <span>{t('rules.field.delay')}</span>
         <span className="rules__pair">
-          {figure('from', t('rules.field.from'))}
+          {renderInput('from', t('rules.field.from'))}
           <span aria-hidden>–</span>
-          {figure('to', t('rules.field.to'))}
+          {renderInput('to', t('rules.field.to'))}
           <span>{t('unit.ms')}</span>
         </span>
       </div>
       <div className="rules__line">
         <span>{t('rules.field.loss')}</span>
         <span className="rules__pair">
-          {figure('loss', t('rules.field.lossPercent'))}
+          {renderInput('loss', t('rules.field.lossPercent'))}
           <span>%</span>
         </span>
       </div>
       <div className="rules__line">
         <span>{t('rules.field.duplicate')}</span>
         <span className="rules__pair">
-          {figure('duplicate', t('rules.field.duplicatePercent'))}
+          {renderInput('duplicate', t('rules.field.duplicatePercent'))}
           <span>%</span>
         </span>
       </div>
@@ -168,13 +168,13 @@ function Figures({ fields, onChange }: FiguresProps): ReactNode {
   );
 }
 
-interface OrderProps {
+interface OrderingFieldProps {
   readonly fifo: boolean;
   readonly onChange: (fifo: boolean) => void;
 }
 
 /** Chooses whether a link is FIFO or may reorder messages. */
-function Order({ fifo, onChange }: OrderProps): ReactNode {
+function OrderingField({ fifo, onChange }: OrderingFieldProps): ReactNode {
   const { t } = useTranslation();
   const id = useId();
   return (

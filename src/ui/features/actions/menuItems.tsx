@@ -7,11 +7,11 @@ import { createElement } from 'react';
 import { MenuItem as AriaMenuItem, MenuSection as AriaMenuSection } from 'react-aria-components';
 import { useTranslation } from 'react-i18next';
 import { MenuItem } from '../../components/Menu';
-import type { Choice } from '../../state/actions/act';
-import type { Offer } from '../../state/actions/all';
-import { iconOf } from '../../state/actions/all';
-import { shownKeys } from '../../state/actions/pageActs';
-import { useActWords } from './words';
+import type { ActionChoice } from '../../state/actions/act';
+import type { AvailableAction } from '../../state/actions/all';
+import { getActionIcon } from '../../state/actions/all';
+import { formatShortcutSequence } from '../../state/actions/pageActs';
+import { useActionLabels } from './words';
 
 interface TitleProps {
   readonly text: string;
@@ -19,7 +19,7 @@ interface TitleProps {
   readonly onBack: (() => void) | null;
 }
 
-export function Title({ text, onBack }: TitleProps): ReactNode {
+export function ActionMenuTitle({ text, onBack }: TitleProps): ReactNode {
   const { t } = useTranslation();
   return (
     <p className="act-menu__title">
@@ -39,25 +39,25 @@ export function Title({ text, onBack }: TitleProps): ReactNode {
 }
 
 interface IconItemProps {
-  readonly offer: Offer;
-  readonly onTake: (choice: Choice) => void;
+  readonly offer: AvailableAction;
+  readonly onSelect: (choice: ActionChoice) => void;
 }
 
 /** A one-click action, shown as an icon with its label and shortcut in the tooltip. */
-function IconItem({ offer: { act, choices }, onTake }: IconItemProps): ReactNode {
-  const words = useActWords();
-  const icon = iconOf(act);
+function IconItem({ offer: { act, choices }, onSelect }: IconItemProps): ReactNode {
+  const labels = useActionLabels();
+  const icon = getActionIcon(act);
   const [only] = choices;
   if (icon === null || only === undefined) return null;
-  const name = words.act(act);
-  const keys = shownKeys(act);
+  const name = labels.action(act);
+  const keys = formatShortcutSequence(act);
   return (
     <AriaMenuItem
       className="act-menu__icon"
       textValue={name}
       aria-label={name}
       data-tip={keys === '' ? name : `${name} (${keys})`}
-      onAction={() => onTake(only)}
+      onAction={() => onSelect(only)}
     >
       {createElement(icon, { size: 18, 'aria-hidden': true })}
       <span className="act-menu__word" aria-hidden>
@@ -67,44 +67,44 @@ function IconItem({ offer: { act, choices }, onTake }: IconItemProps): ReactNode
   );
 }
 
-interface ActItemProps {
-  readonly offer: Offer;
-  readonly onOpen: (offer: Offer) => void;
-  readonly onTake: (choice: Choice) => void;
+interface ActionItemProps {
+  readonly offer: AvailableAction;
+  readonly onOpen: (offer: AvailableAction) => void;
+  readonly onSelect: (choice: ActionChoice) => void;
 }
 
 /** Runs the action immediately if it has a single choice, and otherwise opens its submenu. */
-function ActItem({ offer, onOpen, onTake }: ActItemProps): ReactNode {
-  const words = useActWords();
+function ActionItem({ offer, onOpen, onSelect }: ActionItemProps): ReactNode {
+  const labels = useActionLabels();
   const { act, choices } = offer;
   const [first] = choices;
   const only = choices.length === 1 && first?.words === null ? first : null;
-  const label = words.act(act);
+  const label = labels.action(act);
   if (only === null) return <MenuItem label={label} opensMenu onAction={() => onOpen(offer)} />;
-  return <MenuItem label={label} shortcut={shownKeys(act)} onAction={() => onTake(only)} />;
+  return <MenuItem label={label} shortcut={formatShortcutSequence(act)} onAction={() => onSelect(only)} />;
 }
 
-export interface EntriesProps {
+export interface ActionMenuItemsProps {
   readonly title: string;
   /** All available actions. The ones also listed in `icons` appear in a row above the rest. */
-  readonly offers: readonly Offer[];
-  readonly icons: readonly Offer[];
+  readonly offers: readonly AvailableAction[];
+  readonly icons: readonly AvailableAction[];
   /** The action whose submenu is open, or null at the top level. */
-  readonly open: Offer | null;
-  readonly onOpen: (offer: Offer) => void;
-  readonly onTake: (choice: Choice) => void;
+  readonly open: AvailableAction | null;
+  readonly onOpen: (offer: AvailableAction) => void;
+  readonly onSelect: (choice: ActionChoice) => void;
 }
 
-export function Entries(props: EntriesProps): ReactNode {
-  const { title, offers, icons, open, onOpen, onTake } = props;
+export function ActionMenuItems(props: ActionMenuItemsProps): ReactNode {
+  const { title, offers, icons, open, onOpen, onSelect } = props;
   const { t } = useTranslation();
-  const words = useActWords();
+  const labels = useActionLabels();
   if (open !== null) {
     return open.choices.map((choice) => (
       <MenuItem
         key={choice.id}
-        label={choice.words === null ? words.act(open.act) : words.choice(choice.words)}
-        onAction={() => onTake(choice)}
+        label={choice.words === null ? labels.action(open.act) : labels.choice(choice.words)}
+        onAction={() => onSelect(choice)}
       />
     ));
   }
@@ -124,14 +124,14 @@ export function Entries(props: EntriesProps): ReactNode {
           )}
         >
           {icons.map((offer) => (
-            <IconItem key={offer.act.id} offer={offer} onTake={onTake} />
+            <IconItem key={offer.act.id} offer={offer} onSelect={onSelect} />
           ))}
         </AriaMenuSection>
       )}
       {offers
         .filter((offer) => !icons.includes(offer))
         .map((offer) => (
-          <ActItem key={offer.act.id} offer={offer} onOpen={onOpen} onTake={onTake} />
+          <ActionItem key={offer.act.id} offer={offer} onOpen={onOpen} onSelect={onSelect} />
         ))}
     </>
   );

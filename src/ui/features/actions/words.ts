@@ -3,34 +3,34 @@ import type { TFunction } from 'i18next';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RunView } from '../../../session/types';
-import type { Subject } from '../../state/stores/actStore';
+import type { ActionTarget } from '../../state/stores/actStore';
 import { useApp } from '../../state/context/app';
-import type { AnyAct, Words } from '../../state/actions/act';
-import { actTexts } from '../../../i18n/en/acts';
-import { addPageTexts, spaceOf } from '../../../i18n/words';
+import type { AnyAction, TranslatableText } from '../../state/actions/act';
+import { actionTexts } from '../../../i18n/en/acts';
+import { addPageTexts, getAlgorithmNamespace } from '../../../i18n/words';
 
-addPageTexts(actTexts);
+addPageTexts(actionTexts);
 
-export interface ActWords {
-  readonly act: (act: AnyAct) => string;
-  readonly choice: (words: Words) => string;
-  readonly subject: (subject: Subject) => string;
+export interface ActionLabels {
+  readonly action: (act: AnyAction) => string;
+  readonly choice: (words: TranslatableText) => string;
+  readonly subject: (subject: ActionTarget) => string;
 }
 
 /** Values that start with `@` are keys into the algorithm's texts, as in narration. */
-function wordsOf(t: TFunction, session: RunView): ActWords {
-  const filled = ({ values = {} }: Words): { readonly [name: string]: string | number } =>
+function createActionLabels(t: TFunction, session: RunView): ActionLabels {
+  const resolveValues = ({ values = {} }: TranslatableText): { readonly [name: string]: string | number } =>
     Object.fromEntries(
       Object.entries(values).map(([name, value]) => [
         name,
         typeof value === 'string' && value.startsWith('@')
-          ? t(value.slice(1), { ns: spaceOf(session.algorithm) })
+          ? t(value.slice(1), { ns: getAlgorithmNamespace(session.algorithm) })
           : value,
       ]),
     );
   return {
-    act: ({ labelKey }) => t(labelKey),
-    choice: (words) => t(words.key, filled(words)),
+    action: ({ labelKey }) => t(labelKey),
+    choice: (words) => t(words.key, resolveValues(words)),
     subject: (subject) => {
       switch (subject.of) {
         case 'node':
@@ -50,8 +50,8 @@ function wordsOf(t: TFunction, session: RunView): ActWords {
   };
 }
 
-export function useActWords(): ActWords {
+export function useActionLabels(): ActionLabels {
   const { t } = useTranslation();
   const { session } = useApp();
-  return useMemo(() => wordsOf(t, session), [t, session]);
+  return useMemo(() => createActionLabels(t, session), [t, session]);
 }

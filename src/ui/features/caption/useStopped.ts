@@ -4,13 +4,13 @@ import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
 
 /** Returns an empty string during playback, or once the playhead has left the breakpoint. */
-export function useStopped(): string {
+export function useBreakpointMessage(): string {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const stopped = useStore(stores.time, (state) => state.stopped);
   const playing = useStore(stores.player, (state) => state.playing);
   if (stopped === null || playing) return '';
   const { key, values, event, revision } = stopped;
-  const isThere = session.playhead.event === event && session.revision === revision;
-  return isThere ? t('time.stopped', { what: t(key, values) }) : '';
+  const isAtBreakpoint = session.playhead.event === event && session.revision === revision;
+  return isAtBreakpoint ? t('time.stopped', { what: t(key, values) }) : '';
 }

@@ -8,31 +8,31 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Algorithm } from '../../../engine/protocol';
-import { CLUSTERS_MAX } from '../../../scenario/limits';
+import { MAX_COMPARED_CLUSTERS } from '../../../scenario/limits';
 import type { Problem, Scenario } from '../../../scenario/types';
 import { notify } from '../../state/stores/noticeStore';
 import { useApp } from '../../state/context/app';
-import { besideStore } from '../../state/context/beside';
-import { loadCompare } from './comparing';
-import { leaveSheet } from '../../state/actions/leaveSheet';
-import { Press } from '../../components/Press';
+import { comparisonStore } from '../../state/context/beside';
+import { loadComparisonPage } from './comparing';
+import { closeDialogAndFocusCaption } from '../../state/actions/leaveSheet';
+import { Button } from '../../components/Press';
 import { ParamField } from '../settings/ParamField';
-import { useParamWords } from '../settings/paramWords';
-import { useOffered } from '../settings/useSetup';
-import type { Pick } from './picks';
-import { ownFace, paramPick, scenarioOf, usualPick } from './picks';
+import { useParamFormatter } from '../settings/paramWords';
+import { useSettingsOptions } from '../settings/useSetup';
+import type { ComparisonChoice } from './picks';
+import { getScenarioVariantPresentation, createParamChoice, buildComparisonScenario, getDefaultComparisonChoice } from './picks';
 import './compare.css';
 
-export function CompareSheet(): ReactNode {
+export function CompareDialog(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const own = useStore(besideStore, ({ now }) => now?.own) ?? app;
-  const offered = useOffered(own.session.scenario.algorithm);
-  const isLesson = useStore(own.stores.lesson, ({ standing }) => standing !== null);
+  const own = useStore(comparisonStore, ({ now }) => now?.own) ?? app;
+  const offered = useSettingsOptions(own.session.scenario.algorithm);
+  const isLesson = useStore(own.stores.lesson, ({ active }) => active !== null);
   if (isLesson) return <p>{t('compare.inLesson')}</p>;
   if (offered === null) return <p>{t('setup.loading')}</p>;
   if (offered === 'failed') return <p role="alert">{t('setup.failed')}</p>;
-  return <Form own={own} whole={offered.whole} />;
+  return <CompareForm own={own} whole={offered.baseAlgorithm} />;
 }
 
 interface FormProps {
@@ -41,22 +41,22 @@ interface FormProps {
   readonly whole: Algorithm;
 }
 
-function Form({ own, whole }: FormProps): ReactNode {
+function CompareForm({ own, whole }: FormProps): ReactNode {
   const { t } = useTranslation();
   const { algorithms } = own;
   const run = own.session.scenario;
-  const [picks, setPicks] = useState<readonly Pick[]>([usualPick(run.algorithm)]);
-  const results = picks.map((pick) => scenarioOf(pick, run, whole));
+  const [choices, setChoices] = useState<readonly ComparisonChoice[]>([getDefaultComparisonChoice(run.algorithm)]);
+  const results = choices.map((pick) => buildComparisonScenario(pick, run, whole));
   const scenarios = results.flatMap((result) => (result.ok ? [result.value] : []));
-  const isReady = scenarios.length === picks.length;
+  const isReady = scenarios.length === choices.length;
   const nameOf = (id: string): string => algorithms.find((one) => one.id === id)?.name ?? id;
-  const names = picks.map((pick) =>
+  const names = choices.map((pick) =>
     pick.of === 'algorithm' ? nameOf(pick.id) : t(`compare.other.${pick.of}`, { name: pick.id }),
   );
-  const go = t('compare.go', { run: nameOf(run.algorithm), names });
-  const third = usualPick(
+  const submitLabel = t('compare.go', { run: nameOf(run.algorithm), names });
+  const third = getDefaultComparisonChoice(
     run.algorithm,
-    picks.map(({ id }) => id),
+    choices.map(({ id }) => id),
   );
   return (
     <form
@@ -65,78 +65,78 @@ function Form({ own, whole }: FormProps): ReactNode {
       onSubmit={(event) => {
         event.preventDefault();
         if (!isReady) return;
-        leaveSheet();
-        void begin(own, scenarios);
+        closeDialogAndFocusCaption();
+        void startComparison(own, scenarios);
       }}
     >
       <p className="dialog__intro">{t('compare.intro')}</p>
-      {picks.map((pick, index) => {
+      {choices.map((pick, index) => {
         const result = results[index];
         return (
-          <Choice
+          <ComparisonChoiceField
             // Including the count in the key remounts the rows, so that the second keeps its own
             // values when the first is removed.
-            key={`${index} of ${picks.length}`}
+            key={`${index} of ${choices.length}`}
             {...{ own, whole, pick }}
             problem={result?.ok === false ? (result.problems[0] ?? null) : null}
-            onPick={(next) => setPicks(picks.map((one, at) => (at === index ? next : one)))}
-            onDrop={picks.length > 1 ? () => setPicks(picks.filter((_, at) => at !== index)) : null}
+            onPick={(next) => setChoices(choices.map((one, at) => (at === index ? next : one)))}
+            onRemove={choices.length > 1 ? () => setChoices(choices.filter((_, at) => at !== index)) : null}
           />
         );
       })}
-      {picks.length < CLUSTERS_MAX - 1 && (
-        <Press
+      {choices.length < MAX_COMPARED_CLUSTERS - 1 && (
+        <Button
           className="button--outlined"
           label={t('compare.third')}
           icon={Plus}
           iconSize={18}
-          onPress={() => setPicks([...picks, third])}
+          onPress={() => setChoices([...choices, third])}
         >
           {t('compare.third')}
-        </Press>
+        </Button>
       )}
-      <Press
+      <Button
         className="button--strong"
-        label={go}
-        reason={isReady ? null : t('compare.notReady')}
+        label={submitLabel}
+        disabledReason={isReady ? null : t('compare.notReady')}
         submits
         onPress={() => undefined}
       >
-        {go}
-      </Press>
+        {submitLabel}
+      </Button>
     </form>
   );
 }
 
-async function begin(own: FormProps['own'], scenarios: readonly Scenario[]): Promise<void> {
+async function startComparison(own: FormProps['own'], scenarios: readonly Scenario[]): Promise<void> {
   try {
-    await (await loadCompare()).compareWith(own, scenarios);
+    await (await loadComparisonPage()).startComparison(own, scenarios);
   } catch {
     notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
   }
 }
 
-interface ChoiceProps extends FormProps {
-  readonly pick: Pick;
+interface ComparisonChoiceFieldProps extends FormProps {
+  readonly pick: ComparisonChoice;
   readonly problem: Problem | null;
-  readonly onPick: (pick: Pick) => void;
+  readonly onPick: (pick: ComparisonChoice) => void;
   /** Null if this is the only choice, which cannot be removed. */
-  readonly onDrop: (() => void) | null;
+  readonly onRemove: (() => void) | null;
 }
 
-function Choice({ own, whole, pick, problem, onPick, onDrop }: ChoiceProps): ReactNode {
+function ComparisonChoiceField({ own, whole, pick, problem, onPick, onRemove }: ComparisonChoiceFieldProps): ReactNode {
   const { t } = useTranslation();
   const { algorithms, session } = own;
   const { scenario } = session;
-  const face = ownFace(whole, scenario);
-  const words = useParamWords(face.texts);
+  const presentation = getScenarioVariantPresentation(whole, scenario);
+  const formatter = useParamFormatter(presentation.texts);
   const variant = scenario.params?.['variant'] ?? whole.variantNames[0];
   const variants = whole.variantNames.filter((one) => one !== variant);
-  const spec = pick.of === 'param' ? face.params.find(({ name }) => name === pick.id) : undefined;
+  const spec = pick.of === 'param' ? presentation.params.find(({ name }) => name === pick.id) : undefined;
   const choose = (value: string): void => {
     const [of = '', id = ''] = value.split(' ');
-    const param = face.params.find(({ name }) => name === id);
-    if (of === 'param' && param !== undefined) onPick(paramPick(whole, scenario, param));
+    const param = presentation.params.find(({ name }) => name === id);
+    if (of === 'param' && param !== undefined) onPick(createParamChoice(whole, scenario, param));
     else onPick({ of: of === 'variant' ? 'variant' : 'algorithm', id });
   };
   return (
@@ -161,13 +161,13 @@ function Choice({ own, whole, pick, problem, onPick, onDrop }: ChoiceProps): Rea
             <optgroup label={t('compare.variants')}>
               {variants.map((id) => (
                 <option key={id} value={`variant ${id}`}>
-                  {words.variant(id)}
+                  {formatter.variant(id)}
                 </option>
               ))}
             </optgroup>
           )}
           <optgroup label={t('compare.params')}>
-            {face.params.map(({ name }) => (
+            {presentation.params.map(({ name }) => (
               <option key={name} value={`param ${name}`}>
                 {name}
               </option>
@@ -175,13 +175,13 @@ function Choice({ own, whole, pick, problem, onPick, onDrop }: ChoiceProps): Rea
           </optgroup>
         </select>
       </label>
-      {onDrop !== null && <Press label={t('compare.drop')} icon={X} onPress={onDrop} />}
+      {onRemove !== null && <Button label={t('compare.drop')} icon={X} onPress={onRemove} />}
       {pick.of === 'param' && spec !== undefined && (
         <ParamField
           spec={spec}
           draft={pick.draft}
           nodes={session.world.candidates}
-          texts={face.texts}
+          texts={presentation.texts}
           problem={problem}
           onChange={(draft) => onPick({ ...pick, draft })}
         />

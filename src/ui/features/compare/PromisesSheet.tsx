@@ -7,32 +7,32 @@ import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import measured from '../../../../docs/faults.md?raw';
-import { faultRows } from '../../../lab/faultRows';
-import { cellsOf, keyOf } from '../../../lab/faultTable';
-import { propertiesOf } from '../../../properties/registry';
+import { FAULT_TABLE_ROWS } from '../../../lab/faultRows';
+import { parseFaultTable, getCellKey } from '../../../lab/faultTable';
+import { getLoadedProperties } from '../../../properties/registry';
 import type { RunView } from '../../../session/types';
-import type { Side } from '../../state/context/beside';
-import { besideStore } from '../../state/context/beside';
-import { groupByCategory } from '../inspector/checkGroups';
+import type { ComparedCluster } from '../../state/context/beside';
+import { comparisonStore } from '../../state/context/beside';
+import { groupResultsByCategory } from '../inspector/checkGroups';
 
-const CELLS = cellsOf(measured);
+const FAULT_OUTCOMES = parseFaultTable(measured);
 
 /** Marks a fault that cannot be applied to a running cluster. */
-const REFUSED = 'X';
+const NOT_APPLICABLE = 'X';
 
 /** Returns this run's column in the table of measured fault outcomes. */
-function columnOf({ scenario, algorithm }: RunView): string {
+function getColumnName({ scenario, algorithm }: RunView): string {
   const variant = scenario.params?.['variant'] ?? algorithm.variantNames[0];
   return typeof variant === 'string' ? `${algorithm.id} ${variant}` : algorithm.id;
 }
 
-export function PromisesSheet(): ReactNode {
+export function GuaranteesDialog(): ReactNode {
   const { t } = useTranslation();
-  const sides = useStore(besideStore, ({ now }) => now?.sides) ?? [];
-  const columns = sides.map(({ app }) => columnOf(app.session));
-  const rows = faultRows.flatMap(({ id, deed }) => {
-    const letters = columns.map((column) => CELLS.get(keyOf(column, id)) ?? 'unmeasured');
-    return letters.includes(REFUSED) ? [] : [{ id, deed, letters }];
+  const sides = useStore(comparisonStore, ({ now }) => now?.sides) ?? [];
+  const columns = sides.map(({ app }) => getColumnName(app.session));
+  const rows = FAULT_TABLE_ROWS.flatMap(({ id, description }) => {
+    const outcomes = columns.map((column) => FAULT_OUTCOMES.get(getCellKey(column, id)) ?? 'unmeasured');
+    return outcomes.includes(NOT_APPLICABLE) ? [] : [{ id, deed: description, letters: outcomes }];
   });
   return (
     <div className="promises">
@@ -49,10 +49,10 @@ export function PromisesSheet(): ReactNode {
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ id, deed, letters }) => (
+          {rows.map(({ id, deed, letters: outcomes }) => (
             <tr key={id}>
               <th scope="row">{deed}</th>
-              {letters.map((cell, index) => (
+              {outcomes.map((cell, index) => (
                 <td key={sides[index]?.name}>
                   {cell
                     .split(' ')
@@ -65,18 +65,18 @@ export function PromisesSheet(): ReactNode {
         </tbody>
       </table>
       {sides.map((side) => (
-        <Claims key={side.name} side={side} />
+        <PropertyList key={side.name} side={side} />
       ))}
     </div>
   );
 }
 
 /** Lists an algorithm's properties with their assumptions. */
-function Claims({ side }: { readonly side: Side }): ReactNode {
+function PropertyList({ side }: { readonly side: ComparedCluster }): ReactNode {
   const { t } = useTranslation();
   const { session } = side.app;
   const { id: algorithm, workload } = session.algorithm;
-  const groups = groupByCategory(session.findings(), propertiesOf(algorithm, workload?.id));
+  const groups = groupResultsByCategory(session.findings(), getLoadedProperties(algorithm, workload?.id));
   return (
     <section>
       <h3>{t('promises.claims', { name: side.name })}</h3>

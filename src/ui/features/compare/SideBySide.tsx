@@ -11,32 +11,32 @@ import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import { pageStore } from '../../state/stores/pageStore';
-import { AppContext, useApp, useTick } from '../../state/context/app';
-import type { Beside, Side } from '../../state/context/beside';
-import { besideStore } from '../../state/context/beside';
-import { ActButton } from '../actions/ActButton';
+import { AppContext, useApp, useSessionTick } from '../../state/context/app';
+import type { ActiveComparison, ComparedCluster } from '../../state/context/beside';
+import { comparisonStore } from '../../state/context/beside';
+import { ActionButton } from '../actions/ActButton';
 import { Caption } from '../caption/Caption';
 import { useCaption } from '../caption/captionWords';
-import { ErrorBoundary, Part } from '../../components/ErrorBoundary';
+import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { Notices } from '../notices/Notices';
-import { Press } from '../../components/Press';
+import { Button } from '../../components/Press';
 import { NodesPicker, SeedField, ThemeToggle, openDialog } from '../settings/RunPickers';
-import { wantsStillness } from '../../state/persistence/theme';
-import { Clock, PaceButtons, TimeButtons, TimeSheet } from '../playback/Transport';
+import { prefersReducedMotion } from '../../state/persistence/theme';
+import { PlaybackClock, SpeedButtons, PlaybackButtons, PlaybackDialog } from '../playback/Transport';
 import { compareTexts } from '../../../i18n/en/compare';
 import { addPageTexts } from '../../../i18n/words';
-import type { Intervention } from '../../state/player/interventions';
-import { canHeal, intervention } from '../../state/player/interventions';
-import { hasPlace } from '../../state/stores/lessonStore';
+import type { QuickAction } from '../../state/player/interventions';
+import { canHealNetwork, getQuickAction } from '../../state/player/interventions';
+import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import type { Controls } from '../../state/player/controls';
 import { Stage } from '../stage/Stage';
-import { TextTwin } from '../stage/TextTwin';
-import { Table } from './Table';
-import { Told, Verdict } from './Verdict';
+import { StageTextAlternative } from '../stage/TextTwin';
+import { ComparisonTable } from './Table';
+import { RecoveryAnnouncer, RecoveryVerdict } from './Verdict';
 import './compare.css';
 
-export { compareWith, standBeside } from './comparison';
-export { PromisesSheet } from './PromisesSheet';
+export { startComparison, openRunsSideBySide } from './comparison';
+export { GuaranteesDialog } from './PromisesSheet';
 
 addPageTexts(compareTexts);
 
@@ -44,32 +44,32 @@ addPageTexts(compareTexts);
  * The details panel and timeline apply to a single run and do not fit here. Opening one shows a
  * notice instead.
  */
-function useNoDetails(): void {
+function useDisableDetailPanels(): void {
   const { stores, controls } = useApp();
-  const isAsked = useStore(stores.view, ({ panel, timeline }) => panel !== null || timeline);
+  const isRequested = useStore(stores.view, ({ panel, timeline }) => panel !== null || timeline);
   useEffect(() => {
-    if (!isAsked) return;
+    if (!isRequested) return;
     stores.view.setState({ panel: null, timeline: false });
     controls.hold();
-  }, [isAsked, stores, controls]);
+  }, [isRequested, stores, controls]);
 }
 
 /** Caption length limits when a lesson takes part of the width. */
-const ROOM = { taught: 112, presented: 84 } as const;
+const MAX_CAPTION_CHARS = { taught: 112, presented: 84 } as const;
 
 /** The longest cluster name that fits on one line with its verdict. */
-const SHORT = 14;
+const MAX_SHORT_NAME_LENGTH = 14;
 
-interface SideBySideProps {
+interface ComparisonPageProps {
   readonly lessonPanel: ReactNode;
   readonly presentationControls: ReactNode;
 }
 
-export function SideBySide({ lessonPanel, presentationControls }: SideBySideProps): ReactNode {
-  const now = useStore(besideStore, (state) => state.now);
+export function ComparisonPage({ lessonPanel, presentationControls }: ComparisonPageProps): ReactNode {
+  const now = useStore(comparisonStore, (state) => state.now);
   const present = useStore(pageStore, (state) => state.present);
   const { stores } = useApp();
-  const beside = useStore(stores.lesson, hasPlace);
+  const hasLesson = useStore(stores.lesson, isLessonPanelOpen);
   if (now === null) return null;
   const { sides } = now;
   return (
@@ -78,12 +78,12 @@ export function SideBySide({ lessonPanel, presentationControls }: SideBySideProp
       data-panel="closed"
       data-present={present}
       data-clusters={sides.length}
-      data-lesson={beside}
-      data-names={sides.some(({ name }) => name.length > SHORT) ? 'long' : 'short'}
+      data-lesson={hasLesson}
+      data-names={sides.some(({ name }) => name.length > MAX_SHORT_NAME_LENGTH) ? 'long' : 'short'}
     >
-      <Part name="title">
-        <Title now={now} />
-      </Part>
+      <SectionBoundary name="title">
+        <ComparisonHeader now={now} />
+      </SectionBoundary>
       <main className="compare__main">
         <div className="compare__place">
           <div className="compare__stages">
@@ -97,28 +97,28 @@ export function SideBySide({ lessonPanel, presentationControls }: SideBySideProp
               </AppContext>
             ))}
           </div>
-          <ErrorBoundary instead={() => null}>
-            <Told />
+          <ErrorBoundary fallback={() => null}>
+            <RecoveryAnnouncer />
             <Notices />
           </ErrorBoundary>
         </div>
-        <Part name="strip">
-          <Table now={now} />
-        </Part>
+        <SectionBoundary name="strip">
+          <ComparisonTable now={now} />
+        </SectionBoundary>
         {lessonPanel}
       </main>
-      <Part name="transport">
-        <SharedTransport />
-      </Part>
+      <SectionBoundary name="transport">
+        <SharedPlaybackBar />
+      </SectionBoundary>
       {presentationControls}
     </div>
   );
 }
 
-function Title({ now }: { readonly now: Beside }): ReactNode {
+function ComparisonHeader({ now }: { readonly now: ActiveComparison }): ReactNode {
   const { t } = useTranslation();
   const dialog = useStore(pageStore, (state) => state.dialog);
-  const isLesson = useStore(now.own.stores.lesson, ({ standing }) => standing !== null);
+  const isLesson = useStore(now.own.stores.lesson, ({ active }) => active !== null);
   const names = now.sides.map(({ short }) => short);
   const title = t('compare.names', { names });
   useEffect(() => {
@@ -133,22 +133,22 @@ function Title({ now }: { readonly now: Beside }): ReactNode {
       </div>
       <span className="title-row__gap" />
       <div className="title-row__wide">
-        <ActButton
-          act="compare"
-          named
+        <ActionButton
+          action="compare"
+          showLabel
           label={t('compare.change')}
           iconSize={18}
           expanded={dialog === 'compare'}
         />
-        <ActButton act="share" named className="button--told" iconSize={18} />
-        <ActButton act="present" named className="button--told" iconSize={18} />
+        <ActionButton action="share" showLabel className="button--told" iconSize={18} />
+        <ActionButton action="present" showLabel className="button--told" iconSize={18} />
         <ThemeToggle />
-        <ActButton act="keys" />
+        <ActionButton action="keys" />
       </div>
       <div className="title-row__narrow">
-        <Press
+        <Button
           label={t('title.more')}
-          word={t('word.more')}
+          iconLabel={t('word.more')}
           icon={Ellipsis}
           expanded={dialog === 'more'}
           onPress={() => openDialog('more')}
@@ -156,7 +156,7 @@ function Title({ now }: { readonly now: Beside }): ReactNode {
       </div>
       {/* A comparison opened by a lesson is closed by leaving the lesson. */}
       {!isLesson && (
-        <Press
+        <Button
           className="button--outlined"
           label={t('compare.leave')}
           icon={X}
@@ -165,47 +165,47 @@ function Title({ now }: { readonly now: Beside }): ReactNode {
         >
           {t('compare.leaveShort')}
           <span className="visually-hidden"> {t('compare.leaveWhat')}</span>
-        </Press>
+        </Button>
       )}
     </header>
   );
 }
 
-function bringIntoSight({ name }: Side): void {
-  const behavior = wantsStillness() ? 'instant' : 'smooth';
+function scrollToCluster({ name }: ComparedCluster): void {
+  const behavior = prefersReducedMotion() ? 'instant' : 'smooth';
   document.querySelector(`[data-cluster="${CSS.escape(name)}"]`)?.scrollIntoView({ behavior });
 }
 
 interface ClusterProps {
   readonly index: number;
-  readonly side: Side;
+  readonly side: ComparedCluster;
   /** The cluster that the "next" button scrolls to on phones, which show one at a time. */
-  readonly next: Side;
+  readonly next: ComparedCluster;
 }
 
 /** One compared cluster: its name, stage and caption. */
 function Cluster({ index, side, next }: ClusterProps): ReactNode {
   const { t } = useTranslation();
   const label = t('compare.next', { name: next.short });
-  useNoDetails();
+  useDisableDetailPanels();
   return (
     <section className="compare__cluster" aria-label={side.name} data-cluster={side.name}>
       <header className="compare__head">
         <h2>{side.name}</h2>
-        <Verdict index={index} />
+        <RecoveryVerdict index={index} />
       </header>
-      <Press className="compare__next" label={label} onPress={() => bringIntoSight(next)}>
+      <Button className="compare__next" label={label} onPress={() => scrollToCluster(next)}>
         {label}
-      </Press>
+      </Button>
       <div className="compare__stage">
-        <Part name="stage" plain={<TextTwin seen of={side.name} />}>
+        <SectionBoundary name="stage" fallbackContent={<StageTextAlternative visible clusterName={side.name} />}>
           <Stage />
-          <TextTwin of={side.name} />
-        </Part>
+          <StageTextAlternative clusterName={side.name} />
+        </SectionBoundary>
       </div>
-      <Part name="caption">
-        <Sentence who={side.short} />
-      </Part>
+      <SectionBoundary name="caption">
+        <ClusterCaption who={side.short} />
+      </SectionBoundary>
     </section>
   );
 }
@@ -214,41 +214,41 @@ function Cluster({ index, side, next }: ClusterProps): ReactNode {
  * Announces captions only while paused, because several simultaneous announcements are
  * unintelligible.
  */
-function Sentence({ who }: { readonly who: string }): ReactNode {
+function ClusterCaption({ who }: { readonly who: string }): ReactNode {
   const { stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const present = useStore(pageStore, (state) => state.present);
-  const lesson = useStore(stores.lesson, hasPlace);
-  const words = useCaption(lesson ? (present ? ROOM.presented : ROOM.taught) : Infinity);
-  return <Caption words={{ ...words, aloud: words.aloud && !playing }} who={who} />;
+  const lesson = useStore(stores.lesson, isLessonPanelOpen);
+  const content = useCaption(lesson ? (present ? MAX_CAPTION_CHARS.presented : MAX_CAPTION_CHARS.taught) : Infinity);
+  return <Caption content={{ ...content, aloud: content.aloud && !playing }} speaker={who} />;
 }
 
-function SharedTransport(): ReactNode {
+function SharedPlaybackBar(): ReactNode {
   const { t } = useTranslation();
   return (
     <section className="page__time" aria-label={t('app.time')}>
       <div className="transport compare__transport">
-        <Clock />
-        <TimeButtons />
-        <PaceButtons />
-        <Faults />
+        <PlaybackClock />
+        <PlaybackButtons />
+        <SpeedButtons />
+        <FaultButtons />
         <div className="transport__group transport__tools">
-          <ActButton act="undo" />
-          <ActButton act="redo" />
+          <ActionButton action="undo" />
+          <ActionButton action="redo" />
         </div>
-        <Sheets />
+        <PlaybackDialogHost />
       </div>
     </section>
   );
 }
 
-const DEEDS: readonly (readonly [Intervention['id'], LucideIcon])[] = [
+const FAULT_BUTTONS: readonly (readonly [QuickAction['id'], LucideIcon])[] = [
   ['crash', PowerOff],
   ['pause', CirclePause],
   ['cutOff', Scissors],
 ];
 
-function brokenOf({ world }: RunView): Readonly<Record<'down' | 'paused', readonly NodeId[]>> {
+function getFaultyNodes({ world }: RunView): Readonly<Record<'down' | 'paused', readonly NodeId[]>> {
   const { candidates } = world;
   return {
     down: candidates.filter((id) => !world.node(id).up),
@@ -256,49 +256,49 @@ function brokenOf({ world }: RunView): Readonly<Record<'down' | 'paused', readon
   };
 }
 
-function isWhole(run: RunView): boolean {
-  const { down, paused } = brokenOf(run);
-  return down.length === 0 && paused.length === 0 && !canHeal(run);
+function isHealthy(run: RunView): boolean {
+  const { down, paused } = getFaultyNodes(run);
+  return down.length === 0 && paused.length === 0 && !canHealNetwork(run);
 }
 
 function repair(run: RunView, controls: Controls): void {
-  const { down, paused } = brokenOf(run);
+  const { down, paused } = getFaultyNodes(run);
   if (down.length > 0) controls.act({ do: 'restart', node: down });
   if (paused.length > 0) controls.act({ do: 'resume', node: paused });
-  if (canHeal(run)) controls.act({ do: 'heal' });
+  if (canHealNetwork(run)) controls.act({ do: 'heal' });
 }
 
 /** Buttons that apply a fault to every cluster's leader at once. */
-function Faults(): ReactNode {
+function FaultButtons(): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();
-  useTick();
+  useSessionTick();
   return (
     <div className="transport__group compare__faults" role="group" aria-label={t('compare.faults')}>
       <span aria-hidden>{t('compare.faults')}</span>
-      {DEEDS.map(([id, icon]) => (
-        <Press
+      {FAULT_BUTTONS.map(([id, icon]) => (
+        <Button
           key={id}
           className="button--outlined"
           label={`${t(`compare.do.${id}`)} ${t('compare.everyLeader')}`}
           icon={icon}
           iconSize={18}
-          onPress={() => controls.intervene(intervention(id), null)}
+          onPress={() => controls.intervene(getQuickAction(id), null)}
         >
           {t(`compare.do.${id}`)}
           <span className="visually-hidden"> {t('compare.everyLeader')}</span>
-        </Press>
+        </Button>
       ))}
-      <Press
+      <Button
         className="button--outlined"
         label={t('compare.do.repair')}
         icon={Bandage}
         iconSize={18}
-        reason={isWhole(session) ? t('compare.whole') : null}
+        disabledReason={isHealthy(session) ? t('compare.whole') : null}
         onPress={() => repair(session, controls)}
       >
         {t('compare.do.repair')}
-      </Press>
+      </Button>
     </div>
   );
 }
@@ -307,20 +307,20 @@ function Faults(): ReactNode {
  * Shows the playback dialogs that apply to all clusters. Breakpoints belong to a single run, so
  * they are unavailable.
  */
-function Sheets(): ReactNode {
+function PlaybackDialogHost(): ReactNode {
   const { stores, controls } = useApp();
-  const sheet = useStore(stores.time, (state) => state.sheet);
-  const isOfOne = sheet === 'stops';
+  const dialog = useStore(stores.time, (state) => state.sheet);
+  const isSingleRunOnly = dialog === 'stops';
   useEffect(() => {
-    if (!isOfOne) return;
+    if (!isSingleRunOnly) return;
     stores.time.setState({ sheet: null });
     controls.hold();
-  }, [isOfOne, stores, controls]);
-  if (sheet === null || isOfOne) return null;
+  }, [isSingleRunOnly, stores, controls]);
+  if (dialog === null || isSingleRunOnly) return null;
   return (
-    <ErrorBoundary instead={() => null}>
+    <ErrorBoundary fallback={() => null}>
       <Suspense fallback={null}>
-        <TimeSheet open={sheet} />
+        <PlaybackDialog open={dialog} />
       </Suspense>
     </ErrorBoundary>
   );

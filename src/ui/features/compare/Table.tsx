@@ -5,47 +5,47 @@
 import { Award } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { AppContext, useTick } from '../../state/context/app';
-import type { Beside, Side } from '../../state/context/beside';
-import { Part } from '../../components/ErrorBoundary';
-import { Press } from '../../components/Press';
+import { AppContext, useSessionTick } from '../../state/context/app';
+import type { ActiveComparison, ComparedCluster } from '../../state/context/beside';
+import { SectionBoundary } from '../../components/ErrorBoundary';
+import { Button } from '../../components/Press';
 import { openDialog } from '../settings/RunPickers';
-import { instant, number } from '../../../i18n/format';
-import { Strip } from '../leader-bar/Strip';
-import type { Column } from './figures';
-import { columnsOf, noticedMs } from './figures';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import { LeaderBar } from '../leader-bar/Strip';
+import type { MetricColumn } from './figures';
+import { computeMetricColumns, getWorstCaseDetectionMs } from './figures';
 
-export function Table({ now }: { readonly now: Beside }): ReactNode {
+export function ComparisonTable({ now }: { readonly now: ActiveComparison }): ReactNode {
   const { t, i18n } = useTranslation();
-  useTick();
+  useSessionTick();
   const { sides, ledUs } = now;
-  const columns = columnsOf(
+  const columns = computeMetricColumns(
     sides.map(({ app }) => app.session),
     ledUs,
   );
-  const since = instant(ledUs, i18n.language);
+  const since = formatTime(ledUs, i18n.language);
   return (
     <table className="compare-table">
       <caption className="visually-hidden">{t('compare.figures', { since })}</caption>
       <thead>
         <tr>
           <td>
-            <Press
+            <Button
               className="compare-table__promises"
               label={t('compare.promises')}
               tip={t('promises.title')}
               onPress={() => openDialog('promises')}
             >
               {t('compare.promises')}
-            </Press>
+            </Button>
           </td>
           <th scope="col">{t('compare.since', { since })}</th>
           <th scope="col" className="compare-table__why" data-tip={t('compare.tip.noticed')}>
             {t('compare.figure.noticed')}
           </th>
-          {columns.map(({ figure }) => (
-            <th key={figure} scope="col" data-tip={t(`compare.tip.${figure}`)}>
-              {t(`compare.figure.${figure}`)}
+          {columns.map(({ metric }) => (
+            <th key={metric} scope="col" data-tip={t(`compare.tip.${metric}`)}>
+              {t(`compare.figure.${metric}`)}
             </th>
           ))}
         </tr>
@@ -60,9 +60,9 @@ export function Table({ now }: { readonly now: Beside }): ReactNode {
 }
 
 interface RowProps {
-  readonly side: Side;
+  readonly side: ComparedCluster;
   readonly index: number;
-  readonly columns: readonly Column[];
+  readonly columns: readonly MetricColumn[];
 }
 
 function Row({ side, index, columns }: RowProps): ReactNode {
@@ -74,17 +74,17 @@ function Row({ side, index, columns }: RowProps): ReactNode {
       </th>
       <td className="compare-table__strip">
         <AppContext value={side.app}>
-          <Part name="strip">
-            <Strip />
-          </Part>
+          <SectionBoundary name="strip">
+            <LeaderBar />
+          </SectionBoundary>
         </AppContext>
       </td>
       <td className="compare-table__why">
-        <Value figure="noticedMs" value={noticedMs(side.app.session)} />
+        <MetricValue metric="noticedMs" value={getWorstCaseDetectionMs(side.app.session)} />
       </td>
-      {columns.map(({ figure, values, ongoing, best }) => (
+      {columns.map(({ metric, values, ongoing, best }) => (
         <td
-          key={figure}
+          key={metric}
           {...(best[index] === true && {
             className: 'compare-table__best',
             'data-tip': t('compare.best'),
@@ -93,7 +93,7 @@ function Row({ side, index, columns }: RowProps): ReactNode {
           {ongoing[index] === true && values[index] !== null && (
             <span data-tip={t('compare.ongoing')}>{'≥\u00a0'}</span>
           )}
-          <Value figure={figure} value={values[index] ?? null} />
+          <MetricValue metric={metric} value={values[index] ?? null} />
           {best[index] === true && (
             <>
               <Award size={16} aria-hidden />
@@ -106,10 +106,10 @@ function Row({ side, index, columns }: RowProps): ReactNode {
   );
 }
 
-function Value(props: { readonly figure: string; readonly value: number | null }): ReactNode {
+function MetricValue(props: { readonly metric: string; readonly value: number | null }): ReactNode {
   const { i18n } = useTranslation();
-  const { figure, value } = props;
+  const { metric, value } = props;
   if (value === null) return '–';
-  const written = number(value, 0, i18n.language);
-  return figure.endsWith('Ms') ? `${written} ms` : written;
+  const formatted = formatNumber(value, 0, i18n.language);
+  return metric.endsWith('Ms') ? `${formatted} ms` : formatted;
 }

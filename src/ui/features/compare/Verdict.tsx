@@ -8,12 +8,12 @@ import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useTick } from '../../state/context/app';
-import type { Side } from '../../state/context/beside';
-import { besideStore } from '../../state/context/beside';
-import { number } from '../../../i18n/format';
+import { useSessionTick } from '../../state/context/app';
+import type { ComparedCluster } from '../../state/context/beside';
+import { comparisonStore } from '../../state/context/beside';
+import { formatNumber } from '../../../i18n/format';
 import type { Recovery } from './recovery';
-import { firstOf, recoveries } from './recovery';
+import { markFastestRecovery, computeRecoveries } from './recovery';
 
 const ICONS = {
   first: Award,
@@ -24,19 +24,19 @@ const ICONS = {
   unsafe: TriangleAlert,
 } as const satisfies Readonly<Record<string, LucideIcon>>;
 
-interface Said {
+interface VerdictText {
   readonly how: keyof typeof ICONS;
   readonly text: string;
   /** Explains what the time was spent on. */
   readonly why: string;
 }
 
-function whyText(
+function explainRecovery(
   { state, us, soughtUs, isServed, outages, isUnsafe, violated }: Recovery,
   t: TFunction,
   language: string,
 ): string {
-  const ms = (time: number): string => `${number(time / 1000, 0, language)} ms`;
+  const ms = (time: number): string => `${formatNumber(time / 1000, 0, language)} ms`;
   if (isUnsafe) {
     return violated === undefined
       ? t('compare.why.split')
@@ -54,36 +54,36 @@ function whyText(
 }
 
 /** Returns null if the cluster never lost its leader and stayed safe. */
-function said(recovery: Recovery, isFirst: boolean, t: TFunction, language: string): Said | null {
+function formatVerdict(recovery: Recovery, isFirst: boolean, t: TFunction, language: string): VerdictText | null {
   const { state, outages, totalUs, isUnsafe } = recovery;
   if (state === 'steady' && !isUnsafe) return null;
   const how = isFirst ? 'first' : state === 'steady' ? 'unsafe' : state;
-  const time = `${number(totalUs / 1000, 0, language)} ms`;
+  const time = `${formatNumber(totalUs / 1000, 0, language)} ms`;
   const isTotal = outages > 1 && (how === 'first' || how === 'again' || how === 'without');
   const text = t(isTotal ? `compare.${how}.total` : `compare.${how}`, { time });
-  return { how, text, why: whyText(recovery, t, language) };
+  return { how, text, why: explainRecovery(recovery, t, language) };
 }
 
-function useSaid(): readonly { readonly side: Side; readonly said: Said | null }[] {
+function useVerdicts(): readonly { readonly side: ComparedCluster; readonly said: VerdictText | null }[] {
   const { t, i18n } = useTranslation();
-  const now = useStore(besideStore, (state) => state.now);
-  useTick();
+  const now = useStore(comparisonStore, (state) => state.now);
+  useSessionTick();
   if (now === null) return [];
   const { sides, ledUs } = now;
-  const all = recoveries(
+  const all = computeRecoveries(
     sides.map(({ app }) => app.session),
     ledUs,
   );
-  const first = firstOf(all);
+  const first = markFastestRecovery(all);
   return sides.map((side, index) => ({
     side,
-    said: said(all[index] as Recovery, first[index] === true, t, i18n.language),
+    said: formatVerdict(all[index] as Recovery, first[index] === true, t, i18n.language),
   }));
 }
 
 /** The verdict for the cluster at `index`. */
-export function Verdict({ index }: { readonly index: number }): ReactNode {
-  const all = useSaid();
+export function RecoveryVerdict({ index }: { readonly index: number }): ReactNode {
+  const all = useVerdicts();
   const { how, text, why } = all[index]?.said ?? {};
   const Icon = how && ICONS[how];
   return (
@@ -110,16 +110,16 @@ export function Verdict({ index }: { readonly index: number }): ReactNode {
  * Announces when a cluster recovers or cannot recover. Ongoing outages are skipped, because their
  * text keeps changing.
  */
-export function Told(): ReactNode {
+export function RecoveryAnnouncer(): ReactNode {
   const { t } = useTranslation();
-  const news = useSaid().flatMap((one) =>
+  const announcements = useVerdicts().flatMap((one) =>
     one.said === null || one.said.how === 'without'
       ? []
       : `${one.side.short}: ${one.said.text}. ${one.said.why}`,
   );
   return (
     <div className="visually-hidden" role="status" aria-label={t('compare.told')}>
-      {news.join(' ')}
+      {announcements.join(' ')}
     </div>
   );
 }

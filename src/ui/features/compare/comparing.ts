@@ -1,18 +1,18 @@
 /** Entry point for side-by-side comparison, which loads on first use. */
 import { notify } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
-import type { BesideRun } from '../../state/stores/comparedRun';
+import type { ComparedRun } from '../../state/stores/comparedRun';
 
-export const loadCompare = () => import('./SideBySide');
+export const loadComparisonPage = () => import('./SideBySide');
 
 /** Opens `runs` beside the current run. `keepPosition` leaves the playhead where it is. */
-export async function standBeside(
+export async function launchComparison(
   app: App,
-  runs: readonly BesideRun[],
-  stays: boolean,
+  runs: readonly ComparedRun[],
+  keepPosition: boolean,
 ): Promise<void> {
   try {
-    await (await loadCompare()).standBeside(app, runs, stays);
+    await (await loadComparisonPage()).openRunsSideBySide(app, runs, keepPosition);
   } catch {
     notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
   }

@@ -4,10 +4,10 @@
  * comparison ends.
  */
 import type { Micros } from '../../../engine/protocol';
-import type { AutoPace } from '../../../narration/pace';
-import { autoPace } from '../../../narration/pace';
-import { allLedUs } from '../../../lab/compare';
-import { standAt } from '../../../lessons';
+import type { AutoSpeed } from '../../../narration/pace';
+import { computeAutoSpeed } from '../../../narration/pace';
+import { findAllHaveLeaderUs } from '../../../lab/compare';
+import { seekToPosition } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
@@ -15,24 +15,24 @@ import { notify } from '../../state/stores/noticeStore';
 import { createPlayerStore } from '../../state/stores/playerStore';
 import { clearSelection } from '../../state/stores/selectionStore';
 import type { App } from '../../state/context/app';
-import type { Beside, Side } from '../../state/context/beside';
-import { besideStore } from '../../state/context/beside';
-import { wantsStillness } from '../../state/persistence/theme';
-import type { BesideRun } from '../../state/stores/comparedRun';
-import { drawSeed } from '../../lib/randomSeed';
+import type { ActiveComparison, ComparedCluster } from '../../state/context/beside';
+import { comparisonStore } from '../../state/context/beside';
+import { prefersReducedMotion } from '../../state/persistence/theme';
+import type { ComparedRun } from '../../state/stores/comparedRun';
+import { generateSeed } from '../../lib/randomSeed';
 import { notifyOfEdit } from '../../state/player/editNotices';
-import type { Edit } from '../../state/player/edits';
-import { edited } from '../../state/player/edits';
+import type { ScenarioEdit } from '../../state/player/edits';
+import { editScenario } from '../../state/player/edits';
 import { createPlayer } from '../../state/player/player';
-import { createHands } from '../../state/context/hands';
-import type { Stores } from '../../state/stores/stores';
-import { createStores } from '../../state/stores/stores';
-import { conduct } from './conductor';
-import { clusterNames } from './names';
-import { isOver } from './recovery';
-import type { Compared } from './sameFaults';
-import { underSameFaults } from './sameFaults';
-import { Together } from './together';
+import { createGestureState } from '../../state/context/hands';
+import type { RunStores } from '../../state/stores/stores';
+import { createRunStores } from '../../state/stores/stores';
+import { createComparisonControls } from './conductor';
+import { getClusterNames } from './names';
+import { haveAllClustersSettled } from './recovery';
+import type { ComparisonSetup } from './sameFaults';
+import { applySameFaults } from './sameFaults';
+import { CombinedSession } from './together';
 
 /**
  * Every cluster has had a leader for this long when playback starts, so that the user sees which
@@ -44,33 +44,33 @@ const SETTLED_US = 200_000;
  * Returns the slowest pace that any run needs, so that no event is missed. Idle runs are ignored
  * while another is active.
  */
-export function paceOfAll(runs: readonly Session[], us: Micros): AutoPace {
-  const paces = runs.map((run) => autoPace(run, us));
+export function getSharedAutoPace(runs: readonly Session[], us: Micros): AutoSpeed {
+  const paces = runs.map((run) => computeAutoSpeed(run, us));
   const busy = paces.filter(({ why }) => why !== 'paceQuiet');
   return (busy.length > 0 ? busy : paces).reduce((slowest, one) =>
     one.msPerSecond < slowest.msPerSecond ? one : slowest,
   );
 }
 
-interface Shown {
+interface ShowOptions {
   readonly playing: boolean;
   /** The additional runs, as originally passed in. */
-  readonly others?: readonly BesideRun[];
+  readonly others?: readonly ComparedRun[];
 }
 
 /** Shows the comparison until it is closed or another run is opened. */
-function show(own: App, { together, ledUs }: Omit<Compared, 'leftOut'>, how: Shown): void {
-  const { playing, others } = how;
-  const { frames, algorithms, ways, modes } = own;
-  const names = clusterNames(together.runs, algorithms);
-  const { time, span } = createStores();
+function showComparison(own: App, { together, ledUs }: Omit<ComparisonSetup, 'leftOut'>, options: ShowOptions): void {
+  const { playing, others } = options;
+  const { frames, algorithms, runAccess, modes } = own;
+  const names = getClusterNames(together.runs, algorithms);
+  const { time, span } = createRunStores();
   const common = { player: createPlayerStore(), time, span, lesson: own.stores.lesson };
   common.player.setState({ playing, pace: own.stores.player.getState().pace });
-  const storesOf = (index: number): Stores => ({
-    ...(index === 0 ? own.stores : createStores()),
+  const getStores = (index: number): RunStores => ({
+    ...(index === 0 ? own.stores : createRunStores()),
     ...common,
   });
-  const stores = together.runs.map((_, index) => storesOf(index));
+  const stores = together.runs.map((_, index) => getStores(index));
   const [first] = stores;
   if (first === undefined) throw new Error('Nothing to compare');
   const player = createPlayer({
@@ -78,33 +78,33 @@ function show(own: App, { together, ledUs }: Omit<Compared, 'leftOut'>, how: Sho
     stores: first,
     frames,
     onSettled: () => front.controls.changed('moved'),
-    paceAt: (_, us) => paceOfAll(together.runs, us),
+    paceAt: (_, us) => getSharedAutoPace(together.runs, us),
   });
   const leave = (): void => {
-    besideStore.setState({ now: null });
+    comparisonStore.setState({ now: null });
     own.controls.changed('edited');
   };
-  const controlsOf = conduct({
+  const getControls = createComparisonControls({
     own,
     together,
     ledUs,
     player,
     leave,
-    drawSeed,
+    drawSeed: generateSeed,
     names: names.map(({ short }) => short),
     stores: first,
-    edit: (change) => void changeAll(own, together, change),
+    edit: (change) => void editAllScenarios(own, together, change),
   });
-  const sides = together.runs.map((session, index): Side => {
-    const controls = controlsOf(session);
-    const hands = index === 0 ? own.hands : createHands();
+  const sides = together.runs.map((session, index): ComparedCluster => {
+    const controls = getControls(session);
+    const hands = index === 0 ? own.gestures : createGestureState();
     const app: App = {
       session,
       stores: stores[index] ?? first,
-      hands,
+      gestures: hands,
       frames,
       controls,
-      ways,
+      runAccess,
       algorithms,
       modes,
     };
@@ -114,30 +114,30 @@ function show(own: App, { together, ledUs }: Omit<Compared, 'leftOut'>, how: Sho
     ...own,
     session: together,
     stores: first,
-    controls: controlsOf(together.first),
+    controls: getControls(together.first),
   };
-  const isPicked = ({ app }: Side): boolean => {
+  const hasSelection = ({ app }: ComparedCluster): boolean => {
     const { node, message } = app.stores.selection.getState();
     return node !== null || message !== null;
   };
-  const now: Beside = {
+  const now: ActiveComparison = {
     own,
     sides,
     ledUs,
-    front,
+    combinedApp: front,
     leave,
-    beginAnew: (scenario, place, given) => {
+    restart: (scenario, place, given) => {
       if (given === undefined || given !== others) return false;
-      player.stay();
+      player.cancelSeek();
       common.player.setState({ playing: false });
       for (const [index, run] of together.runs.entries()) {
         run.open(given[index - 1]?.scenario ?? scenario, run.algorithm);
       }
-      standAt(together, place);
+      seekToPosition(together, place);
       front.controls.changed('moved');
       return true;
     },
-    keyed: () => sides.find(isPicked)?.app ?? front,
+    getShortcutTarget: () => sides.find(hasSelection)?.app ?? front,
     runs: (withPlace) =>
       together.runs.slice(1).map((run) => {
         const { at, ...rest } = run.toLink();
@@ -145,12 +145,12 @@ function show(own: App, { together, ledUs }: Omit<Compared, 'leftOut'>, how: Sho
       }),
   };
   own.stores.view.setState({ panel: null, timeline: false });
-  const stops = [...keepInStep(sides), restWhenOver(front, together), () => player.close()];
-  besideStore.setState({ now });
-  const stop = besideStore.subscribe((state) => {
+  const cleanups = [...syncStages(sides), pauseWhenSettled(front, together), () => player.close()];
+  comparisonStore.setState({ now });
+  const stop = comparisonStore.subscribe((state) => {
     if (state.now === now) return;
     stop();
-    for (const end of stops) end();
+    for (const end of cleanups) end();
   });
   frames.invalidate();
 }
@@ -159,20 +159,20 @@ function show(own: App, { together, ledUs }: Omit<Compared, 'leftOut'>, how: Sho
  * Pauses once every cluster has recovered from the last fault or cannot recover. The user can
  * resume playback.
  */
-function restWhenOver({ frames, stores, controls }: App, { runs }: Together): () => void {
-  let wasOver = isOver(runs);
+function pauseWhenSettled({ frames, stores, controls }: App, { runs }: CombinedSession): () => void {
+  let wasOver = haveAllClustersSettled(runs);
   return frames.on('after', () => {
-    const isNow = isOver(runs);
+    const isNow = haveAllClustersSettled(runs);
     // A lesson scene defines its own end.
-    const isFree = stores.lesson.getState().standing === null;
-    const isReached = isNow && !wasOver && isFree && stores.player.getState().playing;
+    const isOutsideLesson = stores.lesson.getState().active === null;
+    const isReached = isNow && !wasOver && isOutsideLesson && stores.player.getState().playing;
     wasOver = isNow;
     if (isReached) controls.pause();
   });
 }
 
 /** Allows a selection on only one stage at a time, and keeps the message filter the same on all. */
-function keepInStep(sides: readonly Side[]): readonly (() => void)[] {
+function syncStages(sides: readonly ComparedCluster[]): readonly (() => void)[] {
   return sides.flatMap(({ app }) => {
     const others = sides.filter((side) => side.app !== app).map((side) => side.app.stores);
     return [
@@ -193,22 +193,22 @@ function keepInStep(sides: readonly Side[]): readonly (() => void)[] {
 }
 
 /** Applies a new seed or node count to all clusters and restarts them. */
-async function changeAll(own: App, { runs }: Together, change: Edit): Promise<void> {
-  const [first, ...others] = runs.map(({ scenario }) => edited(scenario, change));
+async function editAllScenarios(own: App, { runs }: CombinedSession, change: ScenarioEdit): Promise<void> {
+  const [first, ...others] = runs.map(({ scenario }) => editScenario(scenario, change));
   if (first === undefined) return;
   notifyOfEdit(own.session.scenario, first);
-  await own.ways.openScenario(first, 'firstReign');
-  await compareWith(own, others);
+  await own.runAccess.openScenario(first, 'firstReign');
+  await startComparison(own, others);
 }
 
 /** Runs `scenarios` beside the open run, under the same faults. */
-export async function compareWith(own: App, scenarios: readonly Scenario[]): Promise<void> {
-  const { session, ways } = own;
-  const loaded = await Promise.all([session.scenario, ...scenarios].map(ways.load));
+export async function startComparison(own: App, scenarios: readonly Scenario[]): Promise<void> {
+  const { session, runAccess } = own;
+  const loaded = await Promise.all([session.scenario, ...scenarios].map(runAccess.load));
   const [algorithm, ...others] = loaded.filter((one) => one !== null);
   if (algorithm === undefined || others.length < scenarios.length) return;
   own.controls.pause();
-  const compared = underSameFaults(
+  const compared = applySameFaults(
     session,
     algorithm,
     others.map((other, index) => ({
@@ -224,7 +224,7 @@ export async function compareWith(own: App, scenarios: readonly Scenario[]): Pro
   }
   const { leftOut, together, ledUs } = compared.value;
   together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
-  show(own, compared.value, { playing: !wantsStillness() });
+  showComparison(own, compared.value, { playing: !prefersReducedMotion() });
   if (leftOut > 0) {
     notify({ key: 'compare.leftOut', values: { count: leftOut }, tone: 'info', way: null });
   }
@@ -235,13 +235,13 @@ export async function compareWith(own: App, scenarios: readonly Scenario[]): Pro
  * Opens the runs from a share link or lesson scene beside the current run. `keepPosition` leaves
  * the playhead where it is.
  */
-export async function standBeside(
+export async function openRunsSideBySide(
   own: App,
-  others: readonly BesideRun[],
-  stays: boolean,
+  others: readonly ComparedRun[],
+  keepPosition: boolean,
 ): Promise<void> {
   // Loading a scenario also loads its property checkers.
-  await Promise.all(others.map(({ scenario }) => own.ways.load(scenario)));
+  await Promise.all(others.map(({ scenario }) => own.runAccess.load(scenario)));
   const sessions = others.map(({ scenario, algorithm, at }) =>
     createSession(scenario, algorithm, at?.event ?? 0),
   );
@@ -250,12 +250,12 @@ export async function standBeside(
   );
   const { playing } = own.stores.player.getState();
   own.controls.pause();
-  const ledUs = allLedUs(
+  const ledUs = findAllHaveLeaderUs(
     [own.session, ...others].map(({ scenario }) => scenario),
     [own.session, ...others].map(({ algorithm }) => algorithm),
   );
-  const together = new Together([own.session, ...sessions]);
-  if (!stays && own.session.playhead.event === 0) together.seekUs(ledUs + SETTLED_US);
-  show(own, { together, ledUs }, { playing, others });
+  const together = new CombinedSession([own.session, ...sessions]);
+  if (!keepPosition && own.session.playhead.event === 0) together.seekUs(ledUs + SETTLED_US);
+  showComparison(own, { together, ledUs }, { playing, others });
   if (differs) notify({ key: 'compare.diverged', values: {}, tone: 'alert', way: null });
 }

@@ -3,14 +3,14 @@
  * crashed node to a crashed node, and other nodes by ID.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import type { Deed, Target, Targets } from '../../../scenario/types';
+import type { CommandAction, CommandTarget, CommandTargets } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
-import { leaderNow, takesRequests } from '../../state/player/interventions';
+import { findCurrentLeader, acceptsClientRequests } from '../../state/player/interventions';
 
-type Standing = 'leads' | 'down' | 'paused' | 'up';
+type NodeStatus = 'leads' | 'down' | 'paused' | 'up';
 
-function standingsOf(world: WorldView): ReadonlyMap<NodeId, Standing> {
-  const leader = leaderNow(world);
+function getNodeStatuses(world: WorldView): ReadonlyMap<NodeId, NodeStatus> {
+  const leader = findCurrentLeader(world);
   return new Map(
     world.candidates.map((id) => {
       const { up, paused } = world.node(id);
@@ -20,42 +20,42 @@ function standingsOf(world: WorldView): ReadonlyMap<NodeId, Standing> {
 }
 
 /** Returns the node in `to` that corresponds to `node` in `from`, or null if there is none. */
-export function counterpartOf(node: NodeId, from: WorldView, to: WorldView): NodeId | null {
-  const [here, there] = [standingsOf(from), standingsOf(to)];
-  const standing = here.get(node);
+export function findCounterpartNode(node: NodeId, from: WorldView, to: WorldView): NodeId | null {
+  const [source, destination] = [getNodeStatuses(from), getNodeStatuses(to)];
+  const status = source.get(node);
   // A non-candidate only maps to a node with the same ID and kind.
-  if (standing === undefined) {
+  if (status === undefined) {
     const isSame = to.ids.includes(node) && from.node(node).kind === to.node(node).kind;
     return isSame ? node : null;
   }
-  if (there.get(node) === standing) return node;
+  if (destination.get(node) === status) return node;
   /** Returns the nodes that have this status in one cluster but not in the other. */
   const unmatched = (
-    all: ReadonlyMap<NodeId, Standing>,
-    others: ReadonlyMap<NodeId, Standing>,
+    all: ReadonlyMap<NodeId, NodeStatus>,
+    others: ReadonlyMap<NodeId, NodeStatus>,
   ): readonly NodeId[] =>
-    [...all.keys()].filter((id) => all.get(id) === standing && others.get(id) !== standing);
-  const place = unmatched(here, there).indexOf(node);
-  return unmatched(there, here)[place] ?? (there.has(node) ? node : null);
+    [...all.keys()].filter((id) => all.get(id) === status && others.get(id) !== status);
+  const rank = unmatched(source, destination).indexOf(node);
+  return unmatched(destination, source)[rank] ?? (destination.has(node) ? node : null);
 }
 
-const ROLES: readonly Target[] = ['leader', 'follower', 'any', 'crashed', 'rest'];
+const ROLES: readonly CommandTarget[] = ['leader', 'follower', 'any', 'crashed', 'rest'];
 
-interface Naming {
+interface TargetMapper {
   /** Maps every target. Returns null if any has no counterpart. */
-  readonly all: (targets: Targets) => Targets | null;
+  readonly all: (targets: CommandTargets) => CommandTargets | null;
   /** Maps the targets that have a counterpart and drops the rest. */
-  readonly some: (targets: readonly Target[]) => readonly Target[];
+  readonly some: (targets: readonly CommandTarget[]) => readonly CommandTarget[];
 }
 
-function namingOf(from: WorldView, to: WorldView): Naming {
-  const one = (target: Target): Target | null => {
+function createTargetMapper(from: WorldView, to: WorldView): TargetMapper {
+  const one = (target: CommandTarget): CommandTarget | null => {
     if (ROLES.includes(target)) return target;
-    return target === 'store-leader' ? null : counterpartOf(target, from, to);
+    return target === 'store-leader' ? null : findCounterpartNode(target, from, to);
   };
-  const some: Naming['some'] = (targets) =>
-    targets.map(one).filter((target): target is Target => target !== null);
-  const all: Naming['all'] = (targets) => {
+  const some: TargetMapper['some'] = (targets) =>
+    targets.map(one).filter((target): target is CommandTarget => target !== null);
+  const all: TargetMapper['all'] = (targets) => {
     if (typeof targets === 'string') return one(targets);
     const found = some(targets);
     return found.length === targets.length ? found : null;
@@ -67,11 +67,11 @@ function namingOf(from: WorldView, to: WorldView): Naming {
  * Returns null if the command's target has no equivalent, such as a message in flight or an
  * algorithm-specific timer or parameter.
  */
-export function sameDeed(deed: Deed, from: RunView, to: RunView): Deed | null {
-  const { all, some } = namingOf(from.world, to.world);
-  switch (deed.do) {
+export function mapCommandToCluster(command: CommandAction, from: RunView, to: RunView): CommandAction | null {
+  const { all, some } = createTargetMapper(from.world, to.world);
+  switch (command.do) {
     case 'heal':
-      return deed;
+      return command;
     case 'crash':
     case 'restart':
     case 'pause':
@@ -80,30 +80,30 @@ export function sameDeed(deed: Deed, from: RunView, to: RunView): Deed | null {
     case 'clock':
     case 'timeout':
     case 'request': {
-      if (deed.do === 'timeout' && deed.timer !== undefined) return null;
-      if (deed.do === 'request' && !takesRequests(to)) return null;
-      const node = all(deed.node);
-      return node === null ? null : { ...deed, node };
+      if (command.do === 'timeout' && command.timer !== undefined) return null;
+      if (command.do === 'request' && !acceptsClientRequests(to)) return null;
+      const node = all(command.node);
+      return node === null ? null : { ...command, node };
     }
     case 'partition': {
-      const groups = deed.groups.map(some).filter((group) => group.length > 0);
-      return groups.length === 0 ? null : { ...deed, groups };
+      const groups = command.groups.map(some).filter((group) => group.length > 0);
+      return groups.length === 0 ? null : { ...command, groups };
     }
     case 'cut':
     case 'join': {
-      const [one, other] = [all(deed.from), all(deed.to)];
-      return one === null || other === null ? null : { ...deed, from: one, to: other };
+      const [one, other] = [all(command.from), all(command.to)];
+      return one === null || other === null ? null : { ...command, from: one, to: other };
     }
     case 'set': {
-      if ('network' in deed) return deed;
-      if ('disk' in deed) {
-        const node = all(deed.disk.node);
-        return node === null ? null : { ...deed, disk: { ...deed.disk, node } };
+      if ('network' in command) return command;
+      if ('disk' in command) {
+        const node = all(command.disk.node);
+        return node === null ? null : { ...command, disk: { ...command.disk, node } };
       }
-      if (!('link' in deed)) return null;
-      const [one, other] = [all(deed.link.from), all(deed.link.to)];
+      if (!('link' in command)) return null;
+      const [one, other] = [all(command.link.from), all(command.link.to)];
       if (one === null || other === null) return null;
-      return { ...deed, link: { ...deed.link, from: one, to: other } };
+      return { ...command, link: { ...command.link, from: one, to: other } };
     }
     default:
       return null;

@@ -5,9 +5,9 @@ import { loadProperties } from '../../../properties/registry';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
-import { columnsOf } from './figures';
-import { firstOf, recoveries } from './recovery';
-import { underSameFaults } from './sameFaults';
+import { computeMetricColumns } from './figures';
+import { markFastestRecovery, computeRecoveries } from './recovery';
+import { applySameFaults } from './sameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', initial: { leader: 'n1' } };
 const PARTITIONED: Scenario = {
@@ -35,7 +35,7 @@ async function load(scenario: Scenario) {
 async function compare(scenario: Scenario, changes: Partial<Scenario>) {
   const { algorithm } = await load(scenario);
   const other = await load({ ...scenario, ...changes });
-  const result = underSameFaults(createSession(scenario, algorithm), algorithm, [other]);
+  const result = applySameFaults(createSession(scenario, algorithm), algorithm, [other]);
   if (!result.ok) throw new Error(JSON.stringify(result.problems));
   return { ...result.value, other: result.value.together.runs[1] as Session };
 }
@@ -76,7 +76,7 @@ describe('the initial leader', () => {
     together.seekUs((partition?.us ?? NaN) - 1);
     const [minority] = partition?.command.do === 'partition' ? partition.command.groups : [];
     expect(minority).toHaveLength(2);
-    expect(minority).toContain(other.world.seats[0]?.node);
+    expect(minority).toContain(other.world.leaderships[0]?.node);
   });
 });
 
@@ -84,16 +84,16 @@ describe('medals and verdicts', () => {
   it('give a cluster in split brain no medal, and show that it has not recovered', async () => {
     const { together, ledUs } = await compare(PARTITIONED, { algorithm: 'bully' });
     together.seekUs(5_000_000);
-    const columns = columnsOf(together.runs, ledUs);
+    const columns = computeMetricColumns(together.runs, ledUs);
     expect(columns.filter(({ best }) => best[1])).toEqual([]);
-    expect(columns.find(({ figure }) => figure === 'splitAuthorityMs')).toMatchObject({
+    expect(columns.find(({ metric }) => metric === 'splitAuthorityMs')).toMatchObject({
       best: [true, false],
       ongoing: [false, true],
     });
-    const all = recoveries(together.runs, ledUs);
+    const all = computeRecoveries(together.runs, ledUs);
     expect(all.map(({ state }) => state)).toEqual(['again', 'split']);
     together.seekUs(300_000);
-    expect(recoveries(together.runs, ledUs).map(({ isUnsafe }) => isUnsafe)).toEqual([
+    expect(computeRecoveries(together.runs, ledUs).map(({ isUnsafe }) => isUnsafe)).toEqual([
       false,
       false,
     ]);
@@ -103,8 +103,8 @@ describe('medals and verdicts', () => {
     const { together, ledUs } = await compare(PARTITIONED, { algorithm: 'bully' });
     together.seekUs(1_000_000);
     together.seekEvent(0);
-    expect(columnsOf(together.runs, ledUs).filter(({ values }) => values[0] !== null)).toEqual([]);
-    expect(recoveries(together.runs, ledUs).map(({ state }) => state)).toEqual([
+    expect(computeMetricColumns(together.runs, ledUs).filter(({ values }) => values[0] !== null)).toEqual([]);
+    expect(computeRecoveries(together.runs, ledUs).map(({ state }) => state)).toEqual([
       'steady',
       'steady',
     ]);
@@ -115,19 +115,19 @@ describe('medals and verdicts', () => {
     const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'bully' });
     together.seekUs(3_000_000);
     together.seekUs(together.reigns.at(-1)?.fromUs ?? NaN);
-    expect(firstOf(recoveries(together.runs, ledUs))).toEqual([true, false]);
-    expect(columnsOf(together.runs, ledUs)[0]?.best).toEqual([true, false]);
+    expect(markFastestRecovery(computeRecoveries(together.runs, ledUs))).toEqual([true, false]);
+    expect(computeMetricColumns(together.runs, ledUs)[0]?.best).toEqual([true, false]);
   });
 
   it('use the total downtime of the table after several outages', async () => {
     const commands = [500, 3000].map((atMs) => ({ atMs, do: 'crash', node: 'leader' }) as const);
     const { together, ledUs } = await compare({ ...RAFT, commands }, { algorithm: 'bully' });
     together.seekUs(6_000_000);
-    const all = recoveries(together.runs, ledUs);
-    const [downtime] = columnsOf(together.runs, ledUs);
+    const all = computeRecoveries(together.runs, ledUs);
+    const [downtime] = computeMetricColumns(together.runs, ledUs);
     expect(all.map(({ outages }) => outages)).toEqual([2, 2]);
     expect(all.map(({ totalUs }) => totalUs / 1000)).toEqual(downtime?.values);
-    expect(firstOf(all)).toEqual(downtime?.best);
-    expect(firstOf(all)).toContain(true);
+    expect(markFastestRecovery(all)).toEqual(downtime?.best);
+    expect(markFastestRecovery(all)).toContain(true);
   });
 });

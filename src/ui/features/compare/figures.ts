@@ -3,13 +3,13 @@
  * and finds the best. Lower is better for every metric.
  */
 import type { Micros } from '../../../engine/protocol';
-import type { RunFigureName } from '../../../session/figures';
-import { figureNames, figureOver } from '../../../session/figures';
+import type { RunMetricName } from '../../../session/figures';
+import { listMetricNames, getMetricOverRange } from '../../../session/figures';
 import type { RunView } from '../../../session/types';
 import { hasSplitAuthority, hasViolatedSafety } from './safety';
 
 /** Metrics that every run has, in column order. */
-const OF_RUN: readonly RunFigureName[] = [
+const COMMON_METRICS: readonly RunMetricName[] = [
   'leaderlessMs',
   'splitBrainMs',
   'splitAuthorityMs',
@@ -17,10 +17,10 @@ const OF_RUN: readonly RunFigureName[] = [
 ];
 
 /** Workload metrics that count incorrect results. */
-const WRONG: readonly string[] = ['doubleCharges', 'staleReads'];
+const WORKLOAD_ERROR_METRICS: readonly string[] = ['doubleCharges', 'staleReads'];
 
-export interface Column {
-  readonly figure: string;
+export interface MetricColumn {
+  readonly metric: string;
   /** One value per cluster. Null if the cluster does not have this metric. */
   readonly values: readonly (number | null)[];
   /** True where the time is still growing at the playhead, so the value is a lower bound. */
@@ -33,20 +33,20 @@ export interface Column {
  * The longest time that a crashed leader can go undetected, which explains differences in recovery
  * time.
  */
-export function noticedMs({ algorithm, params }: RunView): number {
-  return algorithm.face.periods(params).detectionUs / 1000;
+export function getWorstCaseDetectionMs({ algorithm, params }: RunView): number {
+  return algorithm.presentation.periods(params).detectionUs / 1000;
 }
 
 /** False until the playhead has passed the events that give every cluster its first leader. */
-export function hasStarted({ playhead, trace }: RunView, ledUs: Micros): boolean {
+export function hasComparisonStarted({ playhead, trace }: RunView, ledUs: Micros): boolean {
   return playhead.us >= ledUs && playhead.event > 0 && playhead.event >= trace.countAt(ledUs);
 }
 
-function isOngoing(run: RunView, figure: string): boolean {
+function isOngoing(run: RunView, metric: string): boolean {
   const { world } = run;
-  if (figure === 'leaderlessMs') return world.seats.length === 0;
-  if (figure === 'splitAuthorityMs') return hasSplitAuthority(run);
-  if (figure !== 'splitBrainMs') return false;
+  if (metric === 'leaderlessMs') return world.leaderships.length === 0;
+  if (metric === 'splitAuthorityMs') return hasSplitAuthority(run);
+  if (metric !== 'splitBrainMs') return false;
   const believers = world.candidates.filter((id) => {
     const { up, belief } = world.node(id);
     return up && belief.leader === id;
@@ -54,35 +54,35 @@ function isOngoing(run: RunView, figure: string): boolean {
   return believers.length > 1;
 }
 
-export function columnsOf(runs: readonly RunView[], ledUs: Micros): readonly Column[] {
-  const figures = [
-    ...OF_RUN,
-    ...WRONG.filter((name) => runs.some((run) => figureNames(run).includes(name))),
+export function computeMetricColumns(runs: readonly RunView[], ledUs: Micros): readonly MetricColumn[] {
+  const metrics = [
+    ...COMMON_METRICS,
+    ...WORKLOAD_ERROR_METRICS.filter((name) => runs.some((run) => listMetricNames(run).includes(name))),
   ];
   const unsafe = runs.map(hasViolatedSafety);
-  return figures.map((figure) => {
-    const ongoing = runs.map((run) => isOngoing(run, figure));
+  return metrics.map((metric) => {
+    const ongoing = runs.map((run) => isOngoing(run, metric));
     const values = runs.map((run) => {
       const { playhead, trace } = run;
-      if (!hasStarted(run, ledUs)) return null;
-      return figureOver(run, figure, { event: trace.countAt(ledUs), us: ledUs }, playhead);
+      if (!hasComparisonStarted(run, ledUs)) return null;
+      return getMetricOverRange(run, metric, { event: trace.countAt(ledUs), us: ledUs }, playhead);
     });
     // Compare the values as displayed. Equal values tie, unless one is still growing.
-    const read = values.map((value, at) =>
+    const displayed = values.map((value, at) =>
       value === null ? null : Math.round(value) + (ongoing[at] === true ? 0.5 : 0),
     );
-    const known = read.filter((value) => value !== null);
-    const [least, most] = [Math.min(...known), Math.max(...known)];
+    const known = displayed.filter((value) => value !== null);
+    const [min, max] = [Math.min(...known), Math.max(...known)];
     // A low message count does not win in a cluster that has no leader.
-    const counts = (at: number): boolean =>
+    const isEligible = (at: number): boolean =>
       unsafe[at] === false &&
       ongoing[at] === false &&
-      (figure !== 'messages' || runs[at]?.world.seats.length !== 0);
+      (metric !== 'messages' || runs[at]?.world.leaderships.length !== 0);
     return {
-      figure,
+      metric: metric,
       values,
       ongoing,
-      best: read.map((value, at) => value === least && least < most && counts(at)),
+      best: displayed.map((value, at) => value === min && min < max && isEligible(at)),
     };
   });
 }

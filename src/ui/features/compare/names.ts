@@ -3,17 +3,17 @@
  * differ.
  */
 import type { Json, ParamSpec } from '../../../engine/protocol';
-import { filledParams } from '../../../scenario/assemble';
+import { getParamsWithDefaults } from '../../../scenario/assemble';
 import type { RunView } from '../../../session/types';
 import type { App } from '../../state/context/app';
 
-function written(spec: ParamSpec | undefined, value: Json | undefined): string {
+function formatParamValue(spec: ParamSpec | undefined, value: Json | undefined): string {
   const text = Array.isArray(value) ? value.join('–') : String(value ?? 'off');
   if (typeof value === 'boolean') return value ? 'on' : 'off';
   return spec?.unit === 'ms' && value !== null ? `${text} ms` : text;
 }
 
-type Named = Pick<RunView, 'scenario' | 'algorithm'>;
+type NamedRun = Pick<RunView, 'scenario' | 'algorithm'>;
 
 export interface ClusterName {
   /** Includes the names and values of the differing parameters. */
@@ -22,28 +22,28 @@ export interface ClusterName {
   readonly short: string;
 }
 
-export function clusterNames(
-  runs: readonly Named[],
+export function getClusterNames(
+  runs: readonly NamedRun[],
   algorithms: App['algorithms'],
 ): readonly ClusterName[] {
-  const params = runs.map(({ scenario, algorithm }) => filledParams(scenario, algorithm));
+  const params = runs.map(({ scenario, algorithm }) => getParamsWithDefaults(scenario, algorithm));
   return runs.map(({ scenario, algorithm }, index) => {
     const { id } = algorithm;
     const name = algorithms.find((one) => one.id === id)?.name ?? id;
     const own = params[index] ?? {};
-    const alike = params.filter((_, at) => at !== index && runs[at]?.algorithm.id === id);
-    const isOther = (key: string): boolean =>
-      alike.some((other) => JSON.stringify(other[key]) !== JSON.stringify(own[key]));
+    const sameAlgorithm = params.filter((_, at) => at !== index && runs[at]?.algorithm.id === id);
+    const differs = (key: string): boolean =>
+      sameAlgorithm.some((other) => JSON.stringify(other[key]) !== JSON.stringify(own[key]));
     const variant = scenario.params?.['variant'] ?? algorithm.variantNames[0];
-    if (isOther('variant')) {
+    if (differs('variant')) {
       const named = `${name}: ${String(variant)}`;
       return { name: named, short: named };
     }
     const differing = Object.keys(own)
-      .filter(isOther)
+      .filter(differs)
       .map((key) => {
         const spec = algorithm.params.find((one) => one.name === key);
-        return { key, value: written(spec, own[key]) };
+        return { key, value: formatParamValue(spec, own[key]) };
       });
     const values = differing.map(({ value }) => value).join(', ');
     return {

@@ -3,40 +3,40 @@
  * with.
  */
 import type { Algorithm, Json, ParamSpec } from '../../../engine/protocol';
-import { filledParams } from '../../../scenario/assemble';
-import { validate } from '../../../scenario/schema';
+import { getParamsWithDefaults } from '../../../scenario/assemble';
+import { validateScenario } from '../../../scenario/schema';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
-import type { VariantFace } from '../../../scenario/variants';
-import { variantFace } from '../../../scenario/variants';
-import type { Draft } from '../settings/paramForm';
-import { draftOf, sameValue, valueOf } from '../settings/paramForm';
+import type { VariantFormSpec } from '../../../scenario/variants';
+import { getVariantFormSpec } from '../../../scenario/variants';
+import type { ParamDraft } from '../settings/paramForm';
+import { paramValueToDraft, isSameParamValue, paramDraftToValue } from '../settings/paramForm';
 
 /**
  * `id` is the algorithm ID, variant ID or parameter name. A parameter also carries its form
  * contents.
  */
-export type Pick =
+export type ComparisonChoice =
   | { readonly of: 'algorithm' | 'variant'; readonly id: string }
-  | { readonly of: 'param'; readonly id: string; readonly draft: Draft };
+  | { readonly of: 'param'; readonly id: string; readonly draft: ParamDraft };
 
 /** Prefers Bully and Raft, the pair that most users want to compare. */
-export function usualPick(algorithm: string, taken: readonly string[] = []): Pick {
+export function getDefaultComparisonChoice(algorithm: string, taken: readonly string[] = []): ComparisonChoice {
   const others = ['bully', 'raft', 'zookeeper'].filter((id) => id !== algorithm);
   const id = others.find((one) => !taken.includes(one)) ?? 'bully';
   return { of: 'algorithm', id };
 }
 
 /** Returns the parameters and texts of the scenario's algorithm variant. */
-export function ownFace(whole: Algorithm, { params }: Scenario): VariantFace {
+export function getScenarioVariantPresentation(baseAlgorithm: Algorithm, { params }: Scenario): VariantFormSpec {
   const variant = params?.['variant'];
-  return variantFace(
-    whole,
-    typeof variant === 'string' ? variant : (whole.variantNames[0] ?? null),
+  return getVariantFormSpec(
+    baseAlgorithm,
+    typeof variant === 'string' ? variant : (baseAlgorithm.variantNames[0] ?? null),
   );
 }
 
 /** Returns a starting value that differs from the current one. */
-function unlike(spec: ParamSpec, value: Json): Json {
+function suggestDifferentValue(spec: ParamSpec, value: Json): Json {
   if (typeof value === 'boolean') return !value;
   if (typeof value === 'number') return value === 0 ? (spec.typical ?? 1) : 2 * value;
   if (value === null) return spec.typical ?? spec.min ?? 1;
@@ -46,20 +46,20 @@ function unlike(spec: ParamSpec, value: Json): Json {
     : value;
 }
 
-function valueNow(whole: Algorithm, scenario: Scenario, { name, default: usual }: ParamSpec): Json {
-  return filledParams(scenario, whole)[name] ?? usual;
+function getCurrentValue(baseAlgorithm: Algorithm, scenario: Scenario, { name, default: defaultValue }: ParamSpec): Json {
+  return getParamsWithDefaults(scenario, baseAlgorithm)[name] ?? defaultValue;
 }
 
-export function paramPick(whole: Algorithm, scenario: Scenario, spec: ParamSpec): Pick {
-  const other = unlike(spec, valueNow(whole, scenario, spec));
-  return { of: 'param', id: spec.name, draft: draftOf(spec, other) };
+export function createParamChoice(baseAlgorithm: Algorithm, scenario: Scenario, spec: ParamSpec): ComparisonChoice {
+  const other = suggestDifferentValue(spec, getCurrentValue(baseAlgorithm, scenario, spec));
+  return { of: 'param', id: spec.name, draft: paramValueToDraft(spec, other) };
 }
 
 /**
  * Keeps the settings that apply to any cluster. Drops descriptions, and faults, which are added
  * later.
  */
-function conditionsOf(scenario: Scenario): Scenario {
+function extractSharedSettings(scenario: Scenario): Scenario {
   const { v, algorithm, nodes, seed, params, workload, network, disk, clocks, initial } = scenario;
   return {
     v,
@@ -76,29 +76,29 @@ function conditionsOf(scenario: Scenario): Scenario {
 }
 
 /** Fails if the chosen parameter value is invalid or equals the current one. */
-export function scenarioOf(pick: Pick, run: Scenario, whole: Algorithm): Result<Scenario> {
-  const { params, ...rest } = conditionsOf(run);
-  switch (pick.of) {
+export function buildComparisonScenario(choice: ComparisonChoice, run: Scenario, baseAlgorithm: Algorithm): Result<Scenario> {
+  const { params, ...rest } = extractSharedSettings(run);
+  switch (choice.of) {
     case 'algorithm':
-      return { ok: true, value: { ...rest, algorithm: pick.id } };
+      return { ok: true, value: { ...rest, algorithm: choice.id } };
     case 'variant':
-      return { ok: true, value: { ...rest, params: { variant: pick.id } } };
+      return { ok: true, value: { ...rest, params: { variant: choice.id } } };
     case 'param': {
-      const spec = ownFace(whole, run).params.find(({ name }) => name === pick.id);
-      if (spec === undefined) return { ok: false, problems: [NOT_THERE] };
-      const value = valueOf(spec, pick.draft);
-      if (sameValue(spec, value, valueNow(whole, run, spec)))
-        return { ok: false, problems: [SAME] };
+      const spec = getScenarioVariantPresentation(baseAlgorithm, run).params.find(({ name }) => name === choice.id);
+      if (spec === undefined) return { ok: false, problems: [UNKNOWN_PARAM_ERROR] };
+      const value = paramDraftToValue(spec, choice.draft);
+      if (isSameParamValue(spec, value, getCurrentValue(baseAlgorithm, run, spec)))
+        return { ok: false, problems: [SAME_VALUE_ERROR] };
       const { workload: _, ...alone } = rest;
-      const changed = { ...params, [pick.id]: value };
-      const checked = validate({ ...alone, params: changed }, whole, 'link');
+      const changed = { ...params, [choice.id]: value };
+      const checked = validateScenario({ ...alone, params: changed }, baseAlgorithm, 'link');
       return checked.ok ? { ok: true, value: { ...rest, params: changed } } : checked;
     }
   }
 }
 
-const NOT_THERE: Problem = { path: '', problem: 'There is no such parameter.', hint: '' };
-const SAME: Problem = {
+const UNKNOWN_PARAM_ERROR: Problem = { path: '', problem: 'There is no such parameter.', hint: '' };
+const SAME_VALUE_ERROR: Problem = {
   path: '',
   problem: 'The current run already uses this value.',
   hint: 'Choose a different value.',

@@ -2,19 +2,19 @@
  * Checks whether a compared cluster has violated safety by the playhead. An unsafe cluster is never
  * marked as the best.
  */
-import { propertiesOf } from '../../../properties/registry';
-import { figureAt } from '../../../session/figures';
+import { getLoadedProperties } from '../../../properties/registry';
+import { getMetricAt } from '../../../session/figures';
 import type { RunView } from '../../../session/types';
 
 /** True while two leaders can both make operations take effect. A stale Raft leader cannot. */
 export function hasSplitAuthority({ algorithm, world }: RunView): boolean {
-  return algorithm.mandate === 'component' && world.seats.length > 1;
+  return algorithm.leadershipRule === 'component' && world.leaderships.length > 1;
 }
 
 /** The ID of a safety property violated by the playhead, whether or not its assumptions held. */
 export function findViolatedProperty(run: RunView): string | undefined {
   const { algorithm, playhead } = run;
-  const safety = propertiesOf(algorithm.id, algorithm.workload?.id)
+  const safety = getLoadedProperties(algorithm.id, algorithm.workload?.id)
     .filter(({ kind, liveness }) => kind !== 'COUNT' && liveness !== true)
     .map(({ id }) => id);
   // An `isOfNow` result describes the end of the computed run, which can be ahead of the playhead.
@@ -29,7 +29,7 @@ export function findViolatedProperty(run: RunView): string | undefined {
 export function hasViolatedSafety(run: RunView): boolean {
   return (
     hasSplitAuthority(run) ||
-    (figureAt(run, 'splitAuthorityMs', run.playhead) ?? 0) > 0 ||
+    (getMetricAt(run, 'splitAuthorityMs', run.playhead) ?? 0) > 0 ||
     findViolatedProperty(run) !== undefined
   );
 }

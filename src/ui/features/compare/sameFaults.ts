@@ -3,24 +3,24 @@
  * cluster has had a leader.
  */
 import type { Algorithm, Micros } from '../../../engine/protocol';
-import { allLedUs, underOneScript } from '../../../lab/compare';
-import type { Fitted } from '../../../scenario/fitted';
-import { fitted } from '../../../scenario/fitted';
-import { shiftUsOf } from '../../../scenario/shift';
-import type { Command, Deed, Result, Scenario } from '../../../scenario/types';
+import { findAllHaveLeaderUs, applySharedFaults } from '../../../lab/compare';
+import type { AdaptedScenario } from '../../../scenario/fitted';
+import { adaptScenarioToAlgorithm } from '../../../scenario/fitted';
+import { getScenarioShiftUs } from '../../../scenario/shift';
+import type { Command, CommandAction, Result, Scenario } from '../../../scenario/types';
 import { makeStartReachable, retargetFaults } from '../../../session/comparedStart';
 import { createSession } from '../../../session/createSession';
 import type { CommandRecord, Session } from '../../../session/types';
-import { sameDeed } from './counterpart';
-import { Together } from './together';
+import { mapCommandToCluster } from './counterpart';
+import { CombinedSession } from './together';
 
-export interface Other {
+export interface ComparedCluster {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
 }
 
-export interface Compared {
-  readonly together: Together;
+export interface ComparisonSetup {
+  readonly together: CombinedSession;
   /** The time by which every cluster has had a leader. */
   readonly ledUs: Micros;
   /**
@@ -29,38 +29,38 @@ export interface Compared {
   readonly leftOut: number;
 }
 
-function deedOf({ atMs: _at, after: _after, id: _id, origin: _origin, ...deed }: Command): Deed {
-  return deed;
+function stripScheduling({ atMs: _at, after: _after, id: _id, origin: _origin, ...action }: Command): CommandAction {
+  return action;
 }
 
-interface Place {
+interface ReplaySource {
   readonly run: Session;
   /** The user's commands. `delayUs` shifts them to a later time. */
-  readonly byHand: readonly CommandRecord[];
-  readonly laterUs: Micros;
+  readonly manualCommands: readonly CommandRecord[];
+  readonly delayUs: Micros;
   /** True if the run was restarted, so the commands must be replayed in it too. */
-  readonly isNew: boolean;
+  readonly wasReopened: boolean;
 }
 
 /**
  * Replays the user's commands in the other runs. Returns how many times a command had no
  * equivalent.
  */
-function doAgain({ run, byHand, laterUs, isNew }: Place, others: readonly Session[]): number {
+function replayManualCommands({ run, manualCommands, delayUs, wasReopened }: ReplaySource, others: readonly Session[]): number {
   let leftOut = 0;
-  for (const { command, outcome } of byHand) {
+  for (const { command, outcome } of manualCommands) {
     if (outcome === null) continue;
-    const us = outcome.us + laterUs;
-    if (isNew) run.seekUs(us);
+    const us = outcome.us + delayUs;
+    if (wasReopened) run.seekUs(us);
     else run.seekEvent(outcome.event);
-    const deed = deedOf(command);
+    const action = stripScheduling(command);
     for (const other of others) {
       other.seekUs(us);
-      const same = sameDeed(deed, run, other);
-      if (same === null) leftOut++;
-      else other.act(same);
+      const mapped = mapCommandToCluster(action, run, other);
+      if (mapped === null) leftOut++;
+      else other.act(mapped);
     }
-    if (isNew) run.act(deed);
+    if (wasReopened) run.act(action);
   }
   return leftOut;
 }
@@ -69,16 +69,16 @@ function doAgain({ run, byHand, laterUs, isNew }: Place, others: readonly Sessio
  * Returns all runs under the same faults, at the same time. If the faults must wait for the other
  * clusters' leaders, the original run is restarted and its commands are replayed.
  */
-export function underSameFaults(
+export function applySameFaults(
   run: Session,
   algorithm: Algorithm,
-  others: readonly Other[],
-): Result<Compared> {
+  others: readonly ComparedCluster[],
+): Result<ComparisonSetup> {
   const { scenario, playhead } = run;
   const script = run.commands.filter(({ origin }) => origin === 'script');
-  const byHand = run.commands.filter(({ origin }) => origin === 'hand');
+  const manualCommands = run.commands.filter(({ origin }) => origin === 'hand');
   const algorithms = [algorithm, ...others.map((other) => other.algorithm)];
-  const given = underOneScript(
+  const given = applySharedFaults(
     [
       { ...scenario, commands: script.map(({ command }) => command) },
       ...others.map((other) => other.scenario),
@@ -86,42 +86,42 @@ export function underSameFaults(
     algorithms,
     false,
   );
-  const fits: Fitted[] = [];
+  const fits: AdaptedScenario[] = [];
   for (const [index, one] of given.entries()) {
-    const fit = fitted(one, algorithms[index] as Algorithm);
+    const fit = adaptScenarioToAlgorithm(one, algorithms[index] as Algorithm);
     if (!fit.ok) return fit;
     const cluster = { scenario: fit.value.scenario, algorithm: algorithms[index] as Algorithm };
     const start =
       index === 0 ? cluster.scenario : makeStartReachable(cluster, { scenario, algorithm });
     fits.push({ ...fit.value, scenario: start });
   }
-  const ledUs = allLedUs(
+  const ledUs = findAllHaveLeaderUs(
     fits.map((fit) => fit.scenario),
     algorithms,
   );
   // A scenario that was already shifted to wait for leaders is not shifted again.
-  const ownUs = shiftUsOf(scenario);
-  const firstUs = script.length > 0 ? ownUs : (byHand[0]?.us ?? ledUs);
-  const laterUs = firstUs < ledUs ? ledUs : 0;
-  const shiftMs = (ownUs + laterUs) / 1000;
+  const ownUs = getScenarioShiftUs(scenario);
+  const firstUs = script.length > 0 ? ownUs : (manualCommands[0]?.us ?? ledUs);
+  const delayUs = firstUs < ledUs ? ledUs : 0;
+  const shiftMs = (ownUs + delayUs) / 1000;
   const [first, ...rest] = fits.map((fit) => {
     const { shiftMs: _own, ...one } = fit.scenario;
     return shiftMs === 0 ? one : { ...one, shiftMs };
   });
-  const isNew = laterUs > 0 || scenario.untilMs !== undefined;
+  const isNew = delayUs > 0 || scenario.untilMs !== undefined;
   if (isNew) run.open(first as Scenario, algorithm);
   const sessions = rest.map((one, index) => {
     const other = { scenario: one, algorithm: algorithms[index + 1] as Algorithm };
     const retargeted = retargetFaults(other, { scenario: first as Scenario, algorithm });
     return createSession(retargeted, other.algorithm);
   });
-  const unlike = doAgain({ run, byHand, laterUs, isNew }, sessions);
+  const unmatchedCount = replayManualCommands({ run, manualCommands, delayUs, wasReopened: isNew }, sessions);
   // Use fresh sessions, so that Undo stops where the comparison began.
   const fresh = sessions.map((session, index) =>
     createSession(session.toScenario(), algorithms[index + 1] as Algorithm),
   );
-  const together = new Together([run, ...fresh]);
-  together.seekUs(playhead.us + laterUs);
-  const leftOut = fits.reduce((sum, fit) => sum + fit.leftOut, unlike);
+  const together = new CombinedSession([run, ...fresh]);
+  together.seekUs(playhead.us + delayUs);
+  const leftOut = fits.reduce((sum, fit) => sum + fit.leftOut, unmatchedCount);
   return { ok: true, value: { together, ledUs, leftOut } };
 }

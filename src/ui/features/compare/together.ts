@@ -3,12 +3,12 @@
  * reads return the first. This lets a comparison use the same controls as a single run.
  */
 import type { Micros } from '../../../engine/protocol';
-import { untilUsOf } from '../../../scenario/shift';
-import type { Deed } from '../../../scenario/types';
-import type { Acted, Change, Playhead, RunEnd, Session } from '../../../session/types';
-import { sameDeed } from './counterpart';
+import { getRunEndUs } from '../../../scenario/shift';
+import type { CommandAction } from '../../../scenario/types';
+import type { ActionResult, UndoableChange, Playhead, RunEnd, Session } from '../../../session/types';
+import { mapCommandToCluster } from './counterpart';
 
-export class Together implements Session {
+export class CombinedSession implements Session {
   readonly first: Session;
 
   /** Aligns all playheads to the latest one. */
@@ -16,14 +16,14 @@ export class Together implements Session {
     const [first] = runs;
     if (first === undefined) throw new Error('There are no runs to combine');
     this.first = first;
-    this.level(Math.max(...runs.map(({ playhead }) => playhead.us)));
+    this.alignPlayheads(Math.max(...runs.map(({ playhead }) => playhead.us)));
   }
 
   /**
    * Moves all runs to `us`. A run that is already there keeps its position among simultaneous
    * events.
    */
-  private level(us: Micros, settled?: Session): void {
+  private alignPlayheads(us: Micros, settled?: Session): void {
     for (const run of this.runs) {
       if (run.playhead.us > us) run.seekUs(us);
       else if (run === settled) run.advanceTo(us, 0);
@@ -32,27 +32,27 @@ export class Together implements Session {
   }
 
   /** All runs stop where the first run's scenario ends. */
-  private within(us: Micros): Micros {
-    return Math.min(us, untilUsOf(this.first.scenario) ?? Infinity);
+  private clampToEnd(us: Micros): Micros {
+    return Math.min(us, getRunEndUs(this.first.scenario) ?? Infinity);
   }
 
   // Seeking and stepping
 
   advanceTo(goalUs: Micros, eventsMax: number): boolean {
-    const us = this.within(goalUs);
+    const us = this.clampToEnd(goalUs);
     const late = this.runs.filter((run) => !run.advanceTo(us, eventsMax));
-    if (late.length > 0) this.level(Math.min(...late.map(({ playhead }) => playhead.us)));
+    if (late.length > 0) this.alignPlayheads(Math.min(...late.map(({ playhead }) => playhead.us)));
     return late.length === 0;
   }
 
   computeTo(goalUs: Micros, eventsMax: number): boolean {
-    const us = this.within(goalUs);
+    const us = this.clampToEnd(goalUs);
     // `every` would short-circuit, but each run must make progress.
     return this.runs.filter((run) => !run.computeTo(us, eventsMax)).length === 0;
   }
 
   seekUs(us: Micros): void {
-    for (const run of this.runs) run.seekUs(this.within(us));
+    for (const run of this.runs) run.seekUs(this.clampToEnd(us));
   }
 
   seekEvent(event: number): void {
@@ -69,13 +69,13 @@ export class Together implements Session {
   stepForward(): boolean {
     const before = this.runs.map(({ playhead }) => playhead);
     const stepped = this.runs.filter(
-      (run) => run.stepForward() && run.playhead.us <= this.within(Infinity),
+      (run) => run.stepForward() && run.playhead.us <= this.clampToEnd(Infinity),
     );
-    const next = earliest(stepped);
+    const next = findEarliestRun(stepped);
     for (const [index, run] of this.runs.entries()) {
-      if (run !== next) stand(run, before[index] as Playhead);
+      if (run !== next) restorePlayhead(run, before[index] as Playhead);
     }
-    if (next !== undefined) this.level(next.playhead.us, next);
+    if (next !== undefined) this.alignPlayheads(next.playhead.us, next);
     return next !== undefined;
   }
 
@@ -85,7 +85,7 @@ export class Together implements Session {
       run.playhead.event === 0 ? -1 : run.trace.timeUs(run.playhead.event - 1);
     const latest = this.runs.reduce((best, run) => (last(run) > last(best) ? run : best));
     if (!latest.stepBack()) return false;
-    this.level(Math.max(0, ...this.runs.map(last)), latest);
+    this.alignPlayheads(Math.max(0, ...this.runs.map(last)), latest);
     return true;
   }
 
@@ -99,24 +99,24 @@ export class Together implements Session {
    * Applies the equivalent command to every run. If any run has no equivalent, applies nothing and
    * returns null.
    */
-  doTo(run: Session, deed: Deed): readonly Acted[] | null {
-    const deeds = this.runs.map((other) => (other === run ? deed : sameDeed(deed, run, other)));
-    if (!deeds.every((one) => one !== null)) return null;
-    return this.runs.map((other, index) => other.act(deeds[index] as Deed));
+  applyToAll(run: Session, command: CommandAction): readonly ActionResult[] | null {
+    const commands = this.runs.map((other) => (other === run ? command : mapCommandToCluster(command, run, other)));
+    if (!commands.every((one) => one !== null)) return null;
+    return this.runs.map((other, index) => other.act(commands[index] as CommandAction));
   }
 
-  act(deed: Deed): Acted {
-    const acted = this.doTo(this.first, deed)?.[0];
-    if (acted === undefined) throw new Error(`Not every cluster supports ${deed.do}`);
-    return acted;
+  act(command: CommandAction): ActionResult {
+    const result = this.applyToAll(this.first, command)?.[0];
+    if (result === undefined) throw new Error(`Not every cluster supports ${command.do}`);
+    return result;
   }
 
-  undo(): Change | null {
-    return this.canUndo ? changeOf(this.runs.map((run) => run.undo())) : null;
+  undo(): UndoableChange | null {
+    return this.canUndo ? getFirstChange(this.runs.map((run) => run.undo())) : null;
   }
 
-  redo(): Change | null {
-    return this.canRedo ? changeOf(this.runs.map((run) => run.redo())) : null;
+  redo(): UndoableChange | null {
+    return this.canRedo ? getFirstChange(this.runs.map((run) => run.redo())) : null;
   }
 
   /** Only commands applied to all runs can be undone. The first run may have a longer history. */
@@ -206,7 +206,7 @@ export class Together implements Session {
   toLink: Session['toLink'] = () => this.first.toLink();
 }
 
-function earliest(runs: readonly Session[]): Session | undefined {
+function findEarliestRun(runs: readonly Session[]): Session | undefined {
   return runs.reduce<Session | undefined>(
     (best, run) => (best === undefined || run.playhead.us < best.playhead.us ? run : best),
     undefined,
@@ -214,11 +214,11 @@ function earliest(runs: readonly Session[]): Session | undefined {
 }
 
 /** Restores the exact position, including the order among simultaneous events. */
-function stand(run: Session, { event, us }: Playhead): void {
+function restorePlayhead(run: Session, { event, us }: Playhead): void {
   run.seekEvent(event);
   if (run.playhead.us < us) run.advanceTo(us, 0);
 }
 
-function changeOf(changes: readonly (Change | null)[]): Change | null {
+function getFirstChange(changes: readonly (UndoableChange | null)[]): UndoableChange | null {
   return changes[0] ?? null;
 }

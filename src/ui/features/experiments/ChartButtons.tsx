@@ -5,10 +5,10 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
-import { Press } from '../../components/Press';
-import { shownTheme, useDarkSystem } from '../../state/persistence/theme';
+import { Button } from '../../components/Press';
+import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
 import { tryExport } from '../../state/actions/tryExport';
-import { Check } from '../../components/Check';
+import { Checkbox } from '../../components/Check';
 
 interface Props {
   readonly within: RefObject<HTMLElement | null>;
@@ -18,22 +18,22 @@ interface Props {
   readonly notes: readonly string[];
 }
 
-const KINDS = ['svg', 'png'] as const;
-const WISHES = ['wide', 'night', 'transparent'] as const;
+const FORMATS = ['svg', 'png'] as const;
+const OPTION_NAMES = ['wide', 'night', 'transparent'] as const;
 
-export function ChartButtons({ within, title, how, notes }: Props): ReactNode {
+export function ChartExportButtons({ within, title, how, notes }: Props): ReactNode {
   const { t } = useTranslation();
   const theme = useStore(pageStore, (state) => state.theme);
-  const shown = shownTheme(theme, useDarkSystem());
-  const [wish, setWish] = useState({ wide: true, night: shown === 'night', transparent: false });
-  const style = { ...wish, look: wish.night ? 'night' : 'paper' } as const;
-  const save = async (as: (typeof KINDS)[number]): Promise<void> => {
+  const shown = resolveTheme(theme, usePrefersDarkMode());
+  const [options, setOptions] = useState({ wide: true, night: shown === 'night', transparent: false });
+  const style = { ...options, look: options.night ? 'night' : 'paper' } as const;
+  const save = async (as: (typeof FORMATS)[number]): Promise<void> => {
     const { saveCharts } = await import('../export/charts');
     if (within.current === null) return;
     await saveCharts({ within: within.current, name: 'runs', title, how, notes, style, as });
   };
-  const buttons = KINDS.map((kind) => (
-    <Press
+  const buttons = FORMATS.map((kind) => (
+    <Button
       key={kind}
       className="button--outlined"
       label={t(`many.chart.${kind}`)}
@@ -42,17 +42,17 @@ export function ChartButtons({ within, title, how, notes }: Props): ReactNode {
       onPress={() => void tryExport(() => save(kind))}
     >
       {t(`many.chart.${kind}`)}
-    </Press>
+    </Button>
   ));
   return (
     <>
       {buttons}
-      {WISHES.map((name) => (
-        <Check
+      {OPTION_NAMES.map((name) => (
+        <Checkbox
           key={name}
           label={t(`many.chart.${name}`)}
-          isOn={wish[name]}
-          onTurn={(on) => setWish({ ...wish, [name]: on })}
+          checked={options[name]}
+          onChange={(on) => setOptions({ ...options, [name]: on })}
         />
       ))}
     </>

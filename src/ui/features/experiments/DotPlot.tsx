@@ -7,12 +7,12 @@ import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClusterReport, CompareRow } from '../../../lab/compare';
-import { Press } from '../../components/Press';
-import { useWidth } from '../leader-bar/useStrip';
-import { nearestDot, stackDots } from './dots';
-import type { Figure } from './figures';
+import { Button } from '../../components/Press';
+import { useElementWidth } from '../leader-bar/useStrip';
+import { findNearestDot, stackDots } from './dots';
+import type { ExperimentMetric } from './figures';
 import { readStatistic } from './figures';
-import { useAmount, useFigureName } from './useAmount';
+import { useMetricValueFormatter, useMetricNameFormatter } from './useAmount';
 
 const DOTS_PX = 170;
 /** Each marker's label has its own line, because the markers can be close together. */
@@ -28,62 +28,62 @@ const NEVER_GAP_PX = 28;
 
 interface Props {
   readonly report: ClusterReport;
-  readonly figure: Figure;
+  readonly metric: ExperimentMetric;
   /** The largest value on the axis. */
-  readonly most: number;
+  readonly max: number;
   /** True if this chart, or one that shares its scale, has runs that never recovered. */
   readonly hasCensored: boolean;
   readonly onOpen: (row: CompareRow) => void;
 }
 
-export function DotPlot({ report, figure, most, hasCensored, onOpen }: Props): ReactNode {
+export function DotPlot({ report, metric, max, hasCensored, onOpen }: Props): ReactNode {
   const { t } = useTranslation();
-  const amount = useAmount(figure);
-  const nameOf = useFigureName();
-  const frame = useRef<HTMLDivElement>(null);
-  const widthPx = useWidth(frame);
+  const formatValue = useMetricValueFormatter(metric);
+  const getMetricName = useMetricNameFormatter();
+  const container = useRef<HTMLDivElement>(null);
+  const widthPx = useElementWidth(container);
   const axisPx = hasCensored ? Math.max(0, widthPx - NEVER_PX - NEVER_GAP_PX) : widthPx;
   const neverX = widthPx - NEVER_PX / 2;
   const ticks = Math.max(2, Math.min(TICKS_MAX, Math.floor(axisPx / TICK_PX)));
   const rows = useMemo(
-    () => report.perRun.filter((row) => figure.of(row) !== null),
-    [report, figure],
+    () => report.perRun.filter((row) => metric.getValue(row) !== null),
+    [report, metric],
   );
-  const drawn = useMemo(() => {
-    const values = rows.map((row) => figure.of(row) ?? 0);
-    const scale = scaleLinear([0, Math.max(1, most)], [0, Math.max(1, axisPx - 12)]).nice(ticks);
+  const layout = useMemo(() => {
+    const values = rows.map((row) => metric.getValue(row) ?? 0);
+    const scale = scaleLinear([0, Math.max(1, max)], [0, Math.max(1, axisPx - 12)]).nice(ticks);
     const x = (value: number): number => (value === Infinity ? neverX : scale(value));
     // Runs that never recovered have no order, so their dots fill the width of their area.
     const placeDot = (value: number, index: number): number =>
       x(value) + (value === Infinity ? ((index % 8) - 3.5) * (NEVER_PX / 10) : 0);
     return { scale, x, dots: stackDots(values, placeDot, DOTS_PX) };
-  }, [rows, figure, most, axisPx, neverX, ticks]);
-  const { scale, x, dots } = drawn;
+  }, [rows, metric, max, axisPx, neverX, ticks]);
+  const { scale, x, dots } = layout;
   const [chosen, setChosen] = useState(-1);
   const at = Math.min(chosen, rows.length - 1);
   const dot = dots.dots[at];
   const row = dot === undefined ? undefined : rows[dot.index];
-  const words = (place: number): string => {
+  const describeDot = (place: number): string => {
     const one = rows[dots.dots[place]?.index ?? -1];
     if (one === undefined) return '';
-    const value = amount(figure.of(one) ?? 0);
+    const value = formatValue(metric.getValue(one) ?? 0);
     return t('many.dot', { value, at: place + 1, count: rows.length, seed: one.seed });
   };
   const nearest = ({ clientX, clientY, currentTarget }: PointerEvent<SVGSVGElement>): number => {
     const box = currentTarget.getBoundingClientRect();
-    return nearestDot(dots, clientX - box.left, clientY - box.top - TOP_PX);
+    return findNearestDot(dots, clientX - box.left, clientY - box.top - TOP_PX);
   };
-  const press = (event: PointerEvent<SVGSVGElement>): void => {
+  const handlePointerUp = (event: PointerEvent<SVGSVGElement>): void => {
     const found = nearest(event);
     setChosen(found);
     const one = rows[dots.dots[found]?.index ?? -1];
     // A finger covers many dots, so a tap only selects one, and the button opens it.
     if (event.pointerType === 'mouse' && one !== undefined) onOpen(one);
   };
-  const key = (event: KeyboardEvent): void => {
+  const handleKeyDown = (event: KeyboardEvent): void => {
     if (event.key === 'Enter' && row !== undefined) onOpen(row);
     const page = Math.ceil(rows.length / 20);
-    const steps: { readonly [key: string]: number } = {
+    const steps: { readonly [handleKeyDown: string]: number } = {
       ArrowRight: 1,
       ArrowUp: 1,
       ArrowLeft: -1,
@@ -101,7 +101,7 @@ export function DotPlot({ report, figure, most, hasCensored, onOpen }: Props): R
   if (rows.length === 0) {
     // An SVG, so that an exported chart includes this cluster too.
     return (
-      <div className="many__chart" ref={frame}>
+      <div className="many__chart" ref={container}>
         <svg className="many__plot" height={AXIS_PX} role="img" aria-label={t('many.none')}>
           <text className="many__empty" y={18}>
             {t('many.none')}
@@ -110,24 +110,24 @@ export function DotPlot({ report, figure, most, hasCensored, onOpen }: Props): R
       </div>
     );
   }
-  const spread = figure.measure(report);
+  const spread = metric.measure(report);
   const [p50, p95] = [readStatistic(spread, 'p50'), readStatistic(spread, 'p95')];
   return (
-    <div className="many__chart" ref={frame}>
+    <div className="many__chart" ref={container}>
       <svg
         className="many__plot"
         height={TOP_PX + DOTS_PX + AXIS_PX + (hasCensored ? MARK_LINE_PX : 0)}
         role="slider"
         tabIndex={0}
-        aria-label={t('many.dots', { figure: nameOf(figure) })}
+        aria-label={t('many.dots', { figure: getMetricName(metric) })}
         aria-valuemin={1}
         aria-valuemax={rows.length}
         aria-valuenow={Math.max(0, at) + 1}
-        aria-valuetext={words(Math.max(0, at))}
-        onKeyDown={key}
+        aria-valuetext={describeDot(Math.max(0, at))}
+        onKeyDown={handleKeyDown}
         onFocus={() => setChosen((now) => Math.max(0, now))}
         onPointerMove={(event) => event.pointerType === 'mouse' && setChosen(nearest(event))}
-        onPointerUp={press}
+        onPointerUp={handlePointerUp}
       >
         <g transform={`translate(0 ${TOP_PX})`}>
           {hasCensored && (
@@ -141,20 +141,20 @@ export function DotPlot({ report, figure, most, hasCensored, onOpen }: Props): R
               </text>
             </g>
           )}
-          <path className="many__dots" d={pathOf(dots.dots, dots.radius)} />
+          <path className="many__dots" d={buildDotsPath(dots.dots, dots.radius)} />
           {p50 !== null && (
-            <Mark
+            <PercentileMarker
               x={x(p50)}
               line={2}
-              words={t('many.half', { value: amount(p50) })}
+              label={t('many.half', { value: formatValue(p50) })}
               {...{ widthPx }}
             />
           )}
           {p95 !== null && (
-            <Mark
+            <PercentileMarker
               x={x(p95)}
               line={1}
-              words={t('many.most', { value: amount(p95) })}
+              label={t('many.most', { value: formatValue(p95) })}
               {...{ widthPx }}
             />
           )}
@@ -164,48 +164,48 @@ export function DotPlot({ report, figure, most, hasCensored, onOpen }: Props): R
           <line className="many__axis" x2={axisPx} y1={DOTS_PX} y2={DOTS_PX} />
           {scale.ticks(ticks).map((tick) => (
             <text key={tick} className="many__tick" x={x(tick)} y={DOTS_PX + 18}>
-              {amount(tick)}
+              {formatValue(tick)}
             </text>
           ))}
         </g>
       </svg>
-      <p className="many__told">{row === undefined ? t('many.dots.how') : words(at)}</p>
+      <p className="many__told">{row === undefined ? t('many.dots.how') : describeDot(at)}</p>
       {row !== undefined && (
-        <Press className="button--outlined" label={t('many.open')} onPress={() => onOpen(row)}>
+        <Button className="button--outlined" label={t('many.open')} onPress={() => onOpen(row)}>
           {t('many.open')}
-        </Press>
+        </Button>
       )}
     </div>
   );
 }
 
 /** Draws all dots as one path, to avoid thousands of DOM elements. */
-function pathOf(dots: readonly { readonly x: number; readonly y: number }[], radius: number) {
+function buildDotsPath(dots: readonly { readonly x: number; readonly y: number }[], radius: number) {
   const r = Math.max(0.75, radius - 0.5);
   return dots
     .map(({ x, y }) => `M${x - r} ${y}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`)
     .join('');
 }
 
-interface MarkProps {
+interface PercentileMarkerProps {
   readonly x: number;
-  readonly words: string;
+  readonly label: string;
   /** The label's line, counted upward from the dots. */
   readonly line: number;
   readonly widthPx: number;
 }
 
 /** The space that a label needs to the right of its marker. */
-const WORDS_PX = 170;
+const LABEL_WIDTH_PX = 170;
 
-function Mark({ x, words, line, widthPx }: MarkProps): ReactNode {
+function PercentileMarker({ x, label: describeDot, line, widthPx }: PercentileMarkerProps): ReactNode {
   const top = -line * MARK_LINE_PX;
-  const isLeft = x > widthPx - WORDS_PX;
+  const isLeft = x > widthPx - LABEL_WIDTH_PX;
   return (
     <g className="many__mark">
       <line x1={x} x2={x} y1={top} y2={DOTS_PX} />
       <text x={isLeft ? x - 5 : x + 5} y={top + 12} textAnchor={isLeft ? 'end' : 'start'}>
-        {words}
+        {describeDot}
       </text>
     </g>
   );

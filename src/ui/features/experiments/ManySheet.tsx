@@ -8,88 +8,88 @@ import { useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { CompareRow } from '../../../lab/compare';
-import { scenarioOfRow } from '../../../lab/compare';
-import { csvLines } from '../../../lab/csv';
+import { buildScenarioForRow } from '../../../lab/compare';
+import { formatLabCsv } from '../../../lab/csv';
 import { BYTE_ORDER_MARK, formatCsvRow } from '../../../lib/csv';
-import { listed, oversOf } from '../../../lab/overs';
-import { valuesOf } from '../../../lab/sweep';
-import { usualSelection } from '../../../lab/selection';
+import { formatSweepValues, listSweepSuggestions } from '../../../lab/overs';
+import { parseSweepValues } from '../../../lab/sweep';
+import { getDefaultElectionSelection } from '../../../lab/selection';
 import { notify } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
-import { GUARD_TEXT } from '../../../session/runEnd';
+import { RUN_LIMIT_TEXT } from '../../../session/runEnd';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
-import { besideStore } from '../../state/context/beside';
-import { Press } from '../../components/Press';
-import { saveText } from '../../lib/saveText';
+import { comparisonStore } from '../../state/context/beside';
+import { Button } from '../../components/Press';
+import { downloadText } from '../../lib/saveText';
 import { tryExport } from '../../state/actions/tryExport';
-import { number } from '../../../i18n/format';
-import { manyTexts } from '../../../i18n/en/many';
+import { formatNumber } from '../../../i18n/format';
+import { batchRunTexts } from '../../../i18n/en/many';
 import { addPageTexts } from '../../../i18n/words';
-import { Bands } from './Bands';
-import { ChartButtons } from './ChartButtons';
+import { SweepChart } from './Bands';
+import { ChartExportButtons } from './ChartButtons';
 import { DotPlot } from './DotPlot';
-import type { Figure } from './figures';
-import { figuresOf } from './figures';
-import type { Cluster, ManyState, Point } from './manyStore';
-import { makeRuns, manyStore, stopRuns } from './manyStore';
-import { scriptOf } from './script';
-import { Promises } from './Promises';
+import type { ExperimentMetric } from './figures';
+import { getExperimentMetrics } from './figures';
+import type { ExperimentCluster, ExperimentState, ExperimentPoint } from './manyStore';
+import { runExperiment, experimentStore, stopExperiment } from './manyStore';
+import { buildSeedIndependentScript } from './script';
+import { ViolationsTable } from './Promises';
 import { StatisticCells, StatisticHeaders } from './Statistics';
-import { useFigureName } from './useAmount';
+import { useMetricNameFormatter } from './useAmount';
 import '../../../styles/many.css';
 
-addPageTexts(manyTexts);
+addPageTexts(batchRunTexts);
 
-const COUNTS = [100, 1000, 10_000];
+const RUN_COUNT_OPTIONS = [100, 1000, 10_000];
 /** More values would be indistinguishable in the chart. */
-const VALUES_MAX = 12;
+const MAX_SWEEP_VALUES = 12;
 
 /** Opens a dot's run at the start of its election, with a notice that leads back to the results. */
-async function openRun({ ways, controls }: App, { report }: Point, row: CompareRow) {
+async function openRun({ runAccess, controls }: App, { report }: ExperimentPoint, row: CompareRow) {
   pageStore.setState({ dialog: null });
-  const run = scenarioOfRow(report.scenario, row);
-  if (!(await ways.openPlace(run, { event: 0, us: 0 }, 'push'))) return;
+  const run = buildScenarioForRow(report.scenario, row);
+  if (!(await runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push'))) return;
   controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
   const way = { key: 'many.back', go: () => pageStore.setState({ dialog: 'many' }) };
   notify({ key: 'notice.many', values: { seed: row.seed }, tone: 'info', way });
 }
 
-export function ManySheet(): ReactNode {
+export function ExperimentDialog(): ReactNode {
   const { t } = useTranslation();
   return (
     <div className="many">
       <p className="dialog__intro">{t('many.intro')}</p>
-      <Form />
-      <Outcome />
+      <ExperimentForm />
+      <ExperimentResults />
     </div>
   );
 }
 
 /** Returns the open run and, in a comparison, the other clusters, which get the same faults. */
-function useClusters(): readonly Cluster[] {
+function useClusters(): readonly ExperimentCluster[] {
   const { session, algorithms } = useApp();
-  const sides = useStore(besideStore, ({ now }) => now?.sides);
+  const sides = useStore(comparisonStore, ({ now }) => now?.sides);
   if (sides === undefined) {
     const { algorithm } = session;
     const name = algorithms.find((one) => one.id === algorithm.id)?.name ?? algorithm.id;
     return [
-      { name, algorithm, scenario: { ...session.toScenario(), commands: scriptOf(session) } },
+      { name, algorithm, scenario: { ...session.toScenario(), commands: buildSeedIndependentScript(session) } },
     ];
   }
   return sides.map(({ name, app }) => {
     // `shiftMs` was computed for this seed's leaders. The experiment recomputes it for each seed.
     const { shiftMs: _, ...scenario } = app.session.toScenario();
     const { algorithm } = app.session;
-    return { name, algorithm, scenario: { ...scenario, commands: scriptOf(app.session) } };
+    return { name, algorithm, scenario: { ...scenario, commands: buildSeedIndependentScript(app.session) } };
   });
 }
 
-function Form(): ReactNode {
+function ExperimentForm(): ReactNode {
   const { t, i18n } = useTranslation();
   const id = useId();
   const { controls } = useApp();
-  const progress = useStore(manyStore, (state) => state.progress);
+  const progress = useStore(experimentStore, (state) => state.progress);
   const clusters = useClusters();
   const [runs, setRuns] = useState(1000);
   const [over, setOver] = useState('');
@@ -97,24 +97,24 @@ function Form(): ReactNode {
   const [varies, setVaries] = useState(true);
   const [judged, setJudged] = useState(false);
   const [first] = clusters;
-  const overs = first === undefined ? [] : oversOf(first.scenario, first.algorithm);
+  const sweepOptions = first === undefined ? [] : listSweepSuggestions(first.scenario, first.algorithm);
   const choose = (name: string): void => {
     setOver(name);
-    setValues(listed(overs.find((one) => one.name === name)?.values ?? []));
+    setValues(formatSweepValues(sweepOptions.find((one) => one.name === name)?.values ?? []));
   };
-  const found = valuesOf(values);
+  const found = parseSweepValues(values);
   const reason =
-    over === '' || (found.length > 0 && found.length <= VALUES_MAX)
+    over === '' || (found.length > 0 && found.length <= MAX_SWEEP_VALUES)
       ? null
       : found.length === 0
         ? t('many.values.none')
-        : t('many.values.many', { count: found.length, most: VALUES_MAX });
-  const isDone = (first?.scenario.commands ?? []).length > 0;
+        : t('many.values.many', { count: found.length, most: MAX_SWEEP_VALUES });
+  const hasCommands = (first?.scenario.commands ?? []).length > 0;
   const begin = (): void => {
     // The user is no longer watching the open run.
     controls.pause();
     const swept = over === '' ? null : { name: over, values: found };
-    void makeRuns({ clusters, runs, varies, judged, over: swept });
+    void runExperiment({ clusters, runs, randomizeFaultTimes: varies, checkProperties: judged, over: swept });
   };
   return (
     <form
@@ -131,9 +131,9 @@ function Form(): ReactNode {
         value={runs}
         onChange={({ target }) => setRuns(Number(target.value))}
       >
-        {COUNTS.map((count) => (
+        {RUN_COUNT_OPTIONS.map((count) => (
           <option key={count} value={count}>
-            {number(count, 0, i18n.language)}
+            {formatNumber(count, 0, i18n.language)}
           </option>
         ))}
       </select>
@@ -145,9 +145,9 @@ function Form(): ReactNode {
         onChange={({ target }) => choose(target.value)}
       >
         <option value="">{t('many.over.none')}</option>
-        {overs.map(({ name }) => (
+        {sweepOptions.map(({ name }) => (
           <option key={name} value={name}>
-            {overWords(t, name)}
+            {getSweepLabel(t, name)}
           </option>
         ))}
       </select>
@@ -163,7 +163,7 @@ function Form(): ReactNode {
           />
         </>
       )}
-      {isDone && first?.scenario.shiftMs === undefined && (
+      {hasCommands && first?.scenario.shiftMs === undefined && (
         <label className="many__check" data-tip={t('many.varies.why')}>
           <input
             type="checkbox"
@@ -182,13 +182,13 @@ function Form(): ReactNode {
         {t('many.judged')}
       </label>
       {progress === null ? (
-        <Press className="button--strong" label={t('many.start')} reason={reason} onPress={begin}>
+        <Button className="button--strong" label={t('many.start')} disabledReason={reason} onPress={begin}>
           {t('many.start')}
-        </Press>
+        </Button>
       ) : (
-        <Press className="button--outlined" label={t('many.stop')} onPress={stopRuns}>
+        <Button className="button--outlined" label={t('many.stop')} onPress={stopExperiment}>
           {t('many.stop')}
-        </Press>
+        </Button>
       )}
       {progress !== null && (
         <progress
@@ -200,17 +200,17 @@ function Form(): ReactNode {
   );
 }
 
-type Words = ReturnType<typeof useTranslation>['t'];
+type TranslateFn = ReturnType<typeof useTranslation>['t'];
 
 /** Algorithm parameters keep their own names, as in Settings. */
-const overWords = (t: Words, name: string): string =>
+const getSweepLabel = (t: TranslateFn, name: string): string =>
   name === 'nodes' || name === 'loss' ? t(`many.over.${name}`) : name;
 
-function Outcome(): ReactNode {
+function ExperimentResults(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const nameOf = useFigureName();
-  const state = useStore(manyStore);
+  const getMetricName = useMetricNameFormatter();
+  const state = useStore(experimentStore);
   const outcome = useRef<HTMLElement>(null);
   const { points, progress, problems, failed } = state;
   const [id, setId] = useState('downtimeMs');
@@ -221,45 +221,45 @@ function Outcome(): ReactNode {
   }
   if (failed !== null) return <p role="alert">{t('many.failed', { why: failed })}</p>;
   const [first] = points;
-  const figures = first === undefined ? [] : figuresOf(first.report);
-  const figure = figures.find((one) => one.id === id) ?? figures[0];
-  if (first === undefined || figure === undefined) return null;
-  const selection = usualSelection(first.report.scenario) === 'fault' ? 'fault' : 'last';
-  const { isWhole } = figure;
-  const about = isWhole ? '' : t(`many.figure.about.${selection}`);
-  const notes = listNotes(t, state, figure);
+  const metrics = first === undefined ? [] : getExperimentMetrics(first.report);
+  const metric = metrics.find((one) => one.id === id) ?? metrics[0];
+  if (first === undefined || metric === undefined) return null;
+  const selection = getDefaultElectionSelection(first.report.scenario) === 'fault' ? 'fault' : 'last';
+  const { coversWholeRun } = metric;
+  const about = coversWholeRun ? '' : t(`many.figure.about.${selection}`);
+  const notes = listNotes(t, state, metric);
   return (
     <section ref={outcome} className="many__outcome" aria-busy={progress !== null}>
       <label>
         {t('many.figure')}{' '}
-        <select className="field" value={figure.id} onChange={({ target }) => setId(target.value)}>
-          {figures.map((one) => (
+        <select className="field" value={metric.id} onChange={({ target }) => setId(target.value)}>
+          {metrics.map((one) => (
             <option key={one.id} value={one.id}>
-              {nameOf(one)}
+              {getMetricName(one)}
             </option>
           ))}
         </select>
       </label>{' '}
       {about !== '' && <span>{about}</span>}
-      <Picture state={state} figure={figure} />
+      <ResultChart state={state} metric={metric} />
       <Notes state={state} notes={notes} />
-      <Promises points={points} onOpen={(point, row) => void openRun(app, point, row)} />
+      <ViolationsTable points={points} onOpen={(point, row) => void openRun(app, point, row)} />
       <div className="many__saves">
-        <Press
+        <Button
           className="button--outlined"
           label={t('many.save')}
           icon={Download}
           iconSize={18}
           onPress={() =>
-            void tryExport(() => saveText('runs.csv', BYTE_ORDER_MARK + tableOf(state), 'text/csv'))
+            void tryExport(() => downloadText('runs.csv', BYTE_ORDER_MARK + buildCsv(state), 'text/csv'))
           }
         >
           {t('many.save')}
-        </Press>
-        <ChartButtons
+        </Button>
+        <ChartExportButtons
           within={outcome}
           notes={notes}
-          {...wordsOf(t, state, nameOf(figure), about)}
+          {...getChartTexts(t, state, getMetricName(metric), about)}
         />
       </div>
     </section>
@@ -267,7 +267,7 @@ function Outcome(): ReactNode {
 }
 
 /** Returns the title and explanation for an exported chart. */
-function wordsOf(t: Words, { over, points }: ManyState, title: string, about: string) {
+function getChartTexts(t: TranslateFn, { over, points }: ExperimentState, title: string, about: string) {
   const [first] = points;
   const count = first?.report.perRun.length ?? 0;
   return over === null
@@ -276,26 +276,26 @@ function wordsOf(t: Words, { over, points }: ManyState, title: string, about: st
         how: `${t('many.chart.dots', { count })} ${about}`.trim(),
       }
     : {
-        title: t('many.bands', { figure: `${title}: ${first?.name}`, over: overWords(t, over) }),
+        title: t('many.bands', { metric: `${title}: ${first?.name}`, over: getSweepLabel(t, over) }),
         how: null,
       };
 }
 
-interface PictureProps {
-  readonly state: ManyState;
-  readonly figure: Figure;
+interface ResultChartProps {
+  readonly state: ExperimentState;
+  readonly metric: ExperimentMetric;
 }
 
-function Picture({ state: { over, points }, figure }: PictureProps): ReactNode {
+function ResultChart({ state: { over, points }, metric }: ResultChartProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const nameOf = useFigureName();
+  const getMetricName = useMetricNameFormatter();
   if (over !== null) {
-    return <Bands points={points} over={over} overWords={overWords(t, over)} figure={figure} />;
+    return <SweepChart points={points} over={over} sweepLabel={getSweepLabel(t, over)} metric={metric} />;
   }
   // Use one scale for all clusters, so that they can be compared at a glance.
-  const values = points.flatMap(({ report }) => report.perRun.map((row) => figure.of(row) ?? 0));
-  const most = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
+  const values = points.flatMap(({ report }) => report.perRun.map((row) => metric.getValue(row) ?? 0));
+  const max = values.filter(Number.isFinite).reduce((a, b) => Math.max(a, b), 0);
   const [first] = points;
   if (first === undefined) return null;
   return (
@@ -305,8 +305,8 @@ function Picture({ state: { over, points }, figure }: PictureProps): ReactNode {
           {points.length > 1 && <h3>{point.name}</h3>}
           <DotPlot
             report={point.report}
-            figure={figure}
-            most={most}
+            metric={metric}
+            max={max}
             hasCensored={values.includes(Infinity)}
             onOpen={(row) => void openRun(app, point, row)}
           />
@@ -315,10 +315,10 @@ function Picture({ state: { over, points }, figure }: PictureProps): ReactNode {
       <Summary
         lines={
           points.length > 1
-            ? points.map(({ name, report }) => ({ name, figure, report }))
-            : figuresOf(first.report).map((one) => ({
-                name: nameOf(one),
-                figure: one,
+            ? points.map(({ name, report }) => ({ name, metric: metric, report }))
+            : getExperimentMetrics(first.report).map((one) => ({
+                name: getMetricName(one),
+                metric: one,
                 report: first.report,
               }))
         }
@@ -327,16 +327,16 @@ function Picture({ state: { over, points }, figure }: PictureProps): ReactNode {
   );
 }
 
-interface LineProps {
+interface SummaryRow {
   readonly name: string;
-  readonly figure: Figure;
-  readonly report: Point['report'];
+  readonly metric: ExperimentMetric;
+  readonly report: ExperimentPoint['report'];
 }
 
 /** Shows all metrics for a single cluster, or the selected metric for several clusters. */
-function Summary({ lines }: { readonly lines: readonly LineProps[] }): ReactNode {
+function Summary({ lines }: { readonly lines: readonly SummaryRow[] }): ReactNode {
   const { t } = useTranslation();
-  const hasCensored = lines.some(({ figure, report }) => figure.measure(report).neverRecovered > 0);
+  const hasCensored = lines.some(({ metric, report }) => metric.measure(report).neverRecovered > 0);
   return (
     <table className="many__table">
       <caption>{t('many.table')}</caption>
@@ -347,10 +347,10 @@ function Summary({ lines }: { readonly lines: readonly LineProps[] }): ReactNode
         </tr>
       </thead>
       <tbody>
-        {lines.map(({ name, figure, report }) => (
+        {lines.map(({ name, metric, report }) => (
           <tr key={name}>
             <th scope="row">{name}</th>
-            <StatisticCells figure={figure} report={report} hasCensored={hasCensored} />
+            <StatisticCells metric={metric} report={report} hasCensored={hasCensored} />
           </tr>
         ))}
       </tbody>
@@ -359,8 +359,8 @@ function Summary({ lines }: { readonly lines: readonly LineProps[] }): ReactNode
 }
 
 /** Explains the runs that have no finite value, on the page and in an exported chart. */
-function listNotes(t: Words, { points }: ManyState, figure: Figure): readonly string[] {
-  const values = points.flatMap(({ report }) => report.perRun.map(figure.of));
+function listNotes(t: TranslateFn, { points }: ExperimentState, metric: ExperimentMetric): readonly string[] {
+  const values = points.flatMap(({ report }) => report.perRun.map(metric.getValue));
   const count = values.filter((value) => value === null).length;
   return [
     ...(values.includes(Infinity) ? [t('many.never.note')] : []),
@@ -368,13 +368,13 @@ function listNotes(t: Words, { points }: ManyState, figure: Figure): readonly st
   ];
 }
 
-function Notes({ state, notes }: { readonly state: ManyState; readonly notes: readonly string[] }) {
+function Notes({ state, notes }: { readonly state: ExperimentState; readonly notes: readonly string[] }) {
   const { t } = useTranslation();
-  const made = state.points.reduce((sum, { report }) => sum + report.perRun.length, 0);
-  const limits = [...new Set(state.limited.map(({ reason }) => GUARD_TEXT[reason]))].join(' or ');
+  const runCount = state.points.reduce((sum, { report }) => sum + report.perRun.length, 0);
+  const limits = [...new Set(state.limited.map(({ reason }) => RUN_LIMIT_TEXT[reason]))].join(' or ');
   return (
     <p role="status">
-      {state.isStopped && t('many.stopped', { count: made })}{' '}
+      {state.isStopped && t('many.stopped', { count: runCount })}{' '}
       {limits !== '' && t('many.limited', { count: state.limited.length, limits })}{' '}
       {notes.join(' ')}
     </p>
@@ -385,8 +385,8 @@ function Notes({ state, notes }: { readonly state: ManyState; readonly notes: re
  * One CSV row per run. With several clusters or sweep values, the first column holds the name or
  * value.
  */
-function tableOf({ over, points }: ManyState): string {
-  const rows = csvLines(points.flatMap(({ report }) => report.perRun));
+function buildCsv({ over, points }: ExperimentState): string {
+  const rows = formatLabCsv(points.flatMap(({ report }) => report.perRun));
   if (points.length === 1 && over === null) return rows.join('\r\n');
   const names = points.flatMap(({ name, value, report }) =>
     report.perRun.map(() =>

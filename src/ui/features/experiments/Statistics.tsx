@@ -2,10 +2,10 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LabReport } from '../../../lab/measures';
-import { number } from '../../../i18n/format';
-import type { Figure } from './figures';
+import { formatNumber } from '../../../i18n/format';
+import type { ExperimentMetric } from './figures';
 import { readStatistic } from './figures';
-import { useAmount } from './useAmount';
+import { useMetricValueFormatter } from './useAmount';
 
 const STATISTICS = ['p50', 'p95', 'max'] as const;
 
@@ -25,23 +25,23 @@ export function StatisticHeaders({ hasCensored }: { readonly hasCensored: boolea
 }
 
 interface Props {
-  readonly figure: Figure;
+  readonly metric: ExperimentMetric;
   readonly report: LabReport;
   readonly hasCensored: boolean;
 }
 
-export function StatisticCells({ figure, report, hasCensored }: Props): ReactNode {
+export function StatisticCells({ metric, report, hasCensored }: Props): ReactNode {
   const { t, i18n } = useTranslation();
-  const amount = useAmount(figure);
-  const spread = figure.measure(report);
-  const format = (count: number): string => number(count, 0, i18n.language);
+  const formatValue = useMetricValueFormatter(metric);
+  const spread = metric.measure(report);
+  const format = (count: number): string => formatNumber(count, 0, i18n.language);
   return (
     <>
       {STATISTICS.map((name) => {
         const value = readStatistic(spread, name);
         return (
           <td key={name} className={value === Infinity ? 'many__never-cell' : undefined}>
-            {value === null ? '–' : amount(value)}
+            {value === null ? '–' : formatValue(value)}
           </td>
         );
       })}

@@ -1,6 +1,6 @@
 /** Tests that every run gets a dot that is inside the plot and can be clicked. */
 import { expect, it } from 'vitest';
-import { nearestDot, stackDots } from './dots';
+import { findNearestDot, stackDots } from './dots';
 
 const half = (value: number): number => value / 2;
 
@@ -29,7 +29,7 @@ it("uses large dots for few values and overlaps many equal ones", () => {
 
 it("finds the nearest dot", () => {
   const dots = stackDots([10, 200, 200], half, 100);
-  expect(dots.dots[nearestDot(dots, 0, 100)]?.index).toBe(0);
-  expect(dots.dots[nearestDot(dots, 100, 0)]?.index).toBe(2);
-  expect(nearestDot(stackDots([], half, 100), 1, 1)).toBe(-1);
+  expect(dots.dots[findNearestDot(dots, 0, 100)]?.index).toBe(0);
+  expect(dots.dots[findNearestDot(dots, 100, 0)]?.index).toBe(2);
+  expect(findNearestDot(stackDots([], half, 100), 1, 1)).toBe(-1);
 });

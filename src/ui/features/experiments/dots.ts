@@ -8,18 +8,18 @@ export interface Dot {
   readonly y: number;
 }
 
-export interface Dots {
+export interface DotPlotLayout {
   readonly radius: number;
   /** Sorted by ascending value, and from bottom to top within a stack. */
   readonly dots: readonly Dot[];
 }
 
-const LARGEST_PX = 10;
-const SMALLEST_PX = 2;
+const MAX_DOT_PX = 10;
+const MIN_DOT_PX = 2;
 
-function heights(places: readonly number[], size: number): readonly number[] {
+function getStackHeights(positions: readonly number[], size: number): readonly number[] {
   const counts: number[] = [];
-  for (const x of places) {
+  for (const x of positions) {
     const stack = Math.floor(x / size);
     counts[stack] = (counts[stack] ?? 0) + 1;
   }
@@ -34,20 +34,20 @@ export function stackDots(
   values: readonly number[],
   x: (value: number, index: number) => number,
   heightPx: number,
-): Dots {
+): DotPlotLayout {
   const sorted = values
     .map((value, index) => ({ value, index }))
     .sort((a, b) => ascending(a.value, b.value));
-  const places = sorted.map(({ value, index }) => x(value, index));
-  let size = LARGEST_PX;
-  while (size > SMALLEST_PX && Math.max(0, ...heights(places, size)) * size > heightPx) size--;
-  const tallest = Math.max(1, ...heights(places, size));
+  const positions = sorted.map(({ value, index }) => x(value, index));
+  let size = MAX_DOT_PX;
+  while (size > MIN_DOT_PX && Math.max(0, ...getStackHeights(positions, size)) * size > heightPx) size--;
+  const tallest = Math.max(1, ...getStackHeights(positions, size));
   const stepPx = Math.min(size, heightPx / tallest);
   const counts = new Map<number, number>();
   return {
     radius: size / 2,
     dots: sorted.map(({ index }, at) => {
-      const stack = Math.floor((places[at] ?? 0) / size);
+      const stack = Math.floor((positions[at] ?? 0) / size);
       const below = counts.get(stack) ?? 0;
       counts.set(stack, below + 1);
       return { index, x: (stack + 0.5) * size, y: heightPx - (below + 0.5) * stepPx };
@@ -56,13 +56,13 @@ export function stackDots(
 }
 
 /** Returns an index into `dots`, or -1 if there are none. */
-export function nearestDot({ dots }: Dots, x: number, y: number): number {
+export function findNearestDot({ dots }: DotPlotLayout, x: number, y: number): number {
   let best = -1;
-  let least = Infinity;
+  let bestDistance = Infinity;
   dots.forEach((dot, at) => {
-    const away = Math.hypot(dot.x - x, dot.y - y);
-    if (away >= least) return;
-    least = away;
+    const distance = Math.hypot(dot.x - x, dot.y - y);
+    if (distance >= bestDistance) return;
+    bestDistance = distance;
     best = at;
   });
   return best;

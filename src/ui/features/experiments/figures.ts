@@ -1,56 +1,56 @@
 /** The metrics that an experiment can show, and how to read each from a run's results. */
 import type { LabRow } from '../../../lab/batch';
-import type { LabReport, Measure, Metric } from '../../../lab/measures';
-import { measure, readMetric, readWorkloadMetric } from '../../../lab/measures';
+import type { LabReport, MetricDistribution, LabMetric } from '../../../lab/measures';
+import { computeDistribution, readMetric, readWorkloadMetric } from '../../../lab/measures';
 
-export interface Figure {
+export interface ExperimentMetric {
   readonly id: string;
   readonly isTime: boolean;
   /** True if the metric is measured over the whole run instead of one election. */
-  readonly isWhole: boolean;
+  readonly coversWholeRun: boolean;
   /** The metric's name in the workload, or null for a built-in metric. */
-  readonly own: string | null;
+  readonly workloadMetric: string | null;
   /** `Infinity` if the run never recovered; null if it had no election. */
-  readonly of: (row: LabRow) => number | null;
-  readonly measure: (report: LabReport) => Measure;
+  readonly getValue: (row: LabRow) => number | null;
+  readonly measure: (report: LabReport) => MetricDistribution;
 }
 
-function defineFigure(id: Metric, isWhole: boolean): Figure {
+function defineMetric(id: LabMetric, coversWholeRun: boolean): ExperimentMetric {
   return {
     id,
     isTime: id.endsWith('Ms'),
-    isWhole,
-    own: null,
-    of: (row) => readMetric(row, id),
+    coversWholeRun,
+    workloadMetric: null,
+    getValue: (row) => readMetric(row, id),
     measure: ({ measures }) => measures[id],
   };
 }
 
-const FIGURES: readonly Figure[] = [
-  defineFigure('downtimeMs', false),
-  defineFigure('messages', false),
-  defineFigure('rounds', false),
-  defineFigure('leaderlessMs', true),
-  defineFigure('splitBrainMs', true),
+const BUILT_IN_METRICS: readonly ExperimentMetric[] = [
+  defineMetric('downtimeMs', false),
+  defineMetric('messages', false),
+  defineMetric('rounds', false),
+  defineMetric('leaderlessMs', true),
+  defineMetric('splitBrainMs', true),
 ];
 
 /** Returns the built-in metrics followed by the workload's. */
-export function figuresOf({ measures }: LabReport): readonly Figure[] {
-  const own = Object.keys(measures.workload ?? {}).map((name): Figure => ({
+export function getExperimentMetrics({ measures }: LabReport): readonly ExperimentMetric[] {
+  const workloadMetrics = Object.keys(measures.workload ?? {}).map((name): ExperimentMetric => ({
     id: `workload.${name}`,
     isTime: name.endsWith('Ms'),
-    isWhole: true,
-    own: name,
-    of: (row) => readWorkloadMetric(row, name),
-    measure: (report) => report.measures.workload?.[name] ?? measure([]),
+    coversWholeRun: true,
+    workloadMetric: name,
+    getValue: (row) => readWorkloadMetric(row, name),
+    measure: (report) => report.measures.workload?.[name] ?? computeDistribution([]),
   }));
-  return [...FIGURES, ...own];
+  return [...BUILT_IN_METRICS, ...workloadMetrics];
 }
 
 /** One statistic of a metric: `Infinity` if it falls among the runs that never recovered, null if there is no data. */
 export function readStatistic(
-  spread: Measure,
-  name: Exclude<keyof Measure, 'neverRecovered'>,
+  spread: MetricDistribution,
+  name: Exclude<keyof MetricDistribution, 'neverRecovered'>,
 ): number | null {
   return spread[name] ?? (spread.neverRecovered > 0 ? Infinity : null);
 }

@@ -3,14 +3,14 @@ import { beforeEach, expect, it } from 'vitest';
 import { algorithm as bully } from '../../../algorithms/bully/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
 import { algorithm as ring } from '../../../algorithms/ring/index';
-import { LAB_JOBS } from '../../../lab/jobs';
+import { LAB_JOB_HANDLERS } from '../../../lab/jobs';
 import type { Scenario } from '../../../scenario/types';
-import { loadWithWorkload } from '../../../scenario/withWorkload';
-import type { Hand } from './crew';
-import { createCrew } from './crew';
-import { figuresOf } from './figures';
-import type { Order } from './manyStore';
-import { makeRuns, manyStore, stopRuns } from './manyStore';
+import { loadAlgorithmWithWorkload } from '../../../scenario/withWorkload';
+import type { PoolWorker } from './crew';
+import { createWorkerPool } from './crew';
+import { getExperimentMetrics } from './figures';
+import type { ExperimentRequest } from './manyStore';
+import { runExperiment, experimentStore, stopExperiment } from './manyStore';
 
 const CRASH: Scenario = {
   v: 2,
@@ -18,17 +18,17 @@ const CRASH: Scenario = {
   nodes: 5,
   commands: [{ atMs: 100, do: 'crash', node: 'leader' }],
 };
-const ORDER: Order = {
+const REQUEST: ExperimentRequest = {
   clusters: [{ name: 'Raft', scenario: CRASH, algorithm: raft }],
   runs: 40,
-  varies: true,
-  judged: false,
+  randomizeFaultTimes: true,
+  checkProperties: false,
   over: null,
 };
 
 /** Responds asynchronously, like a real worker. */
-function hand(answer: (job: never) => Promise<unknown> = LAB_JOBS.compare): Hand {
-  const self: Hand = {
+function createFakeWorker(answer: (job: never) => Promise<unknown> = LAB_JOB_HANDLERS.compare): PoolWorker {
+  const self: PoolWorker = {
     onmessage: null,
     onerror: null,
     terminate: () => undefined,
@@ -44,49 +44,49 @@ function hand(answer: (job: never) => Promise<unknown> = LAB_JOBS.compare): Hand
   return self;
 }
 
-const crewOf =
-  (start: () => Hand, most = 3) =>
+const createPoolFactory =
+  (start: () => PoolWorker, maxWorkers = 3) =>
   (onDone: () => void) =>
-    createCrew(onDone, start, most);
+    createWorkerPool(onDone, start, maxWorkers);
 
-beforeEach(() => manyStore.setState({ points: [], progress: null, isStopped: false }));
+beforeEach(() => experimentStore.setState({ points: [], progress: null, isStopped: false }));
 
 it("gives the same results for any number of workers, with a leader crash in every run", async () => {
-  await makeRuns(
-    ORDER,
-    crewOf(() => hand(), 1),
+  await runExperiment(
+    REQUEST,
+    createPoolFactory(() => createFakeWorker(), 1),
   );
-  const { points } = manyStore.getState();
-  await makeRuns(
-    ORDER,
-    crewOf(() => hand(), 4),
+  const { points } = experimentStore.getState();
+  await runExperiment(
+    REQUEST,
+    createPoolFactory(() => createFakeWorker(), 4),
   );
-  expect(manyStore.getState().points).toEqual(points);
+  expect(experimentStore.getState().points).toEqual(points);
   const [point] = points;
   expect(point?.report.perRun.map(({ seed }) => seed)).toEqual(
     Array.from({ length: 40 }, (_, index) => String(index + 1)),
   );
   expect(point?.report.unfinished).toBe(0);
   expect(point?.report.measures.downtimeMs.min).toBeGreaterThan(0);
-  expect(manyStore.getState().progress).toBeNull();
+  expect(experimentStore.getState().progress).toBeNull();
 });
 
 it("sweeps a parameter, and applies the same faults to compared clusters", async () => {
-  await makeRuns(
-    { ...ORDER, runs: 10, over: { name: 'nodes', values: [3, 7] } },
-    crewOf(() => hand()),
+  await runExperiment(
+    { ...REQUEST, runs: 10, over: { name: 'nodes', values: [3, 7] } },
+    createPoolFactory(() => createFakeWorker()),
   );
-  const { points } = manyStore.getState();
+  const { points } = experimentStore.getState();
   expect(points.map(({ value, report }) => [value, report.scenario.nodes])).toEqual([
     [3, 3],
     [7, 7],
   ]);
-  const beside = { name: 'Bully', scenario: { ...CRASH, algorithm: 'bully' }, algorithm: bully };
-  await makeRuns(
-    { ...ORDER, runs: 10, clusters: [...ORDER.clusters, beside] },
-    crewOf(() => hand()),
+  const second = { name: 'Bully', scenario: { ...CRASH, algorithm: 'bully' }, algorithm: bully };
+  await runExperiment(
+    { ...REQUEST, runs: 10, clusters: [...REQUEST.clusters, second] },
+    createPoolFactory(() => createFakeWorker()),
   );
-  const [one, other] = manyStore.getState().points;
+  const [one, other] = experimentStore.getState().points;
   expect([one?.name, other?.name]).toEqual(['Raft', 'Bully']);
   expect(one?.report.perRun.map(({ shiftMs }) => shiftMs)).toEqual(
     other?.report.perRun.map(({ shiftMs }) => shiftMs),
@@ -103,17 +103,17 @@ it("measures workload metrics and counts the runs that violate a property", asyn
       { atMs: 2100, do: 'heal' },
     ],
   };
-  const algorithm = await loadWithWorkload('raft', 'register');
+  const algorithm = await loadAlgorithmWithWorkload('raft', 'register');
   if (algorithm === null) throw new Error('There is no Raft');
-  await makeRuns(
-    { ...ORDER, runs: 4, judged: true, clusters: [{ name: 'Raft', scenario, algorithm }] },
-    crewOf(() => hand()),
+  await runExperiment(
+    { ...REQUEST, runs: 4, checkProperties: true, clusters: [{ name: 'Raft', scenario, algorithm }] },
+    createPoolFactory(() => createFakeWorker()),
   );
-  const [point] = manyStore.getState().points;
-  if (point === undefined) throw new Error(JSON.stringify(manyStore.getState()));
+  const [point] = experimentStore.getState().points;
+  if (point === undefined) throw new Error(JSON.stringify(experimentStore.getState()));
   const { claims = [], perRun } = point.report;
-  const stale = figuresOf(point.report).find(({ own }) => own === 'staleReads');
-  const wrong = perRun.filter((row) => (stale?.of(row) ?? 0) > 0);
+  const stale = getExperimentMetrics(point.report).find(({ workloadMetric }) => workloadMetric === 'staleReads');
+  const wrong = perRun.filter((row) => (stale?.getValue(row) ?? 0) > 0);
   expect(wrong.length).toBeGreaterThan(0);
   const broken = claims.filter((one) => one.broken > 0);
   expect(broken).toMatchObject([
@@ -124,30 +124,30 @@ it("measures workload metrics and counts the runs that violate a property", asyn
 it("keeps the partial results when stopped", async () => {
   let done = 0;
   const slow = async (job: never): Promise<unknown> => {
-    if (done++ === 5) stopRuns();
-    return LAB_JOBS.compare(job);
+    if (done++ === 5) stopExperiment();
+    return LAB_JOB_HANDLERS.compare(job);
   };
-  await makeRuns(
-    ORDER,
-    crewOf(() => hand(slow), 1),
+  await runExperiment(
+    REQUEST,
+    createPoolFactory(() => createFakeWorker(slow), 1),
   );
-  const { points, isStopped, progress } = manyStore.getState();
+  const { points, isStopped, progress } = experimentStore.getState();
   expect(isStopped).toBe(true);
   expect(progress).toBeNull();
   expect(points[0]?.report.perRun).toHaveLength(5);
 });
 
 it("reports invalid sweep values and failed jobs", async () => {
-  await makeRuns(
-    { ...ORDER, over: { name: 'nodes', values: [3, -1] } },
-    crewOf(() => hand()),
+  await runExperiment(
+    { ...REQUEST, over: { name: 'nodes', values: [3, -1] } },
+    createPoolFactory(() => createFakeWorker()),
   );
-  expect(manyStore.getState().problems[0]?.path).toContain('nodes');
-  await makeRuns(
-    ORDER,
-    crewOf(() => hand(() => Promise.reject(new Error('no room')))),
+  expect(experimentStore.getState().problems[0]?.path).toContain('nodes');
+  await runExperiment(
+    REQUEST,
+    createPoolFactory(() => createFakeWorker(() => Promise.reject(new Error('no room')))),
   );
-  expect(manyStore.getState()).toMatchObject({ failed: 'no room', progress: null });
+  expect(experimentStore.getState()).toMatchObject({ failed: 'no room', progress: null });
 });
 
 it('lists the runs that stopped at a limit', async () => {
@@ -158,9 +158,9 @@ it('lists the runs that stopped at a limit', async () => {
     network: { duplicate: 1 },
     untilMs: 1000,
   };
-  await makeRuns(
-    { ...ORDER, runs: 2, varies: false, clusters: [{ name: 'Ring', scenario, algorithm: ring }] },
-    crewOf(() => hand()),
+  await runExperiment(
+    { ...REQUEST, runs: 2, randomizeFaultTimes: false, clusters: [{ name: 'Ring', scenario, algorithm: ring }] },
+    createPoolFactory(() => createFakeWorker()),
   );
-  expect(manyStore.getState().limited.map(({ seed }) => seed)).toEqual(['1', '2']);
+  expect(experimentStore.getState().limited.map(({ seed }) => seed)).toEqual(['1', '2']);
 });

@@ -4,7 +4,7 @@ import { algorithm } from '../../../algorithms/raft/index';
 import { loadProperties } from '../../../properties/registry';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
-import { scriptOf } from './script';
+import { buildSeedIndependentScript } from './script';
 
 let session: Session;
 let leader: string;
@@ -14,7 +14,7 @@ beforeEach(async () => {
   await loadProperties('raft');
   session = createSession({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, algorithm);
   session.seekUs(1_000_000);
-  leader = session.world.seats[0]?.node ?? '';
+  leader = session.world.leaderships[0]?.node ?? '';
   others = session.world.ids.filter((id) => id !== leader);
 });
 
@@ -22,7 +22,7 @@ it("replaces the leader's ID with \"leader\", and with \"crashed\" when it is re
   session.act({ do: 'crash', node: leader });
   session.seekUs(2_000_000);
   session.act({ do: 'restart', node: leader });
-  expect(scriptOf(session)).toEqual([
+  expect(buildSeedIndependentScript(session)).toEqual([
     { atMs: 1000, do: 'crash', node: 'leader' },
     { atMs: 2000, do: 'restart', node: 'crashed' },
   ]);
@@ -32,7 +32,7 @@ it("keeps other node IDs and the size of a partition", () => {
   const [one = '', two = '', ...rest] = others;
   session.act({ do: 'crash', node: two });
   session.act({ do: 'partition', groups: [[leader, one], rest] });
-  expect(scriptOf(session)).toMatchObject([
+  expect(buildSeedIndependentScript(session)).toMatchObject([
     { do: 'crash', node: two },
     { do: 'partition', groups: [['leader', 'any'], ['rest']] },
   ]);
@@ -42,5 +42,5 @@ it("preserves the duration of the leader's pause", () => {
   session.act({ do: 'pause', node: leader });
   session.seekUs(1_600_000);
   session.act({ do: 'resume', node: leader });
-  expect(scriptOf(session)).toEqual([{ atMs: 1000, do: 'pause', node: 'leader', forMs: 600 }]);
+  expect(buildSeedIndependentScript(session)).toEqual([{ atMs: 1000, do: 'pause', node: 'leader', forMs: 600 }]);
 });

@@ -3,37 +3,37 @@ import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Format, Range } from '../../../export/events';
-import { FORMATS, eventLines } from '../../../export/events';
-import { MERMAID_MAX } from '../../../export/sequence';
+import type { EventLogFormat, ExportTimeRange } from '../../../export/events';
+import { EVENT_FORMAT_EXTENSIONS, formatEventLog } from '../../../export/events';
+import { MERMAID_MAX_CHARACTERS } from '../../../export/sequence';
 import { notify } from '../../state/stores/noticeStore';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { saveText } from '../../lib/saveText';
+import { Button } from '../../components/Press';
+import { downloadText } from '../../lib/saveText';
 import { tryExport } from '../../state/actions/tryExport';
-import { number } from '../../../i18n/format';
-import { fileName } from '../../state/persistence/opening';
-import { lookAhead } from './ahead';
-import { Check } from '../../components/Check';
+import { formatNumber } from '../../../i18n/format';
+import { getRunFileName } from '../../state/persistence/opening';
+import { withRunComputedTo } from './ahead';
+import { Checkbox } from '../../components/Check';
 
-export function EventsPart({ range }: { readonly range: Range }): ReactNode {
+export function EventExportSection({ range }: { readonly range: ExportTimeRange }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
-  const [all, setAll] = useState(false);
-  const save = (format: Format): void => {
-    const lines = lookAhead(session, range.toUs, () => eventLines(session, { format, range, all }));
+  const [includeAll, setIncludeAll] = useState(false);
+  const save = (format: EventLogFormat): void => {
+    const lines = withRunComputedTo(session, range.toUs, () => formatEventLog(session, { format, range, all: includeAll }));
     const text = `${lines.join('\n')}\n`;
-    if (format === 'mermaid' && text.length > MERMAID_MAX) {
-      const values = { most: number(MERMAID_MAX, 0, i18n.language) };
+    if (format === 'mermaid' && text.length > MERMAID_MAX_CHARACTERS) {
+      const values = { most: formatNumber(MERMAID_MAX_CHARACTERS, 0, i18n.language) };
       notify({ key: 'export.longDiagram', values, tone: 'info', way: null });
     }
-    saveText(`${fileName(session)}.${FORMATS[format]}`, text, 'text/plain');
+    downloadText(`${getRunFileName(session)}.${EVENT_FORMAT_EXTENSIONS[format]}`, text, 'text/plain');
   };
   return (
     <>
       <div className="export__buttons">
-        {(Object.keys(FORMATS) as readonly Format[]).map((format) => (
-          <Press
+        {(Object.keys(EVENT_FORMAT_EXTENSIONS) as readonly EventLogFormat[]).map((format) => (
+          <Button
             key={format}
             className="button--outlined"
             label={t(`export.${format}`)}
@@ -43,10 +43,10 @@ export function EventsPart({ range }: { readonly range: Range }): ReactNode {
             onPress={() => void tryExport(() => save(format))}
           >
             {t(`export.${format}`)}
-          </Press>
+          </Button>
         ))}
       </div>
-      <Check label={t('export.all')} isOn={all} onTurn={setAll} />
+      <Checkbox label={t('export.all')} checked={includeAll} onChange={setIncludeAll} />
     </>
   );
 }

@@ -5,56 +5,56 @@ import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Look } from '../../../export/looks';
+import type { ExportTheme } from '../../../export/looks';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp } from '../../state/context/app';
-import { shownTheme, useDarkSystem } from '../../state/persistence/theme';
-import { instant } from '../../../i18n/format';
+import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
+import { formatTime } from '../../../i18n/format';
 import { exportTexts } from '../../../i18n/en/export';
 import { addPageTexts } from '../../../i18n/words';
-import { EventsPart } from './EventsPart';
-import { FilmPart } from './FilmPart';
-import { usePart } from './part';
-import { PicturePart } from './PicturePart';
+import { EventExportSection } from './EventsPart';
+import { AnimationExportSection } from './FilmPart';
+import { useExportRange } from './part';
+import { ImageExportSection } from './PicturePart';
 import './export.css';
 
 addPageTexts(exportTexts);
 
-function useShownLook(): Look {
+function useCurrentTheme(): ExportTheme {
   const theme = useStore(pageStore, (state) => state.theme);
-  return shownTheme(theme, useDarkSystem());
+  return resolveTheme(theme, usePrefersDarkMode());
 }
 
-export function ExportSheet(): ReactNode {
+export function ExportDialog(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   // Pause, so that all exports show the same moment.
   useEffect(() => app.controls.pause(), [app]);
-  const [look, setLook] = useState(useShownLook());
+  const [look, setLook] = useState(useCurrentTheme());
   return (
     <div className="export">
       <p className="dialog__intro">{t('export.intro')}</p>
-      <PicturePart look={look} onLook={setLook} />
-      <RangePart look={look} />
+      <ImageExportSection look={look} onThemeChange={setLook} />
+      <TimeRangeSection look={look} />
     </div>
   );
 }
 
-function RangePart({ look }: { readonly look: Look }): ReactNode {
+function TimeRangeSection({ look }: { readonly look: ExportTheme }): ReactNode {
   const { t, i18n } = useTranslation();
-  const range = usePart();
-  const words = {
-    from: instant(range.fromUs, i18n.language),
-    to: instant(range.toUs, i18n.language),
+  const range = useExportRange();
+  const labels = {
+    from: formatTime(range.fromUs, i18n.language),
+    to: formatTime(range.toUs, i18n.language),
   };
   return (
     <section className="export__part">
       <h3>{t('export.part')}</h3>
-      <p>{t(range.isLoop ? 'export.loop' : 'export.election', words)}</p>
+      <p>{t(range.isLoop ? 'export.loop' : 'export.election', labels)}</p>
       <h4>{t('export.animation')}</h4>
-      <FilmPart look={look} range={range} />
+      <AnimationExportSection look={look} range={range} />
       <h4>{t('export.events')}</h4>
-      <EventsPart range={range} />
+      <EventExportSection range={range} />
     </section>
   );
 }

@@ -3,69 +3,69 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Look } from '../../../export/looks';
+import type { ExportTheme } from '../../../export/looks';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
+import { Button } from '../../components/Press';
 import { tryExport } from '../../state/actions/tryExport';
-import { number } from '../../../i18n/format';
-import { fileName } from '../../state/persistence/opening';
-import type { FilmKind } from './film';
-import { cancelFilm, filmKinds, filmStore, makeFilm } from './film';
-import { SECONDS_MAX } from './frames';
-import type { Part } from './part';
-import { stageLook } from './stageLook';
+import { formatNumber } from '../../../i18n/format';
+import { getRunFileName } from '../../state/persistence/opening';
+import type { AnimationFormat } from './film';
+import { cancelAnimationExport, getSupportedAnimationFormats, animationExportStore, exportAnimation } from './film';
+import { MAX_ANIMATION_SECONDS } from './frames';
+import type { ExportRange } from './part';
+import { getStageViewSettings } from './stageLook';
 
 /** Returns the animation formats that this browser can encode. */
-function useKinds(): readonly FilmKind[] {
-  const [kinds, setKinds] = useState<readonly FilmKind[]>(['gif']);
+function useSupportedFormats(): readonly AnimationFormat[] {
+  const [formats, setFormats] = useState<readonly AnimationFormat[]>(['gif']);
   useEffect(() => {
-    let isHere = true;
-    void filmKinds().then((found) => isHere && setKinds(found));
+    let isMounted = true;
+    void getSupportedAnimationFormats().then((found) => isMounted && setFormats(found));
     return () => {
-      isHere = false;
+      isMounted = false;
     };
   }, []);
-  return kinds;
+  return formats;
 }
 
-interface FilmProps {
-  readonly look: Look;
-  readonly range: Part;
+interface Props {
+  readonly look: ExportTheme;
+  readonly range: ExportRange;
 }
 
-export function FilmPart({ look, range }: FilmProps): ReactNode {
+export function AnimationExportSection({ look, range }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const app = useApp();
   const id = useId();
   const { session, stores } = app;
-  const making = useStore(filmStore, (state) => state.making);
+  const making = useStore(animationExportStore, (state) => state.making);
   const pace = useStore(stores.player, (state) => state.pace);
-  const kinds = useKinds();
-  const [chosen, setChosen] = useState<FilmKind | null>(null);
-  const kind = chosen ?? kinds[0] ?? 'gif';
+  const formats = useSupportedFormats();
+  const [chosen, setChosen] = useState<AnimationFormat | null>(null);
+  const kind = chosen ?? formats[0] ?? 'gif';
   const { fromUs, toUs, seconds } = range;
-  const isTooLong = seconds > SECONDS_MAX;
+  const isTooLong = seconds > MAX_ANIMATION_SECONDS;
   const values = {
-    seconds: number(seconds, 0, i18n.language),
-    most: SECONDS_MAX,
+    seconds: formatNumber(seconds, 0, i18n.language),
+    most: MAX_ANIMATION_SECONDS,
   };
   if (making !== null) {
-    const percent = Math.floor(making.share * 100);
+    const percent = Math.floor(making.fraction * 100);
     return (
       <div className="export__making">
-        <progress value={making.share} aria-label={t('export.making', { percent })} />
-        <Press className="button--outlined" label={t('export.cancel')} onPress={cancelFilm}>
+        <progress value={making.fraction} aria-label={t('export.making', { percent })} />
+        <Button className="button--outlined" label={t('export.cancel')} onPress={cancelAnimationExport}>
           {t('export.cancel')}
-        </Press>
+        </Button>
         <p>{t('export.goesOn')}</p>
       </div>
     );
   }
-  const make = (): Promise<void> => {
+  const startExport = (): Promise<void> => {
     const { algorithm } = session;
-    const name = `${fileName(session)}.${kind}`;
+    const name = `${getRunFileName(session)}.${kind}`;
     const scenario = session.toScenario();
-    return makeFilm({
+    return exportAnimation({
       fromUs,
       toUs,
       pace,
@@ -75,7 +75,7 @@ export function FilmPart({ look, range }: FilmProps): ReactNode {
       scenario,
       algorithm,
       look,
-      stage: stageLook(app),
+      stage: getStageViewSettings(app),
     });
   };
   return (
@@ -86,9 +86,9 @@ export function FilmPart({ look, range }: FilmProps): ReactNode {
           id={`${id}-kind`}
           className="field"
           value={kind}
-          onChange={({ target }) => setChosen(target.value as FilmKind)}
+          onChange={({ target }) => setChosen(target.value as AnimationFormat)}
         >
-          {kinds.map((one) => (
+          {formats.map((one) => (
             <option key={one} value={one}>
               {t(`export.kind.${one}`)}
             </option>
@@ -96,14 +96,14 @@ export function FilmPart({ look, range }: FilmProps): ReactNode {
         </select>
       </div>
       <p>{t(isTooLong ? 'export.tooLong' : 'export.lasts', values)}</p>
-      <Press
+      <Button
         className="button--outlined"
         label={t('export.make')}
-        reason={isTooLong ? t('export.tooLong', values) : null}
-        onPress={() => void tryExport(make)}
+        disabledReason={isTooLong ? t('export.tooLong', values) : null}
+        onPress={() => void tryExport(startExport)}
       >
         {t('export.make')}
-      </Press>
+      </Button>
     </>
   );
 }

@@ -4,45 +4,45 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Look } from '../../../export/looks';
-import type { Subject } from '../../../export/picture';
-import { SUBJECTS, comparisonOf, pictureOf } from '../../../export/picture';
+import type { ExportTheme } from '../../../export/looks';
+import type { ImageView } from '../../../export/picture';
+import { IMAGE_VIEWS, renderComparisonSvg, renderRunSvg } from '../../../export/picture';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
-import { besideStore } from '../../state/context/beside';
-import { Press } from '../../components/Press';
-import { saveBlob, saveText } from '../../lib/saveText';
+import { comparisonStore } from '../../state/context/beside';
+import { Button } from '../../components/Press';
+import { downloadBlob, downloadText } from '../../lib/saveText';
 import { tryExport } from '../../state/actions/tryExport';
-import { fileName } from '../../state/persistence/opening';
-import { Check } from '../../components/Check';
-import { pngOf } from './raster';
-import { stageLook } from './stageLook';
+import { getRunFileName } from '../../state/persistence/opening';
+import { Checkbox } from '../../components/Check';
+import { svgToPng } from './raster';
+import { getStageViewSettings } from './stageLook';
 
-interface PictureProps {
-  readonly look: Look;
-  readonly onLook: (look: Look) => void;
+interface Props {
+  readonly look: ExportTheme;
+  readonly onThemeChange: (look: ExportTheme) => void;
 }
 
-function drawn(
+function renderSvg(
   app: App,
-  subject: Subject | 'comparison',
-  style: { readonly look: Look; readonly transparent: boolean; readonly wide: boolean },
+  subject: ImageView | 'comparison',
+  style: { readonly look: ExportTheme; readonly transparent: boolean; readonly wide: boolean },
 ): string {
-  const sides = besideStore.getState().now?.sides ?? [];
+  const sides = comparisonStore.getState().now?.sides ?? [];
   if (subject === 'comparison') {
     const runs = sides.map((side) => ({
       name: side.short,
       run: side.app.session,
-      stage: stageLook(side.app),
+      stage: getStageViewSettings(side.app),
     }));
-    return comparisonOf(runs, style);
+    return renderComparisonSvg(runs, style);
   }
   const { timelineWindow } = app.stores.time.getState();
-  const size = app.hands.port?.size();
-  return pictureOf(app.session, {
+  const size = app.gestures.port?.size();
+  return renderRunSvg(app.session, {
     ...style,
     subject,
-    stage: stageLook(app, !style.wide),
+    stage: getStageViewSettings(app, !style.wide),
     ...(size !== undefined && {
       size: { width: size.width - size.reserveRight, height: size.height },
     }),
@@ -50,22 +50,22 @@ function drawn(
   });
 }
 
-export function PicturePart({ look, onLook }: PictureProps): ReactNode {
+export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const id = useId();
-  const isCompared = useStore(besideStore, ({ now }) => now !== null);
-  const subjects = isCompared ? (['comparison', ...SUBJECTS] as const) : SUBJECTS;
-  const [subject, setSubject] = useState<Subject | 'comparison'>(subjects[0]);
+  const isCompared = useStore(comparisonStore, ({ now }) => now !== null);
+  const subjects = isCompared ? (['comparison', ...IMAGE_VIEWS] as const) : IMAGE_VIEWS;
+  const [subject, setSubject] = useState<ImageView | 'comparison'>(subjects[0]);
   const [wide, setWide] = useState(true);
   const [transparent, setTransparent] = useState(false);
   const svg = useMemo(
-    () => drawn(app, subject, { look, transparent, wide }),
+    () => renderSvg(app, subject, { look, transparent, wide }),
     [app, subject, look, transparent, wide],
   );
-  const name = `${fileName(app.session)}-${subject}`;
-  const saveSvg = (): void => saveText(`${name}.svg`, svg, 'image/svg+xml');
-  const savePng = async (): Promise<void> => saveBlob(`${name}.png`, await pngOf(svg));
+  const name = `${getRunFileName(app.session)}-${subject}`;
+  const saveSvg = (): void => downloadText(`${name}.svg`, svg, 'image/svg+xml');
+  const savePng = async (): Promise<void> => downloadBlob(`${name}.png`, await svgToPng(svg));
   return (
     <section className="export__part">
       <h3>{t('export.picture')}</h3>
@@ -75,7 +75,7 @@ export function PicturePart({ look, onLook }: PictureProps): ReactNode {
           id={`${id}-subject`}
           className="field"
           value={subject}
-          onChange={({ target }) => setSubject(target.value as Subject)}
+          onChange={({ target }) => setSubject(target.value as ImageView)}
         >
           {subjects.map((one) => (
             <option key={one} value={one}>
@@ -88,7 +88,7 @@ export function PicturePart({ look, onLook }: PictureProps): ReactNode {
           id={`${id}-look`}
           className="field"
           value={look}
-          onChange={({ target }) => onLook(target.value as Look)}
+          onChange={({ target }) => onThemeChange(target.value as ExportTheme)}
         >
           {(['paper', 'night'] as const).map((one) => (
             <option key={one} value={one}>
@@ -97,13 +97,13 @@ export function PicturePart({ look, onLook }: PictureProps): ReactNode {
           ))}
         </select>
         {subject !== 'comparison' && (
-          <Check label={t('export.wide')} isOn={wide} onTurn={setWide} />
+          <Checkbox label={t('export.wide')} checked={wide} onChange={setWide} />
         )}
-        <Check label={t('export.transparent')} isOn={transparent} onTurn={setTransparent} />
+        <Checkbox label={t('export.transparent')} checked={transparent} onChange={setTransparent} />
       </div>
       <Preview svg={svg} />
       <div className="export__buttons">
-        <Press
+        <Button
           className="button--outlined"
           label={t('export.svg')}
           tip={t('export.svgTip')}
@@ -112,8 +112,8 @@ export function PicturePart({ look, onLook }: PictureProps): ReactNode {
           onPress={() => void tryExport(saveSvg)}
         >
           {t('export.svg')}
-        </Press>
-        <Press
+        </Button>
+        <Button
           className="button--outlined"
           label={t('export.png')}
           tip={t('export.pngTip')}
@@ -122,7 +122,7 @@ export function PicturePart({ look, onLook }: PictureProps): ReactNode {
           onPress={() => void tryExport(savePng)}
         >
           {t('export.png')}
-        </Press>
+        </Button>
       </div>
     </section>
   );

@@ -9,7 +9,7 @@ const EVENTS_MAX = 100_000;
  * Computes the run up to `toUs` for the duration of `read`, then discards the extra events so that
  * the UI does not show them.
  */
-export function lookAhead<T>(session: Session, toUs: Micros, read: () => T): T {
+export function withRunComputedTo<T>(session: Session, toUs: Micros, read: () => T): T {
   const { frontier } = session;
   session.computeTo(toUs, EVENTS_MAX);
   try {

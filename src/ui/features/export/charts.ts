@@ -1,29 +1,29 @@
 /** Exports the charts on the page as one image, by reading their SVG back from the DOM. */
 import type { Chart } from '../../../export/chart';
-import { chartsPicture } from '../../../export/chart';
-import type { Style } from '../../../export/sheet';
-import { Shape } from '../../../export/tree';
-import { saveBlob, saveText } from '../../lib/saveText';
-import { pngOf } from './raster';
+import { renderChartsSvg } from '../../../export/chart';
+import type { ImageStyle } from '../../../export/sheet';
+import { SvgNode } from '../../../export/tree';
+import { downloadBlob, downloadText } from '../../lib/saveText';
+import { svgToPng } from './raster';
 
-function shapeOf(element: Element): Shape {
-  const shape = new Shape(element.tagName);
+function elementToShape(element: Element): SvgNode {
+  const shape = new SvgNode(element.tagName);
   for (const { name, value } of element.attributes) shape.setAttribute(name, value);
   if (element.children.length === 0 && element.textContent !== '') {
     shape.textContent = element.textContent;
   }
-  for (const child of element.children) shape.appendChild(shapeOf(child));
+  for (const child of element.children) shape.appendChild(elementToShape(child));
   return shape;
 }
 
-const chartOf = (svg: SVGSVGElement): Chart => ({
+const readChart = (svg: SVGSVGElement): Chart => ({
   name: svg.closest('section')?.querySelector('h3')?.textContent ?? '',
-  svg: shapeOf(svg),
+  svg: elementToShape(svg),
   width: svg.clientWidth,
   height: svg.clientHeight,
 });
 
-export interface ChartOrder {
+export interface ChartExportRequest {
   readonly within: Element;
   readonly name: string;
   readonly title: string;
@@ -31,7 +31,7 @@ export interface ChartOrder {
   readonly how: string | null;
   /** Sentences to print after `how`. */
   readonly notes: readonly string[];
-  readonly style: Style & { readonly wide: boolean };
+  readonly style: ImageStyle & { readonly wide: boolean };
   readonly as: 'svg' | 'png';
 }
 
@@ -46,14 +46,14 @@ export async function saveCharts({
   notes,
   style,
   as,
-}: ChartOrder): Promise<void> {
-  const charts = [...within.querySelectorAll<SVGSVGElement>('svg.many__plot')].map(chartOf);
-  const told = how ?? within.querySelector('.many__told')?.textContent ?? '';
-  const svg = chartsPicture(
-    { title, how: [told.trim(), ...notes].join(' '), charts },
+}: ChartExportRequest): Promise<void> {
+  const charts = [...within.querySelectorAll<SVGSVGElement>('svg.many__plot')].map(readChart);
+  const explanation = how ?? within.querySelector('.many__told')?.textContent ?? '';
+  const svg = renderChartsSvg(
+    { title, how: [explanation.trim(), ...notes].join(' '), charts },
     style,
     SCALE,
   );
-  if (as === 'svg') saveText(`${name}.svg`, svg, 'image/svg+xml');
-  else saveBlob(`${name}.png`, await pngOf(svg));
+  if (as === 'svg') downloadText(`${name}.svg`, svg, 'image/svg+xml');
+  else downloadBlob(`${name}.png`, await svgToPng(svg));
 }

@@ -3,57 +3,57 @@
  * transparent.
  */
 import { GIFEncoder, applyPalette, quantize, snapColorsToPalette } from 'gifenc';
-import type { Encoder } from './film';
+import type { AnimationEncoder } from './film';
 
 /** One palette entry is reserved for unchanged pixels. */
-const COLOURS = 255;
-const STAYS = 255;
+const MAX_COLORS = 255;
+const TRANSPARENT_INDEX = 255;
 
 /** This many dominant colors are kept exact, so that large areas do not flicker between frames. */
-const AREAS = 16;
+const DOMINANT_COLOR_COUNT = 16;
 /** A palette color within this distance of a dominant color is snapped to it. */
-const NEAR = 8;
+const SNAP_THRESHOLD = 8;
 
-function areasOf(pixels: Uint32Array): readonly (readonly number[])[] {
+function findDominantColors(pixels: Uint32Array): readonly (readonly number[])[] {
   const counts = new Map<number, number>();
   for (const pixel of pixels) counts.set(pixel, (counts.get(pixel) ?? 0) + 1);
-  const most = [...counts].sort(([, a], [, b]) => b - a).slice(0, AREAS);
-  return most.map(([pixel]) => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255]);
+  const mostFrequent = [...counts].sort(([, a], [, b]) => b - a).slice(0, DOMINANT_COLOR_COUNT);
+  return mostFrequent.map(([pixel]) => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255]);
 }
 
-export function gifEncoder(canvas: HTMLCanvasElement): Encoder {
+export function createGifEncoder(canvas: HTMLCanvasElement): AnimationEncoder {
   const { width, height } = canvas;
-  const pen = canvas.getContext('2d', { willReadFrequently: true });
-  if (pen === null) throw new Error('this browser does not support canvas rendering');
+  const context = canvas.getContext('2d', { willReadFrequently: true });
+  if (context === null) throw new Error('this browser does not support canvas rendering');
   const gif = GIFEncoder();
-  let before: Uint32Array | null = null;
-  let areas: ReturnType<typeof areasOf> = [];
+  let lastPixels: Uint32Array | null = null;
+  let dominantColors: ReturnType<typeof findDominantColors> = [];
   return {
     add: (seconds) => {
-      const pixels = new Uint32Array(pen.getImageData(0, 0, width, height).data.buffer);
-      const known = before;
-      if (known === null) areas = areasOf(pixels);
+      const pixels = new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
+      const previous = lastPixels;
+      if (previous === null) dominantColors = findDominantColors(pixels);
       const changed: number[] = [];
       for (let at = 0; at < pixels.length; at++) {
-        if (known === null || pixels[at] !== known[at]) changed.push(at);
+        if (previous === null || pixels[at] !== previous[at]) changed.push(at);
       }
-      const colours = new Uint8ClampedArray(
+      const colors = new Uint8ClampedArray(
         Uint32Array.from(changed, (at) => pixels[at] ?? 0).buffer,
       );
-      const palette = changed.length === 0 ? [] : quantize(colours, COLOURS, { format: 'rgb565' });
-      snapColorsToPalette(palette, areas, NEAR);
-      const found = changed.length === 0 ? [] : applyPalette(colours, palette, 'rgb565');
-      const places = new Uint8Array(pixels.length).fill(STAYS);
-      changed.forEach((at, index) => (places[at] = found[index] ?? STAYS));
-      while (palette.length <= STAYS) palette.push([0, 0, 0]);
-      gif.writeFrame(places, width, height, {
+      const palette = changed.length === 0 ? [] : quantize(colors, MAX_COLORS, { format: 'rgb565' });
+      snapColorsToPalette(palette, dominantColors, SNAP_THRESHOLD);
+      const found = changed.length === 0 ? [] : applyPalette(colors, palette, 'rgb565');
+      const indices = new Uint8Array(pixels.length).fill(TRANSPARENT_INDEX);
+      changed.forEach((at, index) => (indices[at] = found[index] ?? TRANSPARENT_INDEX));
+      while (palette.length <= TRANSPARENT_INDEX) palette.push([0, 0, 0]);
+      gif.writeFrame(indices, width, height, {
         palette,
         delay: Math.round(seconds * 1000),
         dispose: 1,
-        transparent: known !== null,
-        transparentIndex: STAYS,
+        transparent: previous !== null,
+        transparentIndex: TRANSPARENT_INDEX,
       });
-      before = pixels;
+      lastPixels = pixels;
       return Promise.resolve();
     },
     finish: () => {

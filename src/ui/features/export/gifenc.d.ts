@@ -1,18 +1,18 @@
 /** Types for the parts of gifenc that Conclave uses. The package ships none. */
 declare module 'gifenc' {
   type Palette = number[][];
-  type Colours = 'rgb565' | 'rgb444' | 'rgba4444';
+  type ColorFormat = 'rgb565' | 'rgb444' | 'rgba4444';
 
   export function quantize(
     rgba: Uint8ClampedArray,
-    most: number,
-    options?: { readonly format?: Colours },
+    maxColors: number,
+    options?: { readonly format?: ColorFormat },
   ): Palette;
 
   export function applyPalette(
     rgba: Uint8ClampedArray,
     palette: Palette,
-    format?: Colours,
+    format?: ColorFormat,
   ): Uint8Array;
 
   /** Replaces palette colors with `known` colors that are within `threshold`. */
@@ -33,7 +33,7 @@ declare module 'gifenc' {
   }
 
   export function GIFEncoder(): {
-    writeFrame(places: Uint8Array, width: number, height: number, frame: Frame): void;
+    writeFrame(indices: Uint8Array, width: number, height: number, frame: Frame): void;
     finish(): void;
     bytes(): Uint8Array<ArrayBuffer>;
   };

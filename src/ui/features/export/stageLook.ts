@@ -1,5 +1,5 @@
 /** Reads the user's view settings for a stage, for use in exported images. */
-import type { StageLook } from '../../../export/stage';
+import type { StageExportOptions } from '../../../export/stage';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 
@@ -7,8 +7,8 @@ import type { App } from '../../state/context/app';
  * The zoom only makes sense at the stage's on-screen size, so it is omitted unless `includeZoom` is
  * set.
  */
-export function stageLook({ stores }: App, asSeen = false): StageLook {
+export function getStageViewSettings({ stores }: App, includeZoom = false): StageExportOptions {
   const { messages, positions, zoom, named } = stores.view.getState();
   const { plainLabels } = pageStore.getState();
-  return { messages, plainLabels, positions, zoom: asSeen ? zoom : null, named };
+  return { messages, plainLabels, positions, zoom: includeZoom ? zoom : null, named };
 }

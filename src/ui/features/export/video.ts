@@ -9,31 +9,31 @@ import {
   getFirstEncodableVideoCodec,
 } from 'mediabunny';
 import type { VideoCodec } from 'mediabunny';
-import type { Encoder } from './film';
+import type { AnimationEncoder } from './film';
 
 /** Codecs that also play outside browsers. Slide software only accepts MP4 with AVC. */
 const CODECS = { mp4: ['avc'], webm: ['vp9', 'vp8'] } as const satisfies {
   readonly [kind: string]: readonly VideoCodec[];
 };
 
-export type VideoKind = keyof typeof CODECS;
+export type VideoFormat = keyof typeof CODECS;
 
-const codecFor = (
-  kind: VideoKind,
+const findCodec = (
+  kind: VideoFormat,
   size: { readonly width: number; readonly height: number },
 ): Promise<VideoCodec | null> => getFirstEncodableVideoCodec([...CODECS[kind]], size);
 
-export async function videoKinds(size: {
+export async function getSupportedVideoFormats(size: {
   readonly width: number;
   readonly height: number;
-}): Promise<readonly VideoKind[]> {
-  const kinds = Object.keys(CODECS) as readonly VideoKind[];
-  const able = await Promise.all(kinds.map((kind) => codecFor(kind, size)));
-  return kinds.filter((_, index) => able[index] !== null);
+}): Promise<readonly VideoFormat[]> {
+  const kinds = Object.keys(CODECS) as readonly VideoFormat[];
+  const codecs = await Promise.all(kinds.map((kind) => findCodec(kind, size)));
+  return kinds.filter((_, index) => codecs[index] !== null);
 }
 
-export async function videoEncoder(kind: VideoKind, canvas: HTMLCanvasElement): Promise<Encoder> {
-  const codec = await codecFor(kind, canvas);
+export async function createVideoEncoder(kind: VideoFormat, canvas: HTMLCanvasElement): Promise<AnimationEncoder> {
+  const codec = await findCodec(kind, canvas);
   if (codec === null) throw new Error(`this browser cannot encode ${kind} video`);
   const target = new BufferTarget();
   const format = kind === 'mp4' ? new Mp4OutputFormat() : new WebMOutputFormat();

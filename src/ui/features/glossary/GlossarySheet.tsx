@@ -3,30 +3,30 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { glossaryTexts } from '../../../i18n/en/glossary';
-import { termForms } from '../../../i18n/en/termForms';
+import { glossaryPhrases } from '../../../i18n/en/termForms';
 import { addPageTexts } from '../../../i18n/words';
 import './glossary.css';
 
 addPageTexts(glossaryTexts);
 
-const IDS = Object.keys(termForms);
+const IDS = Object.keys(glossaryPhrases);
 
-export function GlossarySheet(): ReactNode {
+export function GlossaryDialog(): ReactNode {
   const { t, i18n } = useTranslation();
-  const [typed, setTyped] = useState('');
-  const wanted = typed.trim().toLowerCase();
-  const lines = IDS.map((id) => ({
+  const [typed, setInput] = useState('');
+  const query = typed.trim().toLowerCase();
+  const entries = IDS.map((id) => ({
     id,
     name: t(`term.${id}.name`),
     text: t(`term.${id}.text`),
     source: i18n.exists(`term.${id}.source`) ? t(`term.${id}.source`) : null,
   }))
-    .filter(({ name, text }) => `${name} ${text}`.toLowerCase().includes(wanted))
+    .filter(({ name, text }) => `${name} ${text}`.toLowerCase().includes(query))
     .sort((a, b) => {
       // Entries whose name matches come before entries that only mention the query.
       const named =
-        Number(b.name.toLowerCase().includes(wanted)) -
-        Number(a.name.toLowerCase().includes(wanted));
+        Number(b.name.toLowerCase().includes(query)) -
+        Number(a.name.toLowerCase().includes(query));
       return named || a.name.localeCompare(b.name, i18n.language);
     });
   return (
@@ -37,9 +37,9 @@ export function GlossarySheet(): ReactNode {
         aria-label={t('glossary.find')}
         placeholder={t('glossary.find')}
         value={typed}
-        onChange={(event) => setTyped(event.target.value)}
+        onChange={(event) => setInput(event.target.value)}
       />
-      {lines.length === 0 && <p role="status">{t('glossary.none')}</p>}
+      {entries.length === 0 && <p role="status">{t('glossary.none')}</p>}
       <div
         className="glossary__list"
         role="region"
@@ -48,7 +48,7 @@ export function GlossarySheet(): ReactNode {
         aria-label={t('glossary.title')}
       >
         <dl>
-          {lines.map(({ id, name, text, source }) => (
+          {entries.map(({ id, name, text, source }) => (
             <div key={id}>
               <dt>{name}</dt>
               <dd>

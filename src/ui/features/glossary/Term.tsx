@@ -4,34 +4,34 @@
  */
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useLayoutEffect, useRef } from 'react';
-import { closeTerm, openTerm, termStore } from './openTerm';
+import { closeGlossaryCard, openGlossaryCard, glossaryStore } from './openTerm';
 
-export interface TermProps {
+export interface GlossaryTermProps {
   /** ID of the glossary entry. */
   readonly id: string;
   readonly children: ReactNode;
 }
 
-export function Term({ id, children }: TermProps): ReactNode {
+export function GlossaryTerm({ id, children }: GlossaryTermProps): ReactNode {
   const element = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
     const word = element.current;
-    const home = word?.closest<HTMLElement>('[data-terms]');
+    const container = word?.closest<HTMLElement>('[data-terms]');
     return () => {
-      if (word !== null && document.activeElement === word) home?.focus({ preventScroll: true });
+      if (word !== null && document.activeElement === word) container?.focus({ preventScroll: true });
     };
   }, []);
-  const press = (byKey: boolean): void => {
-    const { open } = termStore.getState();
+  const toggle = (byKey: boolean): void => {
+    const { open } = glossaryStore.getState();
     const word = element.current;
     if (word === null) return;
-    if (open?.trigger === word && open.by === 'press') closeTerm();
-    else openTerm(word, id, 'press', byKey);
+    if (open?.trigger === word && open.by === 'press') closeGlossaryCard();
+    else openGlossaryCard(word, id, 'press', byKey);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return;
     event.preventDefault();
-    press(true);
+    toggle(true);
   };
   return (
     <span
@@ -42,7 +42,7 @@ export function Term({ id, children }: TermProps): ReactNode {
       aria-haspopup="dialog"
       aria-expanded="false"
       data-term={id}
-      onClick={() => press(false)}
+      onClick={() => toggle(false)}
       onKeyDown={onKeyDown}
     >
       {children}

@@ -7,11 +7,11 @@ import { useLayoutEffect, useRef } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { pageStore } from '../../state/stores/pageStore';
-import { Press } from '../../components/Press';
+import { Button } from '../../components/Press';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { addPageTexts } from '../../../i18n/words';
-import type { OpenTerm } from './openTerm';
-import { closeTerm } from './openTerm';
+import type { OpenGlossaryTerm } from './openTerm';
+import { closeGlossaryCard } from './openTerm';
 
 addPageTexts(glossaryTexts);
 
@@ -21,7 +21,7 @@ const EDGE_PX = 8;
 /**
  * Places the card above the term if it fits, otherwise below, and always within the window's width.
  */
-function place(box: HTMLElement, at: DOMRect): void {
+function positionCard(box: HTMLElement, at: DOMRect): void {
   const { width, height } = box.getBoundingClientRect();
   const left = Math.min(window.innerWidth - width - EDGE_PX, Math.max(EDGE_PX, at.left));
   const above = at.top - height - GAP_PX;
@@ -29,14 +29,14 @@ function place(box: HTMLElement, at: DOMRect): void {
   box.style.top = `${above >= EDGE_PX ? above : at.bottom + GAP_PX}px`;
 }
 
-export function TermCard({ open }: { readonly open: OpenTerm }): ReactNode {
+export function GlossaryCard({ open }: { readonly open: OpenGlossaryTerm }): ReactNode {
   const { t, i18n } = useTranslation();
   const box = useRef<HTMLDivElement>(null);
   const { id, at, byKey, trigger } = open;
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null) return undefined;
-    place(element, at);
+    positionCard(element, at);
     if (byKey) element.focus();
     return () => {
       const hadFocus = element.contains(document.activeElement);
@@ -45,8 +45,8 @@ export function TermCard({ open }: { readonly open: OpenTerm }): ReactNode {
   }, [at, byKey, trigger]);
   const name = t(`term.${id}.name`);
   const source = i18n.exists(`term.${id}.source`) ? t(`term.${id}.source`) : null;
-  const toAll = (): void => {
-    closeTerm();
+  const openGlossary = (): void => {
+    closeGlossaryCard();
     pageStore.setState({ dialog: 'glossary' });
   };
   return createPortal(
@@ -64,12 +64,12 @@ export function TermCard({ open }: { readonly open: OpenTerm }): ReactNode {
       <p id="term-text">{t(`term.${id}.text`)}</p>
       {source !== null && <p className="term-card__source">{t('glossary.source', { source })}</p>}
       <div className="term-card__ways">
-        <Press className="button--outlined" label={t('glossary.all')} onPress={toAll}>
+        <Button className="button--outlined" label={t('glossary.all')} onPress={openGlossary}>
           {t('glossary.all')}
-        </Press>
-        <Press label={t('glossary.close')} onPress={closeTerm}>
+        </Button>
+        <Button label={t('glossary.close')} onPress={closeGlossaryCard}>
           {t('glossary.close')}
-        </Press>
+        </Button>
       </div>
     </div>,
     document.body,

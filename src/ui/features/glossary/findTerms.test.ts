@@ -5,14 +5,14 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../../algorithms/bully/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
-import { texts } from '../../../narration/texts';
+import { narrationTexts } from '../../../narration/texts';
 import { glossaryTexts } from '../../../i18n/en/glossary';
-import { termForms } from '../../../i18n/en/termForms';
-import { formsOf, termFinder } from './findTerms';
+import { glossaryPhrases } from '../../../i18n/en/termForms';
+import { parseTermForms, createTermFinder } from './findTerms';
 
-const catalogue: { readonly [key: string]: string } = glossaryTexts;
-const forms = formsOf(termForms);
-const find = termFinder(forms);
+const catalog: { readonly [key: string]: string } = glossaryTexts;
+const forms = parseTermForms(glossaryPhrases);
+const find = createTermFinder(forms);
 const ids = (text: string): readonly string[] => find(text).flatMap(({ id }) => id ?? []);
 
 describe('terms in running text', () => {
@@ -24,26 +24,26 @@ describe('terms in running text', () => {
   });
 
   it('are marked at their first use only', () => {
-    const pieces = find('n3 leads in term 2. n1 has not heard of term 2, of term 2.');
-    expect(pieces.filter(({ id }) => id === 'term')).toHaveLength(1);
-    expect(pieces[1]).toEqual({ text: 'term', id: 'term' });
+    const segments = find('n3 leads in term 2. n1 has not heard of term 2, of term 2.');
+    expect(segments.filter(({ id }) => id === 'term')).toHaveLength(1);
+    expect(segments[1]).toEqual({ text: 'term', id: 'term' });
   });
 
   it("leave the text unchanged", () => {
-    for (const text of Object.values(texts)) {
+    for (const text of Object.values(narrationTexts)) {
       expect(
         find(text)
-          .map((piece) => piece.text)
+          .map((segment) => segment.text)
           .join(''),
       ).toBe(text);
     }
   });
 
   it("treat word forms as literal text, not as patterns", () => {
-    const odd = termFinder(new Map([['a', ['a.b (c)?']]]));
+    const odd = createTermFinder(new Map([['a', ['a.b (c)?']]]));
     expect(odd('x a.b (c)? y')).toHaveLength(3);
     expect(odd('x aXb c y')).toHaveLength(1);
-    expect(termFinder(new Map())('a term')).toEqual([{ text: 'a term', id: null }]);
+    expect(createTermFinder(new Map())('a term')).toEqual([{ text: 'a term', id: null }]);
   });
 });
 
@@ -51,8 +51,8 @@ describe('the glossary', () => {
   it('has a name and one to three plain sentences for every entry', () => {
     expect(forms.size).toBeGreaterThan(40);
     for (const id of forms.keys()) {
-      expect(catalogue[`term.${id}.name`], id).toBeTruthy();
-      const text = catalogue[`term.${id}.text`] ?? '';
+      expect(catalog[`term.${id}.name`], id).toBeTruthy();
+      const text = catalog[`term.${id}.text`] ?? '';
       expect(text, id).toMatch(/^[A-Z].*\.$/);
       expect(text.match(/\.(?: |$)/g)?.length, id).toBeLessThanOrEqual(3);
       expect(text.length, id).toBeLessThan(230);
@@ -65,10 +65,10 @@ describe('the glossary', () => {
   });
 
   it("covers the technical terms used in captions", () => {
-    const said = [texts, raft.face.texts.en, bully.face.texts.en].flatMap((each) =>
+    const sentences = [narrationTexts, raft.presentation.texts.en, bully.presentation.texts.en].flatMap((each) =>
       Object.values(each),
     );
-    const used = new Set(said.flatMap((text) => ids(text)));
+    const used = new Set(sentences.flatMap((text) => ids(text)));
     for (const id of [
       'term',
       'majority',

@@ -1,51 +1,51 @@
 /** Finds glossary terms in text, using the word forms listed for each term. */
 
 /** A segment of text. `id` is the glossary ID, or null for plain text. */
-export interface Piece {
+export interface TermSegment {
   readonly text: string;
   readonly id: string | null;
 }
 
 /** Maps each term ID to the word forms that match it. */
-export type Forms = ReadonlyMap<string, readonly string[]>;
+export type TermForms = ReadonlyMap<string, readonly string[]>;
 
 /** Splits a text into segments. Only the first occurrence of a term gets its own segment. */
-export type FindTerms = (text: string) => readonly Piece[];
+export type TermFinder = (text: string) => readonly TermSegment[];
 
-function escaped(form: string): string {
+function escapeRegExp(form: string): string {
   return form.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`);
 }
 
 /** Matches whole words case-insensitively, and prefers longer forms. */
-export function termFinder(forms: Forms): FindTerms {
+export function createTermFinder(forms: TermForms): TermFinder {
   const ids = new Map<string, string>();
   for (const [id, words] of forms) for (const word of words) ids.set(word.toLowerCase(), id);
   const longestFirst = [...ids.keys()].sort((a, b) => b.length - a.length || (a < b ? -1 : 1));
   if (longestFirst.length === 0) return (text) => [{ text, id: null }];
   const pattern = new RegExp(
-    `(?<![\\p{L}\\p{N}])(?:${longestFirst.map(escaped).join('|')})(?![\\p{L}\\p{N}])`,
+    `(?<![\\p{L}\\p{N}])(?:${longestFirst.map(escapeRegExp).join('|')})(?![\\p{L}\\p{N}])`,
     'giu',
   );
   return (text) => {
-    const pieces: Piece[] = [];
+    const segments: TermSegment[] = [];
     const used = new Set<string>();
     let end = 0;
     for (const { 0: found, index } of text.matchAll(pattern)) {
       const id = ids.get(found.toLowerCase());
       if (id === undefined || used.has(id)) continue;
       used.add(id);
-      if (index > end) pieces.push({ text: text.slice(end, index), id: null });
-      pieces.push({ text: found, id });
+      if (index > end) segments.push({ text: text.slice(end, index), id: null });
+      segments.push({ text: found, id });
       end = index + found.length;
     }
-    if (end < text.length) pieces.push({ text: text.slice(end), id: null });
-    return pieces;
+    if (end < text.length) segments.push({ text: text.slice(end), id: null });
+    return segments;
   };
 }
 
 /** Parses a catalog that lists each term's forms separated by `|`. */
-export function formsOf(catalogue: { readonly [id: string]: string }): Forms {
+export function parseTermForms(catalog: { readonly [id: string]: string }): TermForms {
   return new Map(
-    Object.entries(catalogue).map(([id, text]) => [id, text === '' ? [] : text.split('|')]),
+    Object.entries(catalog).map(([id, text]) => [id, text === '' ? [] : text.split('|')]),
   );
 }

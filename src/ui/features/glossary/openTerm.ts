@@ -2,7 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { getViewportRect } from '../../lib/cssZoom';
 
-export interface OpenTerm {
+export interface OpenGlossaryTerm {
   readonly id: string;
   /** The term element that opened the card. It may have been unmounted since. */
   readonly trigger: Element;
@@ -16,29 +16,29 @@ export interface OpenTerm {
   readonly byKey: boolean;
 }
 
-export interface TermState {
-  readonly open: OpenTerm | null;
+export interface GlossaryState {
+  readonly open: OpenGlossaryTerm | null;
 }
 
-export const termStore = createStore<TermState>(() => ({ open: null }));
+export const glossaryStore = createStore<GlossaryState>(() => ({ open: null }));
 
-export function openTerm(
+export function openGlossaryCard(
   trigger: Element,
   id: string,
-  by: OpenTerm['by'],
+  by: OpenGlossaryTerm['by'],
   byKey: boolean = false,
 ): void {
-  const before = termStore.getState().open;
+  const before = glossaryStore.getState().open;
   before?.trigger.setAttribute('aria-expanded', 'false');
   trigger.setAttribute('aria-expanded', 'true');
   const open = { id, trigger, at: getViewportRect(trigger), by, byKey };
-  termStore.setState({ open });
+  glossaryStore.setState({ open });
 }
 
 /** Focus returns to the term if the card had it. */
-export function closeTerm(): void {
-  const { open } = termStore.getState();
+export function closeGlossaryCard(): void {
+  const { open } = glossaryStore.getState();
   if (open === null) return;
   open.trigger.setAttribute('aria-expanded', 'false');
-  termStore.setState({ open: null });
+  glossaryStore.setState({ open: null });
 }

@@ -6,18 +6,18 @@
 import type { ReactNode } from 'react';
 import { useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { GOALS_MAX } from '../../../lessons/limits';
+import { MAX_SUBGOALS } from '../../../lessons/limits';
 import type { Goal } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import { useApp } from '../../state/context/app';
 import { conditionTexts } from '../../../i18n/en/conditions';
 import { addPageTexts } from '../../../i18n/words';
-import { begun } from './choices';
-import { AddLine, GoalPart, useTooDeep } from './GoalPart';
-import type { Joint } from './joined';
-import { jointOf, linesOf, withLine } from './joined';
-import { Verdict } from './Verdict';
-import { WhatPart } from './WhatPart';
+import { createCondition } from './choices';
+import { AddConditionButtons, GoalSection, useDepthLimitReason } from './GoalPart';
+import type { GoalOperator } from './joined';
+import { getGoalOperator, getSubgoals, appendSubgoal } from './joined';
+import { GoalStatus } from './Verdict';
+import { ConditionTypeSelect } from './WhatPart';
 import './conditions.css';
 
 addPageTexts(conditionTexts);
@@ -35,15 +35,15 @@ export function GoalForm({ label, goal, onChange, from }: GoalFormProps): ReactN
   const { session } = useApp();
   const id = useId();
   const form = useRef<HTMLDivElement>(null);
-  const [fresh, setFresh] = useState<Goal | null>(null);
-  const begin = (): Goal => {
-    const line = begun({ of: 'event', name: 'seated' }, null, session);
-    setFresh(line);
+  const [newLine, setNewLine] = useState<Goal | null>(null);
+  const createLine = (): Goal => {
+    const line = createCondition({ of: 'event', name: 'seated' }, null, session);
+    setNewLine(line);
     return line;
   };
   const change = (next: Goal | null): void => {
     // The focused control may be removed along with its line.
-    if (next === null || linesOf(next).length < (goal === null ? 0 : linesOf(goal).length)) {
+    if (next === null || getSubgoals(next).length < (goal === null ? 0 : getSubgoals(goal).length)) {
       form.current?.focus();
     }
     onChange(next);
@@ -54,28 +54,28 @@ export function GoalForm({ label, goal, onChange, from }: GoalFormProps): ReactN
         {label}
       </span>
       {goal === null ? (
-        <WhatPart
+        <ConditionTypeSelect
           choice={null}
           hasNode={false}
           isNew={false}
           onPick={(choice) => {
-            const line = begun(choice, null, session);
-            setFresh(line);
+            const line = createCondition(choice, null, session);
+            setNewLine(line);
             onChange(line);
           }}
         />
       ) : (
         <>
-          <GoalPart
+          <GoalSection
             goal={goal}
             level={0}
-            fresh={fresh}
-            begin={begin}
+            newLine={newLine}
+            createLine={createLine}
             onChange={change}
             onAdd={null}
           />
-          <AddToAll goal={goal} onAdd={(joint) => onChange(withLine(goal, joint, begin()))} />
-          <Verdict goal={goal} from={from} />
+          <AddTopLevelLine goal={goal} onAdd={(operator) => onChange(appendSubgoal(goal, operator, createLine()))} />
+          <GoalStatus goal={goal} from={from} />
         </>
       )}
     </div>
@@ -84,16 +84,16 @@ export function GoalForm({ label, goal, onChange, from }: GoalFormProps): ReactN
 
 interface AddProps {
   readonly goal: Goal;
-  readonly onAdd: (joint: Joint) => void;
+  readonly onAdd: (operator: GoalOperator) => void;
 }
 
-function AddToAll({ goal, onAdd }: AddProps): ReactNode {
+function AddTopLevelLine({ goal, onAdd }: AddProps): ReactNode {
   const { t } = useTranslation();
-  const tooDeep = useTooDeep(0, goal);
-  const tooMany = linesOf(goal).length < GOALS_MAX ? null : t('goal.tooMany', { count: GOALS_MAX });
-  const reason = (joint: Joint): string | null => (jointOf(goal) === joint ? tooMany : tooDeep);
+  const tooDeep = useDepthLimitReason(0, goal);
+  const tooMany = getSubgoals(goal).length < MAX_SUBGOALS ? null : t('goal.tooMany', { count: MAX_SUBGOALS });
+  const reason = (operator: GoalOperator): string | null => (getGoalOperator(goal) === operator ? tooMany : tooDeep);
   return (
-    <AddLine
+    <AddConditionButtons
       label={t('goal.add')}
       reasons={{ all: reason('all'), any: reason('any'), then: reason('then') }}
       onAdd={onAdd}

@@ -3,138 +3,138 @@ import { Ellipsis, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { GOALS_MAX, GOAL_DEPTH_MAX } from '../../../lessons/limits';
+import { MAX_SUBGOALS, MAX_GOAL_DEPTH } from '../../../lessons/limits';
 import type { Goal } from '../../../scenario/types';
-import { Press } from '../../components/Press';
-import type { Joint, Plain } from './joined';
-import { JOINTS, depthOf, joined, jointOf, linesOf, withChanged, withLineAfter } from './joined';
-import { Pick } from './Pick';
-import { PlainLine } from './PlainLine';
+import { Button } from '../../components/Press';
+import type { GoalOperator, SimpleGoal } from './joined';
+import { GOAL_OPERATORS, getGoalDepth, combineGoals, getGoalOperator, getSubgoals, replaceSubgoal, insertSubgoalAfter } from './joined';
+import { InlineSelect } from './Pick';
+import { ConditionSentence } from './PlainLine';
 
-export interface PartProps {
+export interface GoalSectionProps {
   readonly goal: Goal;
   /** Nesting depth, which is 0 at the top level. */
   readonly level: number;
   /** The condition that was just added, which receives focus. */
-  readonly fresh: Goal | null;
+  readonly newLine: Goal | null;
   /** Creates a default condition. */
-  readonly begin: () => Goal;
+  readonly createLine: () => Goal;
   /** Called with null when the goal is removed. */
   readonly onChange: (goal: Goal | null) => void;
   /** Adds a condition combined with only this one. Null if that is not possible here. */
-  readonly onAdd: ((joint: Joint) => void) | null;
+  readonly onAdd: ((operator: GoalOperator) => void) | null;
   /** True if the parent negates this goal. */
-  readonly turned?: boolean;
-  readonly onTurn?: () => void;
+  readonly isNegated?: boolean;
+  readonly onNegate?: () => void;
 }
 
 /** Returns the message to show if one more level would exceed the nesting limit, or null. */
-export function useTooDeep(level: number, goal: Goal): string | null {
+export function useDepthLimitReason(level: number, goal: Goal): string | null {
   const { t } = useTranslation();
-  return level + depthOf(goal) < GOAL_DEPTH_MAX ? null : t('goal.tooDeep');
+  return level + getGoalDepth(goal) < MAX_GOAL_DEPTH ? null : t('goal.tooDeep');
 }
 
-export function GoalPart(props: PartProps): ReactNode {
-  const { goal, level, onChange, turned = false, onTurn } = props;
+export function GoalSection(props: GoalSectionProps): ReactNode {
+  const { goal, level, onChange, isNegated = false, onNegate } = props;
   const { t } = useTranslation();
   if ('not' in goal) {
     return (
       <div className="goal__turned">
         <strong>{t('goal.not')}</strong>
-        <GoalPart
+        <GoalSection
           {...props}
           goal={goal.not}
           level={level + 1}
           onChange={(next) => onChange(next && { not: next })}
-          turned
-          onTurn={() => onChange(goal.not)}
+          isNegated
+          onNegate={() => onChange(goal.not)}
         />
       </div>
     );
   }
-  const turn = onTurn ?? ((): void => onChange({ not: goal }));
-  if (jointOf(goal) !== null) {
+  const negate = onNegate ?? ((): void => onChange({ not: goal }));
+  if (getGoalOperator(goal) !== null) {
     return (
       <div className="goal__joined">
         <GoalLines {...props} />
         <div className="goal__tail">
-          {turned && <Turn turned reason={null} onTurn={turn} />}
+          {isNegated && <NegateButton isNegated reason={null} onNegate={negate} />}
           {level > 0 && (
-            <Press
+            <Button
               className="button--outlined"
               label={t('goal.removeAll')}
               onPress={() => onChange(null)}
             >
               {t('goal.removeAll')}
-            </Press>
+            </Button>
           )}
         </div>
       </div>
     );
   }
-  return <Line {...props} goal={goal as Plain} turned={turned} onTurn={turn} />;
+  return <ConditionRow {...props} goal={goal as SimpleGoal} isNegated={isNegated} onNegate={negate} />;
 }
 
-interface TurnProps {
-  readonly turned: boolean;
+interface NegateButtonProps {
+  readonly isNegated: boolean;
   readonly reason: string | null;
-  readonly onTurn: () => void;
+  readonly onNegate: () => void;
 }
 
-function Turn({ turned, reason, onTurn }: TurnProps): ReactNode {
+function NegateButton({ isNegated, reason, onNegate }: NegateButtonProps): ReactNode {
   const { t } = useTranslation();
-  const label = t(turned ? 'goal.turn.back' : 'goal.turn');
+  const label = t(isNegated ? 'goal.turn.back' : 'goal.turn');
   return (
-    <Press className="button--outlined" label={label} reason={reason} onPress={onTurn}>
+    <Button className="button--outlined" label={label} disabledReason={reason} onPress={onNegate}>
       {label}
-    </Press>
+    </Button>
   );
 }
 
-type LineProps = PartProps & {
-  readonly goal: Plain;
-  readonly turned: boolean;
-  readonly onTurn: () => void;
+type ConditionRowProps = GoalSectionProps & {
+  readonly goal: SimpleGoal;
+  readonly isNegated: boolean;
+  readonly onNegate: () => void;
 };
 
 /** One condition, with a button that reveals more actions. */
-function Line(props: LineProps): ReactNode {
-  const { goal, level, fresh, onAdd, turned, onTurn, onChange } = props;
+function ConditionRow(props: ConditionRowProps): ReactNode {
+  const { goal, level, newLine, onAdd, isNegated, onNegate, onChange } = props;
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(false);
-  const tooDeep = useTooDeep(level, goal);
+  const tooDeep = useDepthLimitReason(level, goal);
   return (
     <div className="goal__line">
       <div className="goal__sentence">
-        <PlainLine goal={goal} isNew={goal === fresh} onChange={onChange} />
+        <ConditionSentence goal={goal} isNew={goal === newLine} onChange={onChange} />
       </div>
       <div className="goal__ways">
-        <Press
+        <Button
           label={t('goal.more')}
           icon={Ellipsis}
           iconSize={18}
           expanded={isOpen}
           onPress={() => setOpen(!isOpen)}
         />
-        <Press label={t('goal.remove')} icon={X} iconSize={18} onPress={() => onChange(null)} />
+        <Button label={t('goal.remove')} icon={X} iconSize={18} onPress={() => onChange(null)} />
       </div>
       {isOpen && (
         <div className="goal__tail">
-          <Turn
-            turned={turned}
-            reason={turned ? null : tooDeep}
-            onTurn={() => {
+          <NegateButton
+            isNegated={isNegated}
+            reason={isNegated ? null : tooDeep}
+            onNegate={() => {
               setOpen(false);
-              onTurn();
+              onNegate();
             }}
           />
           {onAdd !== null && (
-            <AddLine
+            <AddConditionButtons
               label={t('goal.addHere')}
               reasons={{ all: tooDeep, any: tooDeep, then: tooDeep }}
-              onAdd={(joint) => {
+              onAdd={(operator) => {
                 setOpen(false);
-                onAdd(joint);
+                onAdd(operator);
               }}
             />
           )}
@@ -147,26 +147,26 @@ function Line(props: LineProps): ReactNode {
 interface AddProps {
   readonly label: string;
   /** For each operator, why it is disabled, or null if it is available. */
-  readonly reasons: Readonly<Record<Joint, string | null>>;
-  readonly onAdd: (joint: Joint) => void;
+  readonly reasons: Readonly<Record<GoalOperator, string | null>>;
+  readonly onAdd: (operator: GoalOperator) => void;
 }
 
 /** Buttons that add a condition with "and", "or" or "then". */
-export function AddLine({ label, reasons, onAdd }: AddProps): ReactNode {
+export function AddConditionButtons({ label, reasons, onAdd }: AddProps): ReactNode {
   const { t } = useTranslation();
   return (
     <div className="goal__add" role="group" aria-label={label}>
       <span aria-hidden>{label}</span>
-      {JOINTS.map((joint) => (
-        <Press
-          key={joint}
+      {GOAL_OPERATORS.map((operator) => (
+        <Button
+          key={operator}
           className="button--outlined"
-          label={t(`goal.add.${joint}`)}
-          reason={reasons[joint]}
-          onPress={() => onAdd(joint)}
+          label={t(`goal.add.${operator}`)}
+          disabledReason={reasons[operator]}
+          onPress={() => onAdd(operator)}
         >
-          {t(`goal.add.${joint}`)}
-        </Press>
+          {t(`goal.add.${operator}`)}
+        </Button>
       ))}
     </div>
   );
@@ -175,40 +175,40 @@ export function AddLine({ label, reasons, onAdd }: AddProps): ReactNode {
 /**
  * Conditions separated by an operator. The first operator is editable, and the others mirror it.
  */
-function GoalLines(props: PartProps): ReactNode {
-  const { goal, level, begin, onChange } = props;
+function GoalLines(props: GoalSectionProps): ReactNode {
+  const { goal, level, createLine, onChange } = props;
   const { t } = useTranslation();
   const [removed, setRemoved] = useState(0);
-  const joint = jointOf(goal) ?? 'all';
-  const lines = linesOf(goal);
-  const rejoin = (next: string): void => {
-    const chosen = JOINTS.find((one) => one === next);
-    if (chosen !== undefined) onChange(joined(chosen, lines));
+  const operator = getGoalOperator(goal) ?? 'all';
+  const lines = getSubgoals(goal);
+  const changeOperator = (next: string): void => {
+    const chosen = GOAL_OPERATORS.find((one) => one === next);
+    if (chosen !== undefined) onChange(combineGoals(chosen, lines));
   };
   return (
     <ol className="goal__lines">
       {lines.map((line, at) => (
         <li key={`${removed} ${at}`} aria-label={t('goal.line', { number: at + 1 })}>
           {at === 1 && (
-            <Pick
+            <InlineSelect
               label={t('goal.joint')}
-              value={joint}
-              of={JOINTS.map((one) => ({ value: one, words: t(`goal.joint.${one}`) }))}
-              onPick={rejoin}
+              value={operator}
+              options={GOAL_OPERATORS.map((one) => ({ value: one, words: t(`goal.joint.${one}`) }))}
+              onPick={changeOperator}
             />
           )}
-          {at > 1 && <strong className="goal__joint">{t(`goal.joint.${joint}`)}</strong>}
-          <GoalPart
+          {at > 1 && <strong className="goal__joint">{t(`goal.joint.${operator}`)}</strong>}
+          <GoalSection
             {...props}
             goal={line}
             level={level + 1}
             onChange={(next) => {
               if (next === null) setRemoved(removed + 1);
-              onChange(withChanged(goal, at, next));
+              onChange(replaceSubgoal(goal, at, next));
             }}
             onAdd={
-              lines.length < GOALS_MAX
-                ? (how) => onChange(withLineAfter(goal, at, how, begin()))
+              lines.length < MAX_SUBGOALS
+                ? (how) => onChange(insertSubgoalAfter(goal, at, how, createLine()))
                 : null
             }
           />

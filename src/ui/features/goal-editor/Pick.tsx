@@ -1,7 +1,7 @@
 /** A native `<select>` used inside a goal sentence, with a label for screen readers. */
 import type { ReactNode } from 'react';
 
-export interface Picked {
+export interface InlineSelectOption {
   readonly value: string;
   readonly words: string;
 }
@@ -9,11 +9,11 @@ export interface Picked {
 interface Props {
   readonly label: string;
   readonly value: string;
-  readonly of: readonly Picked[];
+  readonly options: readonly InlineSelectOption[];
   readonly onPick: (value: string) => void;
 }
 
-export function Pick({ label, value, of, onPick }: Props): ReactNode {
+export function InlineSelect({ label, value, options, onPick }: Props): ReactNode {
   return (
     <select
       className="field goal__pick"
@@ -21,7 +21,7 @@ export function Pick({ label, value, of, onPick }: Props): ReactNode {
       value={value}
       onChange={(event) => onPick(event.target.value)}
     >
-      {of.map((one) => (
+      {options.map((one) => (
         <option key={one.value} value={one.value}>
           {one.words}
         </option>

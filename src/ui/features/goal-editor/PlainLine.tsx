@@ -3,61 +3,61 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { FIGURE_MAX } from '../../../lessons/limits';
-import { asksOf } from '../../../scenario/conditionShape';
-import type { Condition, FigureGoal } from '../../../scenario/types';
-import { isLasting } from '../../../session/goals';
+import { MAX_METRIC_BOUND } from '../../../lessons/limits';
+import { getSupportedConditionKeys } from '../../../scenario/conditionShape';
+import type { EventCondition, MetricGoal } from '../../../scenario/types';
+import { isLastingGoal } from '../../../session/goals';
 import { useApp } from '../../state/context/app';
-import { figureIn } from '../../../scenario/figure';
-import { timeTyped, usIn } from '../../lib/typed';
-import type { Choice } from './choices';
-import { begun, choiceOf, isTime, placeOfNode, saying } from './choices';
-import type { Plain } from './joined';
-import { Pick } from './Pick';
-import type { Picked } from './Pick';
-import { Typed } from './Typed';
-import { useGoalWords } from './useGoalWords';
-import { WhatPart } from './WhatPart';
-import { WhoPart } from './WhoPart';
+import { parseTypedNumber } from '../../../scenario/figure';
+import { formatTimeInput, parseTimeInput } from '../../lib/typed';
+import type { ConditionType } from './choices';
+import { createCondition, getConditionType, isTimeMetric, getNodePositionInSentence, setConditionField } from './choices';
+import type { SimpleGoal } from './joined';
+import { InlineSelect } from './Pick';
+import type { InlineSelectOption } from './Pick';
+import { InlineNumberField } from './Typed';
+import { useGoalLabels } from './useGoalWords';
+import { ConditionTypeSelect } from './WhatPart';
+import { ConditionNodeSelect } from './WhoPart';
 
-interface Props<P extends Plain = Plain> {
+interface Props<P extends SimpleGoal = SimpleGoal> {
   readonly goal: P;
-  readonly onChange: (goal: Plain) => void;
+  readonly onChange: (goal: SimpleGoal) => void;
 }
 
-export function PlainLine({ goal, onChange, isNew }: Props & { readonly isNew: boolean }) {
+export function ConditionSentence({ goal, onChange, isNew }: Props & { readonly isNew: boolean }) {
   const { t } = useTranslation();
   const { session } = useApp();
-  const choice = choiceOf(goal);
+  const choice = getConditionType(goal);
   const node = 'figure' in goal ? undefined : goal.node;
-  const place = placeOfNode(choice) ?? (node === undefined ? null : 'last');
-  const who = place !== null && <Who goal={goal} choice={choice} onChange={onChange} />;
+  const place = getNodePositionInSentence(choice) ?? (node === undefined ? null : 'last');
+  const who = place !== null && <NodeField goal={goal} choice={choice} onChange={onChange} />;
   return (
     <>
       {place === 'first' && who}
-      {'figure' in goal && <Amount goal={goal} onChange={onChange} />}
-      <WhatPart
+      {'figure' in goal && <MetricBounds goal={goal} onChange={onChange} />}
+      <ConditionTypeSelect
         key="what"
         choice={choice}
         hasNode={node !== undefined}
         isNew={isNew}
-        onPick={(next) => onChange(begun(next, goal, session))}
+        onPick={(next) => onChange(createCondition(next, goal, session))}
       />
-      {!('figure' in goal) && !isLasting(goal) && <Which goal={goal} onChange={onChange} />}
-      {place === 'last' && <By>{who}</By>}
-      {!('figure' in goal) && isLasting(goal) && (
-        <Time
-          words={t('goal.for')}
+      {!('figure' in goal) && !isLastingGoal(goal) && <EventQualifiers goal={goal} onChange={onChange} />}
+      {place === 'last' && <ByClause>{who}</ByClause>}
+      {!('figure' in goal) && isLastingGoal(goal) && (
+        <DurationField
+          label={t('goal.for')}
           ms={goal.forMs}
-          isMeant={(ms) => ms > 0}
-          onChange={(forMs) => onChange(saying(goal, 'forMs', forMs))}
+          isValid={(ms) => ms > 0}
+          onChange={(forMs) => onChange(setConditionField(goal, 'forMs', forMs))}
         />
       )}
     </>
   );
 }
 
-function By({ children }: { readonly children: ReactNode }): ReactNode {
+function ByClause({ children }: { readonly children: ReactNode }): ReactNode {
   const { t } = useTranslation();
   return (
     <>
@@ -67,45 +67,45 @@ function By({ children }: { readonly children: ReactNode }): ReactNode {
   );
 }
 
-function Who({ goal, choice, onChange }: Props & { readonly choice: Choice }): ReactNode {
-  const words = useGoalWords();
+function NodeField({ goal, choice, onChange }: Props & { readonly choice: ConditionType }): ReactNode {
+  const words = useGoalLabels();
   if ('figure' in goal) return null;
   return (
-    <WhoPart
+    <ConditionNodeSelect
       who={goal.node}
       anyone={words.anyone(choice)}
-      onChange={(node) => onChange(saying(goal, 'node', node))}
+      onChange={(node) => onChange(setConditionField(goal, 'node', node))}
     />
   );
 }
 
-interface TimeProps {
+interface DurationFieldProps {
   /** The text shown before the field. */
-  readonly words: string;
+  readonly label: string;
   readonly ms: number;
-  readonly isMeant?: (ms: number) => boolean;
+  readonly isValid?: (ms: number) => boolean;
   readonly onChange: (ms: number) => void;
 }
 
-const msIn = (text: string): number | null => {
-  const us = usIn(text);
+const parseMs = (text: string): number | null => {
+  const us = parseTimeInput(text);
   return us === null ? null : us / 1000;
 };
 
-function Time({ words, ms, isMeant = () => true, onChange }: TimeProps): ReactNode {
+function DurationField({ label, ms, isValid = () => true, onChange }: DurationFieldProps): ReactNode {
   const { t } = useTranslation();
   return (
     <>
-      <span>{words}</span>
-      <Typed
-        label={words}
+      <span>{label}</span>
+      <InlineNumberField
+        label={label}
         value={ms}
-        write={timeTyped}
-        read={(text) => {
-          const typed = msIn(text);
-          return typed === null || !isMeant(typed) ? null : typed;
+        format={formatTimeInput}
+        parse={(text) => {
+          const typed = parseMs(text);
+          return typed === null || !isValid(typed) ? null : typed;
         }}
-        problem={t('goal.bad.time')}
+        errorMessage={t('goal.bad.time')}
         onChange={onChange}
       />
     </>
@@ -119,21 +119,21 @@ const NTH_MAX = 20;
  * Selects the message type, rule and occurrence. The `afterMs` field appears only if the goal
  * already has one.
  */
-function Which({ goal, onChange }: Props<Condition>): ReactNode {
+function EventQualifiers({ goal, onChange }: Props<EventCondition>): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const { face, rules } = session.algorithm;
-  const asks = asksOf(goal.when);
+  const { presentation, rules } = session.algorithm;
+  const needs = getSupportedConditionKeys(goal.when);
   const { type, rule, nth, afterMs } = goal;
   const change = (key: 'type' | 'rule', value: string): void =>
-    onChange(saying(goal, key, value === '' ? undefined : value));
+    onChange(setConditionField(goal, key, value === '' ? undefined : value));
   const times = Array.from({ length: NTH_MAX - 1 }, (_, at) => at + 2);
   const shown = nth === undefined || times.includes(nth) ? times : [nth, ...times];
-  const types = listed(Object.keys(face.messages), type).map((one) => ({
+  const types = includeSelected(Object.keys(presentation.messages), type).map((one) => ({
     value: one,
     words: t('goal.type.one', { type: one }),
   }));
-  const ruled = listed(
+  const ruleOptions = includeSelected(
     rules.map(({ id }) => id),
     rule,
   ).map((id) => {
@@ -142,42 +142,42 @@ function Which({ goal, onChange }: Props<Condition>): ReactNode {
   });
   return (
     <>
-      {(asks.type || type !== undefined) && (
-        <Pick
+      {(needs.type || type !== undefined) && (
+        <InlineSelect
           label={t('goal.type')}
           value={type ?? ''}
-          of={[{ value: '', words: t('goal.type.any') }, ...types]}
+          options={[{ value: '', label: t('goal.type.any') }, ...types]}
           onPick={(value) => change('type', value)}
         />
       )}
-      {(asks.rule || rule !== undefined) && (
-        <Pick
+      {(needs.rule || rule !== undefined) && (
+        <InlineSelect
           label={t('goal.rule')}
           value={rule ?? ''}
-          of={[
-            ...(rule === undefined ? [{ value: '', words: t('goal.rule.none') }] : []),
-            ...ruled,
+          options={[
+            ...(rule === undefined ? [{ value: '', label: t('goal.rule.none') }] : []),
+            ...ruleOptions,
           ]}
           onPick={(value) => change('rule', value)}
         />
       )}
-      <Pick
+      <InlineSelect
         label={t('goal.nth')}
         value={nth === undefined ? '' : String(nth)}
-        of={[
-          { value: '', words: t('goal.nth.any') },
-          ...shown.map((count): Picked => ({
+        options={[
+          { value: '', label: t('goal.nth.any') },
+          ...shown.map((count): InlineSelectOption => ({
             value: String(count),
             words: t('goal.nth.no', { count, ordinal: true }),
           })),
         ]}
-        onPick={(value) => onChange(saying(goal, 'nth', value === '' ? undefined : Number(value)))}
+        onPick={(value) => onChange(setConditionField(goal, 'nth', value === '' ? undefined : Number(value)))}
       />
       {afterMs !== undefined && (
-        <Time
-          words={t('goal.after')}
+        <DurationField
+          label={t('goal.after')}
           ms={afterMs}
-          onChange={(ms) => onChange(saying(goal, 'afterMs', ms))}
+          onChange={(ms) => onChange(setConditionField(goal, 'afterMs', ms))}
         />
       )}
     </>
@@ -185,50 +185,50 @@ function Which({ goal, onChange }: Props<Condition>): ReactNode {
 }
 
 /** Keeps the current value selectable even if this run does not have it. */
-function listed(known: readonly string[], chosen: string | undefined): readonly string[] {
+function includeSelected(known: readonly string[], chosen: string | undefined): readonly string[] {
   return chosen === undefined || known.includes(chosen) ? known : [...known, chosen];
 }
 
 type Bound = 'least' | 'most' | 'both' | 'none';
 
-function boundOf({ atLeast, atMost }: FigureGoal): Bound {
+function getBound({ atLeast, atMost }: MetricGoal): Bound {
   if (atLeast !== undefined && atMost !== undefined) return 'both';
   return atLeast !== undefined ? 'least' : atMost !== undefined ? 'most' : 'none';
 }
 
 /** A metric's bounds, such as `at least 20` or `between 1 s and 2 s`. */
-function Amount({ goal, onChange }: Props<FigureGoal>): ReactNode {
+function MetricBounds({ goal, onChange }: Props<MetricGoal>): ReactNode {
   const { t } = useTranslation();
-  const { figure, atLeast, atMost } = goal;
-  const bound = boundOf(goal);
+  const { figure: metric, atLeast, atMost } = goal;
+  const bound = getBound(goal);
   const bounds: readonly Bound[] = ['least', 'most', 'both', ...(bound === 'none' ? [bound] : [])];
-  const turn = (next: string): void => {
+  const changeBound = (next: string): void => {
     const value = atLeast ?? atMost ?? 1;
-    const least = saying(goal, 'atLeast', next === 'most' ? undefined : value);
-    onChange(saying(least, 'atMost', next === 'least' ? undefined : (atMost ?? value)));
+    const least = setConditionField(goal, 'atLeast', next === 'most' ? undefined : value);
+    onChange(setConditionField(least, 'atMost', next === 'least' ? undefined : (atMost ?? value)));
   };
   const field = (key: 'atLeast' | 'atMost', label: string, value: number): ReactNode => (
-    <Typed
+    <InlineNumberField
       label={t(label)}
       value={value}
-      write={isTime(figure) ? timeTyped : String}
-      read={(text) => {
-        const typed = isTime(figure) ? msIn(text) : figureIn(text);
+      format={isTimeMetric(metric) ? formatTimeInput : String}
+      parse={(text) => {
+        const typed = isTimeMetric(metric) ? parseMs(text) : parseTypedNumber(text);
         const [low, high] = key === 'atLeast' ? [0, atMost] : [atLeast ?? 0, undefined];
-        const fits = typed !== null && typed >= low && typed <= (high ?? FIGURE_MAX);
+        const fits = typed !== null && typed >= low && typed <= (high ?? MAX_METRIC_BOUND);
         return fits ? typed : null;
       }}
-      problem={t(`goal.bad.${isTime(figure) ? 'time' : 'amount'}${bound === 'both' ? 's' : ''}`)}
-      onChange={(next) => onChange(saying(goal, key, next))}
+      errorMessage={t(`goal.bad.${isTimeMetric(metric) ? 'time' : 'amount'}${bound === 'both' ? 's' : ''}`)}
+      onChange={(next) => onChange(setConditionField(goal, key, next))}
     />
   );
   return (
     <>
-      <Pick
+      <InlineSelect
         label={t('goal.bound')}
         value={bound}
-        of={bounds.map((one) => ({ value: one, words: t(`goal.bound.${one}`) }))}
-        onPick={turn}
+        options={bounds.map((one) => ({ value: one, words: t(`goal.bound.${one}`) }))}
+        onPick={changeBound}
       />
       {atLeast !== undefined && field('atLeast', 'goal.amount', atLeast)}
       {bound === 'both' && <span>{t('goal.and')}</span>}

@@ -5,28 +5,28 @@
 import type { ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { askedOf } from '../../lib/unclear';
+import { getAmbiguousNumberError } from '../../lib/unclear';
 
 interface Props {
   readonly label: string;
   readonly value: number;
   /** Formats the value while the user is not typing. */
-  readonly write: (value: number) => string;
+  readonly format: (value: number) => string;
   /** Returns null for invalid input. */
-  readonly read: (text: string) => number | null;
+  readonly parse: (text: string) => number | null;
   /** Describes what valid input looks like. */
-  readonly problem: string;
+  readonly errorMessage: string;
   readonly onChange: (value: number) => void;
 }
 
-export function Typed({ label, value, write, read, problem, onChange }: Props): ReactNode {
+export function InlineNumberField({ label, value, format, parse, errorMessage, onChange }: Props): ReactNode {
   const { t } = useTranslation();
   const id = useId();
   const [typed, setTyped] = useState<string | null>(null);
-  const meant = typed === null ? value : read(typed);
+  const parsed = typed === null ? value : parse(typed);
   // If the value was changed elsewhere, show it instead of the stale typed text.
-  const text = typed === null || (meant !== null && meant !== value) ? write(value) : typed;
-  const isWrong = meant === null;
+  const text = typed === null || (parsed !== null && parsed !== value) ? format(value) : typed;
+  const isInvalid = parsed === null;
   return (
     <span className="goal__typed">
       <input
@@ -34,21 +34,21 @@ export function Typed({ label, value, write, read, problem, onChange }: Props): 
         inputMode="text"
         autoComplete="off"
         aria-label={label}
-        aria-invalid={isWrong}
-        {...(isWrong && { 'aria-describedby': id })}
+        aria-invalid={isInvalid}
+        {...(isInvalid && { 'aria-describedby': id })}
         value={text}
         onChange={(event) => {
           setTyped(event.target.value);
-          const next = read(event.target.value);
+          const next = parse(event.target.value);
           if (next !== null && next !== value) onChange(next);
         }}
         onBlur={() => {
-          if (!isWrong) setTyped(null);
+          if (!isInvalid) setTyped(null);
         }}
       />
-      {isWrong && (
+      {isInvalid && (
         <span id={id} className="goal__problem" role="alert">
-          {askedOf(t, text) ?? problem}
+          {getAmbiguousNumberError(t, text) ?? errorMessage}
         </span>
       )}
     </span>

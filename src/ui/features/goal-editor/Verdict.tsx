@@ -7,55 +7,55 @@ import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Goal } from '../../../scenario/types';
-import type { Judgement } from '../../../session/goals';
+import type { GoalResult } from '../../../session/goals';
 import type { Playhead } from '../../../session/types';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { instant, number } from '../../../i18n/format';
-import type { Search } from './search';
-import { searchFor } from './search';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import type { GoalSearch } from './search';
+import { createGoalSearch } from './search';
 
 /** The longest wall-clock time that one search slice may block the page. */
-const BUSY_MS = 8;
-const EVENTS_FIRST = 64;
+const TIME_SLICE_MS = 8;
+const INITIAL_BATCH_SIZE = 64;
 
-interface Found {
-  readonly search: Search;
-  readonly judgement: Judgement;
+interface SearchResult {
+  readonly search: GoalSearch;
+  readonly result: GoalResult;
 }
 
 /** Returns null while the search is in progress. */
-function useJudgement(goal: Goal, from: Playhead): Judgement | null {
+function useGoalResult(goal: Goal, from: Playhead): GoalResult | null {
   const { session } = useApp();
-  useTick();
+  useSessionTick();
   const { revision, frontier } = session;
   const { event, us } = from;
   // Compare goals by value, because each render may pass a new object.
-  const said = JSON.stringify(goal);
-  const [search, setSearch] = useState<Search | null>(null);
-  const [found, setFound] = useState<Found | null>(null);
+  const goalJson = JSON.stringify(goal);
+  const [search, setSearch] = useState<GoalSearch | null>(null);
+  const [found, setFound] = useState<SearchResult | null>(null);
   useEffect(() => {
-    setSearch(searchFor(JSON.parse(said) as Goal, { event, us }));
-  }, [said, event, us, revision]);
+    setSearch(createGoalSearch(JSON.parse(goalJson) as Goal, { event, us }));
+  }, [goalJson, event, us, revision]);
   useEffect(() => {
     if (search === null) return undefined;
-    let later = 0;
-    let events = EVENTS_FIRST;
-    const look = (): void => {
+    let timer = 0;
+    let events = INITIAL_BATCH_SIZE;
+    const searchSlice = (): void => {
       const startMs = performance.now();
-      for (let spentMs = 0; spentMs < BUSY_MS;) {
-        const judgement = search.goOn(session, events);
-        if (judgement !== null) return setFound({ search, judgement });
+      for (let spentMs = 0; spentMs < TIME_SLICE_MS;) {
+        const result = search.advance(session, events);
+        if (result !== null) return setFound({ search, result });
         const nowMs = performance.now() - startMs;
-        if (nowMs - spentMs < BUSY_MS / 4) events *= 2;
+        if (nowMs - spentMs < TIME_SLICE_MS / 4) events *= 2;
         spentMs = nowMs;
       }
-      later = window.setTimeout(look);
+      timer = window.setTimeout(searchSlice);
     };
-    look();
-    return () => window.clearTimeout(later);
+    searchSlice();
+    return () => window.clearTimeout(timer);
   }, [search, session, frontier.event, frontier.us]);
-  return found !== null && found.search === search ? found.judgement : null;
+  return found !== null && found.search === search ? found.result : null;
 }
 
 interface Props {
@@ -63,29 +63,29 @@ interface Props {
   readonly from: Playhead;
 }
 
-export function Verdict({ goal, from }: Props): ReactNode {
+export function GoalStatus({ goal, from }: Props): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const { frontier } = session;
   const isEarly = frontier.event < from.event || frontier.us < from.us;
   return (
     <div className="goal__verdict" role="status">
-      {isEarly ? t('goal.early') : <Judged goal={goal} from={from} />}
+      {isEarly ? t('goal.early') : <GoalResultText goal={goal} from={from} />}
     </div>
   );
 }
 
-function Judged({ goal, from }: Props): ReactNode {
+function GoalResultText({ goal, from }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls } = useApp();
-  const judgement = useJudgement(goal, from);
-  if (judgement === null) return t('goal.looking');
-  const { met, at } = judgement;
+  const result = useGoalResult(goal, from);
+  if (result === null) return t('goal.looking');
+  const { met, at } = result;
   const Icon = met ? Check : CircleDashed;
-  const words = { time: '', event: '' };
+  const values = { time: '', event: '' };
   if (at !== null) {
-    words.time = instant(at.us, i18n.language);
-    words.event = number(at.event, 0, i18n.language);
+    values.time = formatTime(at.us, i18n.language);
+    values.event = formatNumber(at.event, 0, i18n.language);
   }
   const go = (place: Playhead): void => {
     if (session.trace.countAt(place.us) === place.event) controls.seekUs(place.us);
@@ -98,10 +98,10 @@ function Judged({ goal, from }: Props): ReactNode {
         t(met ? 'goal.soFar' : 'goal.no')
       ) : (
         <>
-          <span>{t('goal.yes', words)}</span>
-          <Press className="button--outlined" label={t('goal.yes.go')} onPress={() => go(at)}>
+          <span>{t('goal.yes', values)}</span>
+          <Button className="button--outlined" label={t('goal.yes.go')} onPress={() => go(at)}>
             {t('goal.yes.go')}
-          </Press>
+          </Button>
         </>
       )}
     </>

@@ -5,26 +5,26 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
-import type { Choice } from './choices';
-import { KINDS, choiceKey, choicesOf } from './choices';
-import { useGoalWords } from './useGoalWords';
+import type { ConditionType } from './choices';
+import { CONDITION_CATEGORIES, getConditionTypeKey, getConditionTypes } from './choices';
+import { useGoalLabels } from './useGoalWords';
 
 interface Props {
   /** Null if nothing has been chosen. */
-  readonly choice: Choice | null;
+  readonly choice: ConditionType | null;
   readonly hasNode: boolean;
   /** True if the condition was just added, so the select takes focus. */
   readonly isNew: boolean;
-  readonly onPick: (choice: Choice) => void;
+  readonly onPick: (choice: ConditionType) => void;
 }
 
-export function WhatPart({ choice, hasNode, isNew, onPick }: Props): ReactNode {
+export function ConditionTypeSelect({ choice, hasNode, isNew, onPick }: Props): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const words = useGoalWords();
-  const known = choicesOf(session);
-  const key = choice === null ? '' : choiceKey(choice);
-  const isKnown = choice === null || known.some((one) => choiceKey(one) === key);
+  const labels = useGoalLabels();
+  const known = getConditionTypes(session);
+  const key = choice === null ? '' : getConditionTypeKey(choice);
+  const isKnown = choice === null || known.some((one) => getConditionTypeKey(one) === key);
   const all = isKnown ? known : [...known, choice];
   return (
     <select
@@ -33,18 +33,18 @@ export function WhatPart({ choice, hasNode, isNew, onPick }: Props): ReactNode {
       autoFocus={isNew}
       value={key}
       onChange={(event) => {
-        const next = all.find((one) => choiceKey(one) === event.target.value);
+        const next = all.find((one) => getConditionTypeKey(one) === event.target.value);
         if (next !== undefined) onPick(next);
       }}
     >
       {choice === null && <option value="">{t('goal.choose')}</option>}
-      {KINDS.map((kind) => (
+      {CONDITION_CATEGORIES.map((kind) => (
         <optgroup key={kind} label={t(`goal.kind.${kind}`)}>
           {all
             .filter(({ of }) => of === kind)
             .map((one) => (
-              <option key={choiceKey(one)} value={choiceKey(one)}>
-                {words.choice(one, hasNode)}
+              <option key={getConditionTypeKey(one)} value={getConditionTypeKey(one)}>
+                {labels.choice(one, hasNode)}
               </option>
             ))}
         </optgroup>

@@ -3,28 +3,28 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
 import { useApp } from '../../state/context/app';
-import { Pick } from './Pick';
+import { InlineSelect } from './Pick';
 
-type Who = NodeId | readonly NodeId[] | undefined;
+type NodeSelection = NodeId | readonly NodeId[] | undefined;
 
 interface Props {
-  readonly who: Who;
+  readonly who: NodeSelection;
   /** The label for the "any node" option. */
   readonly anyone: string;
-  readonly onChange: (who: Who) => void;
+  readonly onChange: (who: NodeSelection) => void;
 }
 
 /** Option values for "any" and "one of", chosen so that they cannot collide with a node ID. */
 const ANY = '';
 const SOME = ' ';
 
-export function WhoPart({ who, anyone, onChange }: Props): ReactNode {
+export function ConditionNodeSelect({ who, anyone, onChange }: Props): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const { ids } = session.world;
   const named = who === undefined ? [] : typeof who === 'string' ? [who] : who;
   const all = [...ids, ...named.filter((id) => !ids.includes(id))];
-  const words = (id: NodeId): string => (ids.includes(id) ? id : t('goal.stranger', { what: id }));
+  const getLabel = (id: NodeId): string => (ids.includes(id) ? id : t('goal.stranger', { what: id }));
   const isList = who !== undefined && typeof who !== 'string';
   const pick = (value: string): void => {
     if (value === ANY) onChange(undefined);
@@ -33,12 +33,12 @@ export function WhoPart({ who, anyone, onChange }: Props): ReactNode {
   };
   return (
     <>
-      <Pick
+      <InlineSelect
         label={t('goal.who')}
         value={isList ? SOME : (who ?? ANY)}
-        of={[
+        options={[
           { value: ANY, words: anyone },
-          ...all.map((id) => ({ value: id, words: words(id) })),
+          ...all.map((id) => ({ value: id, words: getLabel(id) })),
           { value: SOME, words: t(isList ? 'goal.who.of' : 'goal.who.some') },
         ]}
         onPick={pick}
@@ -57,7 +57,7 @@ export function WhoPart({ who, anyone, onChange }: Props): ReactNode {
                   onChange(next.length === 0 ? undefined : next);
                 }}
               />
-              {words(id)}
+              {getLabel(id)}
             </label>
           ))}
         </span>

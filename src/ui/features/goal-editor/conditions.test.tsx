@@ -4,26 +4,26 @@
  */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { lessonShape } from '../../../lessons/shape';
-import { texts } from '../../../narration/texts';
-import { sessionOf } from '../../../scene/testing/runs';
+import { parseLessonSchema } from '../../../lessons/shape';
+import { narrationTexts } from '../../../narration/texts';
+import { createTestSession } from '../../../scene/testing/runs';
 import type { Goal } from '../../../scenario/types';
-import { figureNames } from '../../../session/figures';
-import { judgeGoal } from '../../../session/goals';
-import { INSTANT_NAMES } from '../../../session/instants';
-import { LASTING_NAMES } from '../../../session/lasting';
+import { listMetricNames } from '../../../session/figures';
+import { evaluateGoal } from '../../../session/goals';
+import { EVENT_CONDITION_NAMES } from '../../../session/instants';
+import { LASTING_STATE_NAMES } from '../../../session/lasting';
 import type { Session } from '../../../session/types';
 import { workloadKinds } from '../../../workloads/registry';
 import type { App } from '../../state/context/app';
 import { AppContext } from '../../state/context/app';
-import { page } from '../../../i18n/en/page';
-import { startWords } from '../../../i18n/words';
-import { createStores } from '../../state/stores/stores';
-import { begun, choiceKey, choiceOf, choicesOf, saying } from './choices';
+import { pageTexts } from '../../../i18n/en/page';
+import { initTranslations } from '../../../i18n/words';
+import { createRunStores } from '../../state/stores/stores';
+import { createCondition, getConditionTypeKey, getConditionType, getConditionTypes, setConditionField } from './choices';
 import type { GoalForm as Form } from './GoalForm';
-import type { Plain } from './joined';
-import { withChanged, withLine, withLineAfter } from './joined';
-import { searchFor } from './search';
+import type { SimpleGoal } from './joined';
+import { replaceSubgoal, appendSubgoal, insertSubgoalAfter } from './joined';
+import { createGoalSearch } from './search';
 
 const LABEL = 'It is solved when';
 const START = { event: 0, us: 0 };
@@ -32,16 +32,16 @@ let GoalForm: typeof Form;
 let plain: Session;
 const workloads: Session[] = [];
 beforeAll(async () => {
-  startWords(page, texts);
+  initTranslations(pageTexts, narrationTexts);
   ({ GoalForm } = await import('./GoalForm'));
-  plain = await sessionOf({ seed: '3' });
-  for (const kind of workloadKinds) workloads.push(await sessionOf({ workload: { kind } }));
+  plain = await createTestSession({ seed: '3' });
+  for (const kind of workloadKinds) workloads.push(await createTestSession({ workload: { kind } }));
   for (const run of [plain, ...workloads]) run.seekUs(3_000_000);
 });
 
 /** Renders the form to static markup. */
-function shown(session: Session, goal: Goal | null): string {
-  const app = { session, stores: createStores() } as unknown as App;
+function render(session: Session, goal: Goal | null): string {
+  const app = { session, stores: createRunStores() } as unknown as App;
   return renderToStaticMarkup(
     <AppContext value={app}>
       <GoalForm label={LABEL} goal={goal} from={START} onChange={() => undefined} />
@@ -50,7 +50,7 @@ function shown(session: Session, goal: Goal | null): string {
 }
 
 /** Returns the selected options and input values, in order. */
-function saidBy(markup: string): readonly string[] {
+function getFieldValues(markup: string): readonly string[] {
   const parts = markup.matchAll(
     /<option[^>]* selected=""[^>]*>([^<]*)|<input[^>]* value="([^"]*)"/g,
   );
@@ -60,29 +60,29 @@ function saidBy(markup: string): readonly string[] {
 describe("condition types", () => {
   it("include every event, state and metric, each labeled and valid in a lesson", () => {
     for (const run of [plain, ...workloads]) {
-      const choices = choicesOf(run);
+      const choices = getConditionTypes(run);
       expect(choices.map(({ name }) => name)).toEqual([
-        ...INSTANT_NAMES,
-        ...LASTING_NAMES,
-        ...figureNames(run),
+        ...EVENT_CONDITION_NAMES,
+        ...LASTING_STATE_NAMES,
+        ...listMetricNames(run),
       ]);
-      const options = [...shown(run, null).matchAll(/<option value="(\w+ \w+)"[^>]*>([^<]*)</g)];
-      expect(options.map(([, key]) => key)).toEqual(choices.map(choiceKey));
-      for (const [, key, words] of options) expect(words, key).toMatch(/^[A-Za-z][^.{}]*[a-z)]$/);
+      const options = [...render(run, null).matchAll(/<option value="(\w+ \w+)"[^>]*>([^<]*)</g)];
+      expect(options.map(([, key]) => key)).toEqual(choices.map(getConditionTypeKey));
+      for (const [, key, label] of options) expect(label, key).toMatch(/^[A-Za-z][^.{}]*[a-z)]$/);
       for (const choice of choices) {
-        const goal = begun(choice, null, run);
-        expect(choiceOf(goal)).toEqual(choice);
+        const goal = createCondition(choice, null, run);
+        expect(getConditionType(goal)).toEqual(choice);
         const scenes = [{ title: 'x', scenario: 'y', task: { text: 'x', goal } }];
-        expect(lessonShape({ v: 1, title: 'x', scenes }, 'link').ok, choiceKey(choice)).toBe(true);
+        expect(parseLessonSchema({ v: 1, title: 'x', scenes }, 'link').ok, getConditionTypeKey(choice)).toBe(true);
       }
     }
   });
 
   it("flag a metric or node that the run does not have", () => {
-    expect(shown(plain, { figure: 'doubleCharges', atLeast: 1 })).toContain(
+    expect(render(plain, { figure: 'doubleCharges', atLeast: 1 })).toContain(
       'doubleCharges (not in this run)',
     );
-    expect(shown(plain, { when: 'seated', node: 'n77' })).toContain('n77 (not in this run)');
+    expect(render(plain, { when: 'seated', node: 'n77' })).toContain('n77 (not in this run)');
   });
 });
 
@@ -120,17 +120,17 @@ describe('a goal', () => {
         'for the first time',
       ],
     ],
-  ])("%j is displayed in full", (goal, said) => {
-    expect(saidBy(shown(plain, goal))).toEqual(said);
+  ])("%j is displayed in full", (goal, expected) => {
+    expect(getFieldValues(render(plain, goal))).toEqual(expected);
   });
 
   it("keeps its other fields when one changes, and is restored when it changes back", () => {
-    const goal: Plain = { when: 'seated', node: ['n1', 'n2'], nth: 2, afterMs: 30 };
-    expect(saying(saying(goal, 'nth', 5), 'nth', 2)).toEqual(goal);
-    expect(saying(goal, 'node', undefined)).toEqual({ when: 'seated', nth: 2, afterMs: 30 });
-    const lasts = begun({ of: 'state', name: 'led' }, goal, plain);
-    expect(lasts).toEqual({ when: 'led', node: ['n1', 'n2'], forMs: 1000 });
-    expect(begun({ of: 'event', name: 'crashes' }, goal, plain)).toEqual({
+    const goal: SimpleGoal = { when: 'seated', node: ['n1', 'n2'], nth: 2, afterMs: 30 };
+    expect(setConditionField(setConditionField(goal, 'nth', 5), 'nth', 2)).toEqual(goal);
+    expect(setConditionField(goal, 'node', undefined)).toEqual({ when: 'seated', nth: 2, afterMs: 30 });
+    const lasting = createCondition({ of: 'state', name: 'led' }, goal, plain);
+    expect(lasting).toEqual({ when: 'led', node: ['n1', 'n2'], forMs: 1000 });
+    expect(createCondition({ of: 'event', name: 'crashes' }, goal, plain)).toEqual({
       ...goal,
       when: 'crashes',
     });
@@ -144,15 +144,15 @@ describe("subgoals", () => {
     { when: 'election' },
   ];
   it("can be appended, nested, replaced and removed", () => {
-    const both = withLine(a!, 'then', b!);
+    const both = appendSubgoal(a!, 'then', b!);
     expect(both).toEqual({ then: [a, b] });
-    expect(withLine(both, 'then', c!)).toEqual({ then: [a, b, c] });
-    expect(withLine(both, 'any', c!)).toEqual({ any: [both, c] });
-    expect(withLineAfter(both, 0, 'then', c!)).toEqual({ then: [a, c, b] });
-    expect(withLineAfter(both, 1, 'any', c!)).toEqual({ then: [a, { any: [b, c] }] });
-    expect(withChanged(both, 0, null)).toBe(b);
-    expect(withChanged(both, 1, c!)).toEqual({ then: [a, c] });
-    expect(withChanged(a!, 0, null)).toBeNull();
+    expect(appendSubgoal(both, 'then', c!)).toEqual({ then: [a, b, c] });
+    expect(appendSubgoal(both, 'any', c!)).toEqual({ any: [both, c] });
+    expect(insertSubgoalAfter(both, 0, 'then', c!)).toEqual({ then: [a, c, b] });
+    expect(insertSubgoalAfter(both, 1, 'any', c!)).toEqual({ then: [a, { any: [b, c] }] });
+    expect(replaceSubgoal(both, 0, null)).toBe(b);
+    expect(replaceSubgoal(both, 1, c!)).toEqual({ then: [a, c] });
+    expect(replaceSubgoal(a!, 0, null)).toBeNull();
   });
 });
 
@@ -169,14 +169,14 @@ it("an incremental search gives the same result as evaluating the whole run", ()
   ];
   for (const goal of goals) {
     for (const events of [1, 7, 100_000]) {
-      const search = searchFor(goal, START);
-      let found = search.goOn(plain, events);
-      for (let turn = 0; found === null && turn < 10_000; turn++)
-        found = search.goOn(plain, events);
+      const search = createGoalSearch(goal, START);
+      let found = search.advance(plain, events);
+      for (let attempt = 0; found === null && attempt < 10_000; attempt++)
+        found = search.advance(plain, events);
       expect([goal, events, found]).toEqual([
         goal,
         events,
-        judgeGoal(plain, goal, START, plain.frontier),
+        evaluateGoal(plain, goal, START, plain.frontier),
       ]);
     }
   }

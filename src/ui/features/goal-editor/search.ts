@@ -3,39 +3,39 @@
  * runs.
  */
 import type { Goal } from '../../../scenario/types';
-import { judgedBy, watchGoal } from '../../../session/goals';
-import type { Judgement } from '../../../session/goals';
+import { evaluateWatcher, watchGoal } from '../../../session/goals';
+import type { GoalResult } from '../../../session/goals';
 import type { Playhead, RunView } from '../../../session/types';
 
-export interface Search {
+export interface GoalSearch {
   /**
    * Scans `events` more events. Returns null if there are more to scan. Later calls continue as the
    * run grows.
    */
-  goOn(run: RunView, events: number): Judgement | null;
+  advance(run: RunView, events: number): GoalResult | null;
 }
 
 /** The search becomes invalid when the run is forked. */
-export function searchFor(goal: Goal, from: Playhead): Search {
+export function createGoalSearch(goal: Goal, from: Playhead): GoalSearch {
   const watch = watchGoal(goal, from);
-  let seen = from.event;
+  let scanned = from.event;
   return {
-    goOn(run, events) {
+    advance(run, events) {
       const { frontier, trace } = run;
-      const end = Math.min(frontier.event, seen + events);
+      const end = Math.min(frontier.event, scanned + events);
       if (end < frontier.event) {
         // Scan all events with the same timestamp together, because the state is only defined after
         // the last one.
         const us = trace.timeUs(end - 1);
         const to = { event: Math.min(trace.countAt(us), frontier.event), us };
-        seen = to.event;
+        scanned = to.event;
         if (to.event < frontier.event) {
-          const so = judgedBy(watch, run, to);
-          return so.at === null ? null : so;
+          const partial = evaluateWatcher(watch, run, to);
+          return partial.at === null ? null : partial;
         }
       }
-      seen = frontier.event;
-      return judgedBy(watch, run, frontier);
+      scanned = frontier.event;
+      return evaluateWatcher(watch, run, frontier);
     },
   };
 }

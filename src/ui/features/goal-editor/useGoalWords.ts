@@ -2,18 +2,18 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { conditionTexts } from '../../../i18n/en/conditions';
-import { spaceOf } from '../../../i18n/words';
+import { getAlgorithmNamespace } from '../../../i18n/words';
 import { useApp } from '../../state/context/app';
-import type { Choice } from './choices';
+import type { ConditionType } from './choices';
 
-export interface GoalWords {
+export interface GoalLabels {
   /** `hasNode` selects the wording that follows a node's name. */
-  choice(choice: Choice, hasNode: boolean): string;
+  choice(choice: ConditionType, hasNode: boolean): string;
   /** The label shown when no specific node is chosen. */
-  anyone(choice: Choice): string;
+  anyone(choice: ConditionType): string;
 }
 
-export function useGoalWords(): GoalWords {
+export function useGoalLabels(): GoalLabels {
   const { t } = useTranslation();
   const { session } = useApp();
   const { algorithm } = session;
@@ -27,9 +27,9 @@ export function useGoalWords(): GoalWords {
         }
         const key = `goal.figure.${name}`;
         if (key in conditionTexts) return t(key);
-        const own = `${algorithm.workload?.id}.amount.${name}`;
-        return own in algorithm.face.texts.en
-          ? t(own, { ns: spaceOf(algorithm) })
+        const workloadKey = `${algorithm.workload?.id}.amount.${name}`;
+        return workloadKey in algorithm.presentation.texts.en
+          ? t(workloadKey, { ns: getAlgorithmNamespace(algorithm) })
           : t('goal.stranger', { what: name });
       },
       anyone: ({ of, name }) => {

@@ -8,20 +8,20 @@ import type { DragEvent, ReactNode } from 'react';
 import { useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { ShelfLesson } from '../../../lessons';
+import type { CatalogLesson } from '../../../lessons';
 import { findLessonByTitle } from '../../../lessons/formerTitles';
-import { lessonNamedIn } from '../../../lessons/grading';
-import { ANSWERS_BYTES_MAX } from '../../../lessons/limits';
+import { findAnsweredLessonTitle } from '../../../lessons/grading';
+import { MAX_ANSWERS_FILE_BYTES } from '../../../lessons/limits';
 import { decodeAnswersFile } from '../../../lessons/submissions/encoding';
 import type { Problem } from '../../../scenario/types';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
+import { Button } from '../../components/Press';
 import { answerTexts } from '../../../i18n/en/answers';
 import { addPageTexts } from '../../../i18n/words';
-import { useShelf } from '../lesson/shelfWays';
+import { useLessonCatalog } from '../lesson/shelfWays';
 import { AnswersTable } from './AnswersTable';
-import type { AnswersState, Checked, Choice } from './answersStore';
-import { answersStore, check, stop, takeLesson, takeText } from './answersStore';
+import type { AnswersState, GradingResult, GradableLesson } from './answersStore';
+import { answersStore, gradePastedAnswers, stopGrading, setAnswersLesson, setAnswersText } from './answersStore';
 import './answers.css';
 
 addPageTexts(answerTexts);
@@ -29,58 +29,58 @@ addPageTexts(answerTexts);
 const formatProblems = (problems: readonly Problem[] = []): string =>
   problems.map(({ problem, hint }) => `${problem} ${hint}`).join(' ');
 
-const hasTask = ({ scenes }: ShelfLesson): boolean => scenes.some(({ task }) => task !== undefined);
+const hasTask = ({ scenes }: CatalogLesson): boolean => scenes.some(({ task }) => task !== undefined);
 
 /**
  * Returns the open lesson, the built-in lessons that have a task, and the lesson of the current
  * results.
  */
-function useLessons(): readonly Choice[] {
+function useGradableLessons(): readonly GradableLesson[] {
   const { stores } = useApp();
-  const standing = useStore(stores.lesson, (state) => state.standing);
+  const standing = useStore(stores.lesson, (state) => state.active);
   const chosen = useStore(answersStore, (state) => state.lesson);
-  const shelf = useShelf();
+  const catalog = useLessonCatalog();
   const open = standing && {
     id: standing.id,
     title: standing.loaded.lesson.title,
     load: () => Promise.resolve(standing.loaded),
   };
-  const others = Array.isArray(shelf) ? shelf.filter(hasTask) : [];
+  const others = Array.isArray(catalog) ? catalog.filter(hasTask) : [];
   const all = [open, ...others, chosen].filter((one) => one !== null);
   return all.filter(({ id }, at) => all.findIndex((one) => one.id === id) === at);
 }
 
-export function AnswersSheet(): ReactNode {
+export function GradingDialog(): ReactNode {
   const { t } = useTranslation();
   const id = useId();
-  const lessons = useLessons();
+  const lessons = useGradableLessons();
   const { text, lesson: known, isPicked, progress, checked } = useStore(answersStore);
   const shown = lessons.find((one) => one.id === known?.id) ?? lessons[0];
   const [isFailed, setFailed] = useState(false);
   const [fileNote, setFileNote] = useState('');
   const picker = useRef<HTMLInputElement>(null);
-  const begin = (): void => {
-    const title = isPicked ? null : lessonNamedIn(answersStore.getState().text);
+  const startGrading = (): void => {
+    const title = isPicked ? null : findAnsweredLessonTitle(answersStore.getState().text);
     const lesson = findLessonByTitle(lessons, title) ?? shown;
     if (lesson === undefined) return;
-    takeLesson(lesson, isPicked);
+    setAnswersLesson(lesson, isPicked);
     setFailed(false);
-    lesson.load().then(check, () => setFailed(true));
+    lesson.load().then(gradePastedAnswers, () => setFailed(true));
   };
   const openFile = async (file: File): Promise<void> => {
-    const refuse = (reason: string): void =>
+    const showFileError = (reason: string): void =>
       setFileNote(t('answers.unreadable', { name: file.name, reason }));
     let bytes: ArrayBuffer;
     try {
-      bytes = await file.slice(0, ANSWERS_BYTES_MAX + 1).arrayBuffer();
+      bytes = await file.slice(0, MAX_ANSWERS_FILE_BYTES + 1).arrayBuffer();
     } catch (error) {
-      return refuse(error instanceof Error ? error.message : String(error));
+      return showFileError(error instanceof Error ? error.message : String(error));
     }
     const decoded = decodeAnswersFile(new Uint8Array(bytes));
-    if (!decoded.ok) return refuse(formatProblems(decoded.problems));
+    if (!decoded.ok) return showFileError(formatProblems(decoded.problems));
     setFileNote(formatProblems(decoded.notes));
-    takeText(decoded.value);
-    begin();
+    setAnswersText(decoded.value);
+    startGrading();
   };
   const dropFile = (event: DragEvent): void => {
     const file = event.dataTransfer.files[0];
@@ -99,7 +99,7 @@ export function AnswersSheet(): ReactNode {
         className="field"
         value={shown?.id ?? ''}
         onChange={({ target }) =>
-          takeLesson(lessons.find((one) => one.id === target.value) ?? null, true)
+          setAnswersLesson(lessons.find((one) => one.id === target.value) ?? null, true)
         }
       >
         {lessons.map((one) => (
@@ -118,25 +118,25 @@ export function AnswersSheet(): ReactNode {
         value={text}
         onChange={(event) => {
           setFileNote('');
-          takeText(event.target.value);
+          setAnswersText(event.target.value);
         }}
       />
       <div className="answers__ways">
         {progress === null ? (
-          <Press
+          <Button
             className="button--strong"
             label={t('answers.check')}
-            reason={shown === undefined ? t('panel.loading') : null}
-            onPress={begin}
+            disabledReason={shown === undefined ? t('panel.loading') : null}
+            onPress={startGrading}
           >
             {t('answers.check')}
-          </Press>
+          </Button>
         ) : (
-          <Press className="button--outlined" label={t('answers.stop')} onPress={stop}>
+          <Button className="button--outlined" label={t('answers.stop')} onPress={stopGrading}>
             {t('answers.stop')}
-          </Press>
+          </Button>
         )}
-        <Press
+        <Button
           className="button--outlined"
           label={t('answers.file')}
           icon={FolderOpen}
@@ -144,7 +144,7 @@ export function AnswersSheet(): ReactNode {
           onPress={() => picker.current?.click()}
         >
           {t('answers.file')}
-        </Press>
+        </Button>
         <input
           ref={picker}
           hidden
@@ -155,8 +155,8 @@ export function AnswersSheet(): ReactNode {
             if (file !== undefined) void openFile(file);
           }}
         />
-        {progress !== null && <p>{progressText(t, progress)}</p>}
-        <p role="status">{checked !== null && sumText(t, checked)}</p>
+        {progress !== null && <p>{formatProgress(t, progress)}</p>}
+        <p role="status">{checked !== null && formatSummary(t, checked)}</p>
       </div>
       {fileNote !== '' && <p role="alert">{fileNote}</p>}
       {isFailed && <p role="alert">{t('answers.failed')}</p>}
@@ -172,11 +172,11 @@ export function AnswersSheet(): ReactNode {
 }
 
 /** Progress is shown outside the live region, because it changes many times per second. */
-function progressText(t: TFunction, { done, all }: NonNullable<AnswersState['progress']>): string {
+function formatProgress(t: TFunction, { done, all }: NonNullable<AnswersState['progress']>): string {
   return all === null ? t('answers.reading') : t('answers.progress', { done, all });
 }
 
-function sumText(t: TFunction, { answers, skippedLines, isCut, isStopped }: Checked): string {
+function formatSummary(t: TFunction, { answers, skippedLines, isCut, isStopped }: GradingResult): string {
   if (answers.length === 0 && !isStopped) return t('answers.none');
   const solved = answers.filter((one) => one.solved).length;
   const missing = answers.filter(({ link }) => link === '').length;

@@ -3,30 +3,30 @@ import { Check, CircleHelp, Copy, Download, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatAnswersCsv, formatAnswersFile, withBaseUrl } from '../../../lessons/answersTable';
+import { formatAnswersCsv, formatAnswersFile, prefixAnswerLinks } from '../../../lessons/answersTable';
 import type { GradedAnswer } from '../../../lessons/grading';
-import { clip } from '../../../scenario/problems';
+import { truncateWithEllipsis } from '../../../scenario/problems';
 import { notify } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
-import { addressOf, copyFrom } from '../../lib/copying';
-import { Press } from '../../components/Press';
-import { instant, number } from '../../../i18n/format';
-import { saveText } from '../../lib/saveText';
+import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/copying';
+import { Button } from '../../components/Press';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import { downloadText } from '../../lib/saveText';
 import { tryExport } from '../../state/actions/tryExport';
-import type { Checked } from './answersStore';
+import type { GradingResult } from './answersStore';
 
 /** Opens an answer's run, with a notice that leads back to the table. */
-async function openAnswer({ ways }: App, { link }: GradedAnswer, by: string): Promise<void> {
+async function openAnswer({ runAccess }: App, { link }: GradedAnswer, by: string): Promise<void> {
   pageStore.setState({ dialog: null });
-  await ways.openLink(link, 'push');
-  if (pageStore.getState().trouble !== null) return;
+  await runAccess.openLink(link, 'push');
+  if (pageStore.getState().loadError !== null) return;
   const way = { key: 'answers.back', go: () => pageStore.setState({ dialog: 'answers' }) };
   notify({ key: 'notice.answer', values: { by }, tone: 'watch', way });
 }
 
-export function AnswersTable({ checked: { answers } }: { readonly checked: Checked }): ReactNode {
+export function AnswersTable({ checked: { answers } }: { readonly checked: GradingResult }): ReactNode {
   const { t } = useTranslation();
   return (
     <>
@@ -45,7 +45,7 @@ export function AnswersTable({ checked: { answers } }: { readonly checked: Check
           ))}
         </tbody>
       </table>
-      <Ways answers={answers} />
+      <ExportButtons answers={answers} />
     </>
   );
 }
@@ -55,21 +55,21 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
   const { t, i18n } = useTranslation();
   const { by, note, task, solved, event, atMs, acts, why, link, columns = {} } = answer;
   const details = Object.values(columns).filter((cell) => !note.includes(cell));
-  const who = by || note || t('answers.nobody');
+  const author = by || note || t('answers.nobody');
   return (
     <tr data-solved={solved}>
       <th scope="row">
         {link === '' ? (
-          <bdi>{who}</bdi>
+          <bdi>{author}</bdi>
         ) : (
           <button
             type="button"
             className="answers__open"
             dir="auto"
-            aria-label={t('answers.open', { who })}
-            onClick={() => void openAnswer(app, answer, who)}
+            aria-label={t('answers.open', { who: author })}
+            onClick={() => void openAnswer(app, answer, author)}
           >
-            {who}
+            {author}
           </button>
         )}
         {by !== '' && note !== '' && note !== by && (
@@ -79,7 +79,7 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
         )}
         {details.length > 0 && (
           <span className="answers__more" dir="auto">
-            {clip(details.join(' · '), 120)}
+            {truncateWithEllipsis(details.join(' · '), 120)}
           </span>
         )}
         {task !== null && (
@@ -93,10 +93,10 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
         <Result answer={answer} />
       </td>
       <td>
-        {atMs !== null && instant(Math.round(atMs) * 1000, i18n.language)}
+        {atMs !== null && formatTime(Math.round(atMs) * 1000, i18n.language)}
         {event !== null && (
           <span className="answers__more">
-            {t('answers.event', { event: number(event, 0, i18n.language) })}
+            {t('answers.event', { event: formatNumber(event, 0, i18n.language) })}
           </span>
         )}
       </td>
@@ -108,29 +108,29 @@ function Row({ answer }: { readonly answer: GradedAnswer }): ReactNode {
 /** Shows an icon and a label, so that the result never depends on color alone. */
 function Result({ answer: { solved, task, link } }: { readonly answer: GradedAnswer }): ReactNode {
   const { t } = useTranslation();
-  const [Sign, word] = solved
+  const [Icon, labelKey] = solved
     ? ([Check, 'answers.yes'] as const)
     : task === null
       ? ([CircleHelp, link === '' ? 'answers.noLink' : 'answers.unclear'] as const)
       : ([X, 'answers.no'] as const);
   return (
     <span className="answers__result">
-      <Sign size={18} aria-hidden />
-      {t(word)}
+      <Icon size={18} aria-hidden />
+      {t(labelKey)}
     </span>
   );
 }
 
-function Ways({ answers }: { readonly answers: readonly GradedAnswer[] }): ReactNode {
+function ExportButtons({ answers }: { readonly answers: readonly GradedAnswer[] }): ReactNode {
   const { t } = useTranslation();
   const field = useRef<HTMLTextAreaElement>(null);
   const [state, setState] = useState<'fresh' | 'copied' | 'refused'>('fresh');
-  const rows = withBaseUrl(answers, addressOf(''));
+  const rows = prefixAnswerLinks(answers, getUrlWithFragment(''));
   const copy = async (): Promise<void> =>
-    setState((await copyFrom(field.current)) ? 'copied' : 'refused');
+    setState((await copyFieldToClipboard(field.current)) ? 'copied' : 'refused');
   return (
     <div className="answers__ways">
-      <Press
+      <Button
         className="button--outlined"
         label={t('answers.copy')}
         icon={state === 'copied' ? Check : Copy}
@@ -138,18 +138,18 @@ function Ways({ answers }: { readonly answers: readonly GradedAnswer[] }): React
         onPress={() => void copy()}
       >
         {t(state === 'copied' ? 'answers.copied' : 'answers.copy')}
-      </Press>
-      <Press
+      </Button>
+      <Button
         className="button--outlined"
         label={t('answers.save')}
         icon={Download}
         iconSize={18}
         onPress={() =>
-          void tryExport(() => saveText('answers.csv', formatAnswersFile(rows), 'text/csv'))
+          void tryExport(() => downloadText('answers.csv', formatAnswersFile(rows), 'text/csv'))
         }
       >
         {t('answers.save')}
-      </Press>
+      </Button>
       <textarea
         ref={field}
         className={state === 'refused' ? 'field answers__text' : 'visually-hidden'}

@@ -5,10 +5,10 @@
 import { createStore } from 'zustand/vanilla';
 import type { LoadedLesson } from '../../../lessons';
 import type { GradedAnswer } from '../../../lessons/grading';
-import { grade } from '../../../lessons/grading';
-import { inSlices } from '../../lib/inSlices';
+import { startGrading } from '../../../lessons/grading';
+import { runInTimeSlices } from '../../lib/inSlices';
 
-export interface Checked {
+export interface GradingResult {
   readonly answers: readonly GradedAnswer[];
   readonly skippedLines: readonly string[];
   /** True if the text has more answers than can be graded at once. */
@@ -17,7 +17,7 @@ export interface Checked {
   readonly isStopped: boolean;
 }
 
-export interface Choice {
+export interface GradableLesson {
   readonly id: string;
   readonly title: string;
   readonly load: () => Promise<LoadedLesson>;
@@ -26,12 +26,12 @@ export interface Choice {
 export interface AnswersState {
   readonly text: string;
   /** The lesson that the answers belong to, or null if it is not known yet. */
-  readonly lesson: Choice | null;
+  readonly lesson: GradableLesson | null;
   /** True if the user chose the lesson. Otherwise it is inferred from the answers. */
   readonly isPicked: boolean;
   /** Null when idle. `all` is null while the text is still being scanned for links. */
   readonly progress: { readonly done: number; readonly all: number | null } | null;
-  readonly checked: Checked | null;
+  readonly checked: GradingResult | null;
 }
 
 export const answersStore = createStore<AnswersState>(() => ({
@@ -43,45 +43,45 @@ export const answersStore = createStore<AnswersState>(() => ({
 }));
 
 /** Incremented for each grading, so that only the newest one continues. */
-let turn = 0;
+let generation = 0;
 
 /** Cancels any grading and clears its results, because the text or lesson has changed. */
-function begin(change: Partial<AnswersState>): void {
-  turn++;
+function reset(change: Partial<AnswersState>): void {
+  generation++;
   answersStore.setState({ ...change, progress: null, checked: null });
 }
 
 /** Also clears the lesson, unless the user chose it explicitly. */
-export function takeText(text: string): void {
+export function setAnswersText(text: string): void {
   const { isPicked, lesson } = answersStore.getState();
-  begin({ text, lesson: isPicked ? lesson : null });
+  reset({ text, lesson: isPicked ? lesson : null });
 }
 
 /** `isPicked` is true if the user chose the lesson. */
-export function takeLesson(lesson: Choice | null, isPicked: boolean): void {
-  begin({ lesson, isPicked });
+export function setAnswersLesson(lesson: GradableLesson | null, isPicked: boolean): void {
+  reset({ lesson, isPicked });
 }
 
 /** Grades the text in time slices, so that the page stays responsive. */
-export async function check(lesson: LoadedLesson): Promise<void> {
-  const mine = ++turn;
-  const grading = grade(lesson, answersStore.getState().text);
+export async function gradePastedAnswers(lesson: LoadedLesson): Promise<void> {
+  const ownGeneration = ++generation;
+  const grading = startGrading(lesson, answersStore.getState().text);
   answersStore.setState({ progress: { done: 0, all: null }, checked: null });
-  const isDone = await inSlices(
-    () => grading.goOn(),
+  const isDone = await runInTimeSlices(
+    () => grading.advance(),
     () => {
-      if (mine !== turn || answersStore.getState().progress === null) return false;
+      if (ownGeneration !== generation || answersStore.getState().progress === null) return false;
       answersStore.setState({ progress: { done: grading.answers.length, all: grading.found } });
       return true;
     },
   );
-  if (mine !== turn) return;
+  if (ownGeneration !== generation) return;
   const { answers, skippedLines, isCut } = grading;
   const checked = { answers: [...answers], skippedLines, isCut, isStopped: !isDone };
   answersStore.setState({ progress: null, checked });
 }
 
 /** Stops grading and keeps the results so far. */
-export function stop(): void {
+export function stopGrading(): void {
   answersStore.setState({ progress: null });
 }

@@ -3,12 +3,12 @@ import type { FormEvent, ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import type { Command, Deed } from '../../../scenario/types';
-import { actAt } from '../../../session/byHand';
+import type { Command, CommandAction } from '../../../scenario/types';
+import { createManualCommandAtMs } from '../../../session/byHand';
 import { useApp } from '../../state/context/app';
-import { INTERVENTIONS, takesRequests } from '../../state/player/interventions';
-import { TimeField, timeWritten, useTimeOf } from './TimeField';
-import type { Typed } from './timeOf';
+import { QUICK_ACTIONS, acceptsClientRequests } from '../../state/player/interventions';
+import { CommandTimeField, formatExactTime, useCommandTimeParser } from './TimeField';
+import type { ParsedCommandTime } from './timeOf';
 
 const HEAL = 'heal';
 
@@ -16,27 +16,27 @@ interface Props {
   readonly onAdd: (command: Command, us: number) => void;
 }
 
-export function AddDeed({ onAdd }: Props): ReactNode {
+export function AddCommandForm({ onAdd }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
   const id = useId();
-  const read = useTimeOf();
-  const [what, setWhat] = useState<string>('crash');
-  const [whom, setWhom] = useState<NodeId>('');
+  const parseTime = useCommandTimeParser();
+  const [actionId, setActionId] = useState<string>('crash');
+  const [target, setTarget] = useState<NodeId>('');
   const [typed, setTyped] = useState<string | null>(null);
-  const [refused, setRefused] = useState<Extract<Typed, { ok: false }> | null>(null);
-  const offered = INTERVENTIONS.filter((one) => one.id !== 'request' || takesRequests(session));
-  const chosen = offered.find((one) => one.id === what);
-  const node = session.world.ids.includes(whom) ? whom : null;
-  const deed: Deed = chosen?.deed(session, node) ?? { do: 'heal' };
-  const text = typed ?? timeWritten(session.playhead.us, i18n.language);
+  const [error, setError] = useState<Extract<ParsedCommandTime, { ok: false }> | null>(null);
+  const available = QUICK_ACTIONS.filter((one) => one.id !== 'request' || acceptsClientRequests(session));
+  const chosen = available.find((one) => one.id === actionId);
+  const node = session.world.ids.includes(target) ? target : null;
+  const action: CommandAction = chosen?.createCommand(session, node) ?? { do: 'heal' };
+  const text = typed ?? formatExactTime(session.playhead.us, i18n.language);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const meant = read(text);
-    setRefused(meant.ok ? null : meant);
-    if (!meant.ok) return;
+    const parsed = parseTime(text);
+    setError(parsed.ok ? null : parsed);
+    if (!parsed.ok) return;
     setTyped(null);
-    onAdd(actAt(deed, meant.us / 1000), meant.us);
+    onAdd(createManualCommandAtMs(action, parsed.us / 1000), parsed.us);
   };
   return (
     <section aria-labelledby={id}>
@@ -45,10 +45,10 @@ export function AddDeed({ onAdd }: Props): ReactNode {
         <select
           className="field"
           aria-label={t('done.what')}
-          value={what}
-          onChange={(event) => setWhat(event.target.value)}
+          value={actionId}
+          onChange={(event) => setActionId(event.target.value)}
         >
-          {offered.map((one) => (
+          {available.map((one) => (
             <option key={one.id} value={one.id}>
               {t(one.labelKey)}
             </option>
@@ -60,9 +60,9 @@ export function AddDeed({ onAdd }: Props): ReactNode {
             className="field"
             aria-label={t('done.whom')}
             value={node ?? ''}
-            onChange={(event) => setWhom(event.target.value)}
+            onChange={(event) => setTarget(event.target.value)}
           >
-            <option value="">{t(what === 'restart' ? 'whom.crashed' : 'whom.leader')}</option>
+            <option value="">{t(actionId === 'restart' ? 'whom.crashed' : 'whom.leader')}</option>
             {session.world.ids.map((one) => (
               <option key={one} value={one}>
                 {one}
@@ -71,13 +71,13 @@ export function AddDeed({ onAdd }: Props): ReactNode {
           </select>
         )}
         <span>{t('done.at')}</span>
-        <TimeField
+        <CommandTimeField
           label={t('done.when')}
           text={text}
-          refused={refused}
+          error={error}
           onType={(next) => {
             setTyped(next);
-            setRefused(null);
+            setError(null);
           }}
         />
         <button type="submit" className="button button--strong">

@@ -5,63 +5,63 @@
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { doneByHand, inOrder, movedTo } from '../../../session/byHand';
+import { getManualCommands, sortCommandsByTime, moveCommandTo } from '../../../session/byHand';
 import type { Command } from '../../../scenario/types';
 import type { CommandRecord } from '../../../session/types';
-import { ActButton } from '../actions/ActButton';
-import { Press } from '../../components/Press';
-import { useApp, useTick } from '../../state/context/app';
-import { instant } from '../../../i18n/format';
-import { doneTexts } from '../../../i18n/en/done';
+import { ActionButton } from '../actions/ActButton';
+import { Button } from '../../components/Press';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { formatTime } from '../../../i18n/format';
+import { actionHistoryTexts } from '../../../i18n/en/done';
 import { addPageTexts } from '../../../i18n/words';
-import { AddDeed } from './AddDeed';
-import { DoneLine } from './DoneLine';
+import { AddCommandForm } from './AddDeed';
+import { HistoryRow } from './DoneLine';
 import './done.css';
 
-addPageTexts(doneTexts);
+addPageTexts(actionHistoryTexts);
 
-export function DoneHead(): ReactNode {
+export function HistoryPanelHeader(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   return (
     <>
       <h2 className="done__title">{t('done.title')}</h2>
-      <Press label={t('done.details')} onPress={() => stores.view.setState({ panel: 'why' })}>
+      <Button label={t('done.details')} onPress={() => stores.view.setState({ panel: 'why' })}>
         {t('panel.why')}
-      </Press>
+      </Button>
     </>
   );
 }
 
 /** React keys for commands, which stay the same when a command is rescheduled. */
-const names = new WeakMap<Command, number>();
-let named = 0;
+const commandIds = new WeakMap<Command, number>();
+let lastId = 0;
 
-function nameOf(command: Command): number {
-  const name = names.get(command) ?? ++named;
-  names.set(command, name);
-  return name;
+function getCommandId(command: Command): number {
+  const id = commandIds.get(command) ?? ++lastId;
+  commandIds.set(command, id);
+  return id;
 }
 
-export function DonePanel(): ReactNode {
+export function HistoryPanel(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls } = useApp();
-  const [said, setSaid] = useState('');
+  const [status, setStatus] = useState('');
   /** ID of the last rescheduled command, which keeps focus. */
   const [moved, setMoved] = useState<number | null>(null);
-  useTick();
-  const mine = doneByHand(session);
-  const commands = mine.map(({ command }) => command);
+  useSessionTick();
+  const manual = getManualCommands(session);
+  const commands = manual.map(({ command }) => command);
   const all = session.commands.toSorted((a, b) => a.us - b.us || a.index - b.index);
-  const time = (us: number): string => instant(us, i18n.language);
+  const time = (us: number): string => formatTime(us, i18n.language);
   const amend = (next: readonly Command[], what: string): void => {
-    controls.amend(inOrder(next));
-    setSaid(what);
+    controls.amend(sortCommandsByTime(next));
+    setStatus(what);
   };
   const move = ({ command }: CommandRecord, us: number): void => {
-    const next = movedTo(command, us / 1000);
-    names.set(next, nameOf(command));
-    setMoved(nameOf(command));
+    const next = moveCommandTo(command, us / 1000);
+    commandIds.set(next, getCommandId(command));
+    setMoved(getCommandId(command));
     amend(commands.with(commands.indexOf(command), next), t('done.moved', { time: time(us) }));
   };
   const remove = ({ command }: CommandRecord): void => {
@@ -74,35 +74,35 @@ export function DonePanel(): ReactNode {
   // Match by time, because issuing a command or clicking a leader bar mark also steps past its
   // immediate consequences.
   const { playhead } = session;
-  const here = all.findLast(
+  const current = all.findLast(
     ({ outcome }) => outcome?.us === playhead.us && outcome.event < playhead.event,
   );
-  const idle = mine.filter(({ outcome }) => outcome?.effect === 'missed').length;
-  const hasScript = mine.length < session.commands.length;
+  const skippedCount = manual.filter(({ outcome }) => outcome?.effect === 'missed').length;
+  const hasScript = manual.length < session.commands.length;
   return (
     <div className="done">
-      <p className="done__help">{t(mine.length === 0 ? 'done.none' : 'done.help')}</p>
+      <p className="done__help">{t(manual.length === 0 ? 'done.none' : 'done.help')}</p>
       {session.dropped.length > 0 && (
         <div className="done__said">
           <p>{t('done.dropped', { count: session.dropped.length })}</p>
-          <Press
+          <Button
             className="button--outlined"
             label={t('done.again')}
             onPress={() => amend([...commands, ...session.dropped], t('done.back'))}
           >
             {t('done.again')}
-          </Press>
+          </Button>
         </div>
       )}
       {all.length > 0 && (
         <ol className="done__list" aria-label={t('done.list')}>
           {all.map((record) => (
-            <DoneLine
-              key={nameOf(record.command)}
+            <HistoryRow
+              key={getCommandId(record.command)}
               record={record}
-              isMine={mine.includes(record)}
-              isHere={record === here}
-              isMoved={nameOf(record.command) === moved}
+              isManual={manual.includes(record)}
+              isCurrent={record === current}
+              isMoved={getCommandId(record.command) === moved}
               onMove={(us) => move(record, us)}
               onRemove={() => remove(record)}
             />
@@ -111,12 +111,12 @@ export function DonePanel(): ReactNode {
       )}
       <div className="done__said">
         <p role="status">
-          {said} {said !== '' && idle > 0 && t('done.idle', { count: idle })}
+          {status} {status !== '' && skippedCount > 0 && t('done.idle', { count: skippedCount })}
         </p>
-        <ActButton act="undo" named className="button--outlined" iconSize={18} />
+        <ActionButton action="undo" showLabel className="button--outlined" iconSize={18} />
       </div>
       {hasScript && <p className="done__help">{t('done.scenarioHelp')}</p>}
-      <AddDeed
+      <AddCommandForm
         onAdd={(command, us) => {
           setMoved(null);
           amend([...commands, command], t('done.added', { time: time(us) }));

@@ -4,37 +4,37 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Micros } from '../../../engine/protocol';
 import { useApp } from '../../state/context/app';
-import { instant, number } from '../../../i18n/format';
-import { askedOf } from '../../lib/unclear';
-import type { Typed } from './timeOf';
-import { timeOf } from './timeOf';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import { getAmbiguousNumberError } from '../../lib/unclear';
+import type { ParsedCommandTime } from './timeOf';
+import { parseCommandTime } from './timeOf';
 
 /**
  * The time must not be after the open run's end, or before the start of the current lesson scene.
  */
-export function useTimeOf(): (text: string) => Typed {
+export function useCommandTimeParser(): (text: string) => ParsedCommandTime {
   const { session, stores } = useApp();
   return (text) => {
-    const { standing } = stores.lesson.getState();
-    return timeOf(text, session.scenario, standing?.run?.from?.us ?? 0);
+    const { active } = stores.lesson.getState();
+    return parseCommandTime(text, session.scenario, active?.run?.from?.us ?? 0);
   };
 }
 
 /** Formats a time at full precision, so that it parses back to the same value. */
-export function timeWritten(us: Micros, language: string): string {
-  return `${number(us / 1000, 3, language)} ms`;
+export function formatExactTime(us: Micros, language: string): string {
+  return `${formatNumber(us / 1000, 3, language)} ms`;
 }
 
 interface Props {
   readonly label: string;
   readonly text: string;
   /** The validation error, or null if the time is valid or has not been submitted. */
-  readonly refused: Extract<Typed, { ok: false }> | null;
+  readonly error: Extract<ParsedCommandTime, { ok: false }> | null;
   readonly onType: (text: string) => void;
   readonly ref?: Ref<HTMLInputElement>;
 }
 
-export function TimeField({ label, text, refused, onType, ref }: Props): ReactNode {
+export function CommandTimeField({ label, text, error, onType, ref }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const id = useId();
   return (
@@ -44,14 +44,14 @@ export function TimeField({ label, text, refused, onType, ref }: Props): ReactNo
         className="field done__time"
         autoComplete="off"
         aria-label={label}
-        aria-invalid={refused !== null}
-        {...(refused !== null && { 'aria-describedby': id })}
+        aria-invalid={error !== null}
+        {...(error !== null && { 'aria-describedby': id })}
         value={text}
         onChange={(event) => onType(event.target.value)}
       />
-      {refused !== null && (
+      {error !== null && (
         <p id={id} className="done__refused" role="alert">
-          {askedOf(t, text) ?? t(refused.key, { time: instant(refused.us, i18n.language) })}
+          {getAmbiguousNumberError(t, text) ?? t(error.key, { time: formatTime(error.us, i18n.language) })}
         </p>
       )}
     </>

@@ -2,26 +2,26 @@
 import type { TFunction } from 'i18next';
 import i18next from 'i18next';
 import { beforeAll, expect, it } from 'vitest';
-import { texts } from '../../../narration/texts';
-import type { Deed, Scenario } from '../../../scenario/types';
-import { doneTexts } from '../../../i18n/en/done';
-import { page } from '../../../i18n/en/page';
-import { addPageTexts, startWords } from '../../../i18n/words';
-import { deedWords } from './deedWords';
-import { timeOf } from './timeOf';
+import { narrationTexts } from '../../../narration/texts';
+import type { CommandAction, Scenario } from '../../../scenario/types';
+import { actionHistoryTexts } from '../../../i18n/en/done';
+import { pageTexts } from '../../../i18n/en/page';
+import { addPageTexts, initTranslations } from '../../../i18n/words';
+import { formatCommand } from './deedWords';
+import { parseCommandTime } from './timeOf';
 
 const SCENARIO: Scenario = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 5000 };
 
 it("parses times in common formats and rejects times outside the run", () => {
-  const read = (text: string) => timeOf(text, SCENARIO, 300_000);
+  const read = (text: string) => parseCommandTime(text, SCENARIO, 300_000);
   for (const text of ['1,500', '1.5 s', '1500 ms', '1500', ' 1,500.0 MS ']) {
     expect([text, read(text)]).toEqual([text, { ok: true, us: 1_500_000 }]);
   }
-  const refused = (text: string) => {
+  const describeResult = (text: string) => {
     const typed = read(text);
     return typed.ok ? 'taken' : `${typed.key} ${typed.us / 1000}`;
   };
-  expect(['', 'soon', '1 h', '-5', '−0.1 s', '5001', '10 s', '299', '300'].map(refused)).toEqual([
+  expect(['', 'soon', '1 h', '-5', '−0.1 s', '5001', '10 s', '299', '300'].map(describeResult)).toEqual([
     'done.bad 0',
     'done.bad 0',
     'done.bad 0',
@@ -32,17 +32,17 @@ it("parses times in common formats and rejects times outside the run", () => {
     'done.early 300',
     'taken',
   ]);
-  expect(timeOf('10 s', { ...SCENARIO, untilMs: 10_000 }, 0).ok).toBe(true);
+  expect(parseCommandTime('10 s', { ...SCENARIO, untilMs: 10_000 }, 0).ok).toBe(true);
 });
 
 let t: TFunction;
 beforeAll(() => {
-  startWords(page, texts);
-  addPageTexts(doneTexts);
+  initTranslations(pageTexts, narrationTexts);
+  addPageTexts(actionHistoryTexts);
   t = i18next.t;
 });
 
-it.each<readonly [Deed, string]>([
+it.each<readonly [CommandAction, string]>([
   [{ do: 'crash', node: 'leader' }, 'Crash the leader'],
   [{ do: 'restart', node: 'crashed' }, 'Restart the most recently crashed node'],
   [
@@ -54,6 +54,6 @@ it.each<readonly [Deed, string]>([
   [{ do: 'drop', message: 'n1>n2#14' }, 'Drop a message n1 → n2'],
   [{ do: 'act', node: 'n1', action: 'transfer' }, 'Ask n1 to transfer'],
   [{ do: 'heal' }, 'Heal the network'],
-])("formats %j as \"%s\"", (deed, said) => {
-  expect(deedWords(t, { atMs: 1, ...deed })).toBe(said);
+])("formats %j as \"%s\"", (command, expected) => {
+  expect(formatCommand(t, { atMs: 1, ...command })).toBe(expected);
 });

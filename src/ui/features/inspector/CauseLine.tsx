@@ -4,12 +4,12 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Step } from '../../../engine/protocol';
 import { useApp } from '../../state/context/app';
-import { instant } from '../../../i18n/format';
+import { formatTime } from '../../../i18n/format';
 import type { Cause } from './causes';
-import { causeOf } from './causes';
-import { useNames } from './names';
+import { findEventCause } from './causes';
+import { useDisplayNames } from './names';
 
-const KEYS: { readonly [by in Cause['by']]: string } = {
+const CAUSE_TEXT_KEYS: { readonly [by in Cause['by']]: string } = {
   message: 'why.by.message',
   timer: 'why.by.timer',
   write: 'why.by.write',
@@ -18,13 +18,13 @@ const KEYS: { readonly [by in Cause['by']]: string } = {
   run: 'why.by.run',
 };
 
-export function CauseLine({ step }: { readonly step: Step }): ReactNode {
+export function EventCause({ step }: { readonly step: Step }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, stores } = useApp();
-  const names = useNames();
+  const names = useDisplayNames();
   const playing = useStore(stores.player, (state) => state.playing);
   // Finding where a timer was set requires replays, so skip it during playback.
-  const cause = causeOf(session, step, !playing);
+  const cause = findEventCause(session, step, !playing);
   if (cause === null) return null;
   const { origin } = cause;
   const values = {
@@ -32,10 +32,10 @@ export function CauseLine({ step }: { readonly step: Step }): ReactNode {
     type: step.message?.type ?? '',
     timer: cause.by === 'timer' ? names.timer(cause.timer) : '',
   };
-  const time = origin === null ? '' : instant(origin.us, i18n.language);
+  const time = origin === null ? '' : formatTime(origin.us, i18n.language);
   return (
     <p className="why__cause">
-      {t(KEYS[cause.by], values)}
+      {t(CAUSE_TEXT_KEYS[cause.by], values)}
       {origin === null && '.'}
       {origin !== null && (
         <>

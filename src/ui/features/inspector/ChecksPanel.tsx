@@ -6,16 +6,16 @@
 import { Check, CircleAlert, CircleDashed, GraduationCap, Hourglass, Info } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { propertiesOf } from '../../../properties/registry';
-import type { Breach, Finding } from '../../../properties/types';
-import { rivalsAfter } from '../../../narration/rivals';
-import { Press } from '../../components/Press';
-import { useApp, useTick } from '../../state/context/app';
-import { instant } from '../../../i18n/format';
-import { WithTerms } from '../glossary/WithTerms';
-import { useWords } from '../../lib/story';
+import { getLoadedProperties } from '../../../properties/registry';
+import type { Violation, PropertyResult } from '../../../properties/types';
+import { describeLeaderConflict } from '../../../narration/rivals';
+import { Button } from '../../components/Press';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { formatTime } from '../../../i18n/format';
+import { GlossaryText } from '../glossary/WithTerms';
+import { usePhraseFormatter } from '../../lib/story';
 import type { CheckGroup, CheckSection } from './checkGroups';
-import { buildSections } from './checkGroups';
+import { buildCheckSections } from './checkGroups';
 import './checks.css';
 
 const VIOLATION_ICONS = { lesson: GraduationCap, bug: CircleAlert, stalled: Hourglass } as const;
@@ -31,16 +31,16 @@ function renderSection(section: CheckSection): ReactNode {
 export function ChecksPanel(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
-  useTick();
+  useSessionTick();
   const { algorithm } = session;
-  const sections = buildSections(
+  const sections = buildCheckSections(
     session.findings(),
-    propertiesOf(algorithm.id, algorithm.workload?.id),
+    getLoadedProperties(algorithm.id, algorithm.workload?.id),
   );
-  const time = instant(session.frontier.us, i18n.language);
+  const time = formatTime(session.frontier.us, i18n.language);
   return (
     <div className="checks">
-      <Rivals />
+      <ConflictingLeadersNote />
       {sections.filter(hasViolations).map(renderSection)}
       <Deviations />
       {sections.filter((section) => !hasViolations(section)).map(renderSection)}
@@ -50,15 +50,15 @@ export function ChecksPanel(): ReactNode {
 }
 
 /** Explains why two nodes can appear as leader while the safety properties still hold. */
-function Rivals(): ReactNode {
+function ConflictingLeadersNote(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const say = useWords(session.algorithm);
-  const rivals = rivalsAfter(session, session.playhead.event);
-  if (rivals === null) return null;
+  const say = usePhraseFormatter(session.algorithm);
+  const conflict = describeLeaderConflict(session, session.playhead.event);
+  if (conflict === null) return null;
   return (
     <p className="checks__rivals">
-      <WithTerms text={say(rivals)} /> {t('checks.rivals')}
+      <GlossaryText text={say(conflict)} /> {t('checks.rivals')}
     </p>
   );
 }
@@ -75,7 +75,7 @@ function Deviations(): ReactNode {
       </h3>
       {deviations.map(({ key, text, us }) => (
         <p key={key} className="checks__aside">
-          <WithTerms text={t('checks.deviation', { time: instant(us, i18n.language), text })} />
+          <GlossaryText text={t('checks.deviation', { time: formatTime(us, i18n.language), text })} />
         </p>
       ))}
     </section>
@@ -106,12 +106,12 @@ function Section({ section }: { readonly section: CheckSection }): ReactNode {
 
 function Group({ group }: { readonly group: CheckGroup }): ReactNode {
   const { t } = useTranslation();
-  const { assumes, assumed, findings } = group;
+  const { assumes, assumed, findings: results } = group;
   return (
     <div className="checks__group">
       <ul>
-        {findings.map((finding) => (
-          <CheckLine key={finding.id} finding={finding} />
+        {results.map((result) => (
+          <CheckLine key={result.id} finding={result} />
         ))}
       </ul>
       {(assumed || assumes !== '') && (
@@ -123,15 +123,15 @@ function Group({ group }: { readonly group: CheckGroup }): ReactNode {
   );
 }
 
-function CheckLine({ finding }: { readonly finding: Finding }): ReactNode {
+function CheckLine({ finding: result }: { readonly finding: PropertyResult }): ReactNode {
   const { t } = useTranslation();
-  const { id, breach, why, assumed } = finding;
-  const claim = t(finding.claim, { defaultValue: finding.claim });
+  const { id, breach: violation, why, assumed } = result;
+  const statement = t(result.claim, { defaultValue: result.claim });
   const Icon = assumed ? Check : CircleDashed;
   return (
     <li className="check">
       <p>
-        {breach === null && (
+        {violation === null && (
           <Icon
             className={assumed ? 'check__icon check__icon--holds' : 'check__icon'}
             size={16}
@@ -139,11 +139,11 @@ function CheckLine({ finding }: { readonly finding: Finding }): ReactNode {
             aria-label={t(assumed ? 'checks.holds' : 'checks.notViolated')}
           />
         )}
-        <WithTerms text={breach === null ? claim : t('checks.happened', { what: breach.why })} />{' '}
+        <GlossaryText text={violation === null ? statement : t('checks.happened', { what: violation.why })} />{' '}
         <span className="check__id">{id}</span>
       </p>
-      {breach !== null && <Broken finding={finding} breach={breach} claim={claim} />}
-      {breach === null && why !== '' && (
+      {violation !== null && <ViolationDetails finding={result} breach={violation} claim={statement} />}
+      {violation === null && why !== '' && (
         <p className="check__why">{t(assumed ? 'checks.remark' : 'checks.unmet', { why })}</p>
       )}
     </li>
@@ -151,28 +151,28 @@ function CheckLine({ finding }: { readonly finding: Finding }): ReactNode {
 }
 
 /** Shows the violated property, any unmet assumption, and a button that jumps to the event. */
-function Broken(props: {
-  readonly finding: Finding;
-  readonly breach: Breach;
+function ViolationDetails(props: {
+  readonly finding: PropertyResult;
+  readonly breach: Violation;
   readonly claim: string;
 }): ReactNode {
-  const { finding, breach, claim } = props;
+  const { finding: result, breach: violation, claim: statement } = props;
   const { t, i18n } = useTranslation();
   const { controls } = useApp();
-  const go = t('checks.go', { time: instant(breach.us, i18n.language) });
+  const jumpLabel = t('checks.go', { time: formatTime(violation.us, i18n.language) });
   return (
     <>
       <p className="check__why checks__aside">
-        {t('checks.rule', { claim })}
-        {finding.unmet !== '' && ` ${t('checks.unmet', { why: finding.unmet })}`}
+        {t('checks.rule', { claim: statement })}
+        {result.unmet !== '' && ` ${t('checks.unmet', { why: result.unmet })}`}
       </p>
-      <Press
+      <Button
         className="button--outlined"
-        label={go}
-        onPress={() => controls.seekEvent(breach.event + 1)}
+        label={jumpLabel}
+        onPress={() => controls.seekEvent(violation.event + 1)}
       >
-        {go}
-      </Press>
+        {jumpLabel}
+      </Button>
     </>
   );
 }

@@ -6,53 +6,53 @@ import { Hourglass } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Pending } from '../../../engine/protocol';
-import type { HeldKind } from '../../../scenario/types';
-import { shortcut } from '../../state/actions/pageActs';
-import { looksOf } from '../../../scene/messageLooks';
+import type { PendingEvent } from '../../../engine/protocol';
+import type { HeldEventKind } from '../../../scenario/types';
+import { getActionShortcut } from '../../state/actions/pageActs';
+import { getMessageAppearance } from '../../../scene/messageLooks';
 import { formatMessageLabel } from '../../../narration/messageName';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { instant, number } from '../../../i18n/format';
-import { spaceOf } from '../../../i18n/words';
-import { chooseNext } from '../../state/actions/choosing';
-import type { Stores } from '../../state/stores/stores';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import { getAlgorithmNamespace } from '../../../i18n/words';
+import { chooseNextEvent } from '../../state/actions/choosing';
+import type { RunStores } from '../../state/stores/stores';
 import './choosing.css';
 
-const KINDS: readonly HeldKind[] = ['messages', 'timers', 'writes'];
+const KINDS: readonly HeldEventKind[] = ['messages', 'timers', 'writes'];
 /** Further pending events, as in a message storm, are only counted. */
-const MOST = 120;
+const MAX_ROWS = 120;
 
-export function ChoosingHead(): ReactNode {
+export function ManualSchedulingHeader(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   return (
     <>
       <h2 className="choosing__title">{t('choosing.title')}</h2>
-      <Press label={t('choosing.details')} onPress={() => stores.view.setState({ panel: 'why' })}>
+      <Button label={t('choosing.details')} onPress={() => stores.view.setState({ panel: 'why' })}>
         {t('panel.why')}
-      </Press>
+      </Button>
     </>
   );
 }
 
-export function ChoosingPanel(): ReactNode {
+export function ManualSchedulingPanel(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls } = useApp();
-  useTick();
+  useSessionTick();
   const { holding } = session.world;
   const all = session.pending();
   if (holding.length === 0) {
     return (
       <div className="choosing">
         <p>{t('choosing.off')}</p>
-        <Press
+        <Button
           className="button--strong"
           label={t('choosing.take')}
           onPress={() => controls.hold()}
         >
           {t('choosing.take')}
-        </Press>
+        </Button>
       </div>
     );
   }
@@ -60,36 +60,36 @@ export function ChoosingPanel(): ReactNode {
     <div className="choosing">
       <p className="choosing__held" role="status">
         <Hourglass size={16} aria-hidden />
-        <span>{t('choosing.held', { time: instant(session.playhead.us, i18n.language) })}</span>
+        <span>{t('choosing.held', { time: formatTime(session.playhead.us, i18n.language) })}</span>
       </p>
-      <Kinds held={holding} />
+      <HeldKindToggles held={holding} />
       {all.length === 0 ? (
         <p className="choosing__more">{t('choosing.nothing')}</p>
       ) : (
-        <Lines all={all} />
+        <PendingList all={all} />
       )}
-      {all.length > MOST && (
-        <p className="choosing__more">{t('choosing.more', { count: all.length - MOST })}</p>
+      {all.length > MAX_ROWS && (
+        <p className="choosing__more">{t('choosing.more', { count: all.length - MAX_ROWS })}</p>
       )}
       <div className="choosing__foot">
-        <Press
+        <Button
           className="button--outlined"
           label={t('choosing.leave')}
-          shortcut={shortcut('hold')}
+          shortcut={getActionShortcut('hold')}
           onPress={controls.unhold}
         >
           {t('choosing.leave')}
-        </Press>
+        </Button>
       </div>
     </div>
   );
 }
 
 /** Toggles the hold separately for messages, timers and disk writes. */
-function Kinds({ held }: { readonly held: readonly HeldKind[] }): ReactNode {
+function HeldKindToggles({ held }: { readonly held: readonly HeldEventKind[] }): ReactNode {
   const { t } = useTranslation();
   const { controls } = useApp();
-  const turn = (kind: HeldKind): void => {
+  const toggle = (kind: HeldEventKind): void => {
     const next = KINDS.filter((one) => held.includes(one) !== (one === kind));
     if (next.length === 0) controls.unhold();
     else controls.hold(next);
@@ -97,22 +97,22 @@ function Kinds({ held }: { readonly held: readonly HeldKind[] }): ReactNode {
   return (
     <div className="choosing__kinds" role="group" aria-label={t('choosing.kinds')}>
       {KINDS.map((kind) => (
-        <Press
+        <Button
           key={kind}
           className="choosing__kind"
           label={t(`choosing.kind.${kind}`)}
           pressed={held.includes(kind)}
-          onPress={() => turn(kind)}
+          onPress={() => toggle(kind)}
         >
           {t(`choosing.kind.${kind}`)}
-        </Press>
+        </Button>
       ))}
     </div>
   );
 }
 
 /** A stable React key for a pending event. */
-function idOf(pending: Pending): string {
+function getPendingKey(pending: PendingEvent): string {
   switch (pending.what) {
     case 'message':
       return pending.flight.name;
@@ -125,35 +125,35 @@ function idOf(pending: Pending): string {
 
 const STEPS: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1 };
 
-function point(stores: Stores, pending: Pending | undefined): void {
+function highlightPending(stores: RunStores, pending: PendingEvent | undefined): void {
   const sent = pending?.what === 'message' ? pending.flight.sent : null;
   if (stores.selection.getState().pointed !== sent) stores.selection.setState({ pointed: sent });
 }
 
-function Lines({ all }: { readonly all: readonly Pending[] }): ReactNode {
+function PendingList({ all }: { readonly all: readonly PendingEvent[] }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const list = useRef<HTMLOListElement>(null);
   const [at, setAt] = useState(0);
-  const shown = all.slice(0, MOST);
+  const shown = all.slice(0, MAX_ROWS);
   const current = Math.min(at, shown.length - 1);
   const focus = (index: number): void => {
     list.current?.querySelectorAll('button')[index]?.focus();
   };
   // Focus the first item when the list opens and after each choice, because the user will choose
   // again.
-  const wanted = useRef(true);
+  const shouldFocus = useRef(true);
   useEffect(() => {
-    if (wanted.current) focus(0);
-    wanted.current = false;
+    if (shouldFocus.current) focus(0);
+    shouldFocus.current = false;
   });
-  useEffect(() => () => point(app.stores, undefined), [app]);
+  useEffect(() => () => highlightPending(app.stores, undefined), [app]);
   const choose = (index: number): void => {
     const pending = shown[index];
     if (pending === undefined) return;
-    wanted.current = true;
+    shouldFocus.current = true;
     setAt(0);
-    chooseNext(app, pending);
+    chooseNextEvent(app, pending);
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
@@ -171,26 +171,26 @@ function Lines({ all }: { readonly all: readonly Pending[] }): ReactNode {
       className="choosing__list"
       aria-label={t('choosing.list')}
       onKeyDown={onKeyDown}
-      onPointerLeave={() => point(app.stores, undefined)}
+      onPointerLeave={() => highlightPending(app.stores, undefined)}
     >
       {shown.map((pending, index) => (
-        <li key={idOf(pending)}>
+        <li key={getPendingKey(pending)}>
           <button
             type="button"
             className={pending.held ? 'choosing__line' : 'choosing__line is-free'}
             tabIndex={index === current ? 0 : -1}
             onFocus={() => {
               setAt(index);
-              point(app.stores, pending);
+              highlightPending(app.stores, pending);
             }}
-            onPointerEnter={() => point(app.stores, pending)}
+            onPointerEnter={() => highlightPending(app.stores, pending)}
             onClick={() => choose(index)}
           >
             <span className="choosing__digit" aria-hidden>
               {index < 9 ? index + 1 : ''}
             </span>
-            <What pending={pending} />
-            <When pending={pending} />
+            <PendingLabel pending={pending} />
+            <DueTime pending={pending} />
           </button>
         </li>
       ))}
@@ -199,16 +199,16 @@ function Lines({ all }: { readonly all: readonly Pending[] }): ReactNode {
 }
 
 /** Names the pending event and its nodes. */
-function What({ pending }: { readonly pending: Pending }): ReactNode {
+function PendingLabel({ pending }: { readonly pending: PendingEvent }): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const { face } = session.algorithm;
-  const ns = spaceOf(session.algorithm);
+  const { presentation } = session.algorithm;
+  const ns = getAlgorithmNamespace(session.algorithm);
   if (pending.what === 'message') {
     const { from, to, message } = pending.flight;
     return (
       <span className="choosing__what">
-        <span className="choosing__name">{formatMessageLabel(looksOf(session, message))}</span>
+        <span className="choosing__name">{formatMessageLabel(getMessageAppearance(session, message))}</span>
         <span className="choosing__who">{t('choosing.way', { from, to })}</span>
       </span>
     );
@@ -216,9 +216,9 @@ function What({ pending }: { readonly pending: Pending }): ReactNode {
   const name =
     pending.what === 'write'
       ? t('choosing.write')
-      : timerWords(pending.timer.name, pending.timer.key);
-  function timerWords(timer: string, key: string): string {
-    const wait = face.waits[timer];
+      : formatTimer(pending.timer.name, pending.timer.key);
+  function formatTimer(timer: string, key: string): string {
+    const wait = presentation.waits[timer];
     const word = wait === undefined ? timer : t(wait.word, { ns });
     return key === '' ? word : `${word} ${key}`;
   }
@@ -231,11 +231,11 @@ function What({ pending }: { readonly pending: Pending }): ReactNode {
 }
 
 /** Shows when the event is due, relative to the playhead. */
-function When({ pending }: { readonly pending: Pending }): ReactNode {
+function DueTime({ pending }: { readonly pending: PendingEvent }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
   const leftUs = pending.dueUs - session.playhead.us;
-  const ms = number(Math.abs(leftUs) / 1000, 1, i18n.language);
+  const ms = formatNumber(Math.abs(leftUs) / 1000, 1, i18n.language);
   const overdue = leftUs < 0;
   return (
     <span className={overdue ? 'choosing__when is-overdue' : 'choosing__when'}>

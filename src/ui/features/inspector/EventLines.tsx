@@ -6,52 +6,52 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { instant, number } from '../../../i18n/format';
+import { Button } from '../../components/Press';
+import { formatTime, formatNumber } from '../../../i18n/format';
 import type { EventFilter } from './eventList';
-import type { Looked } from './useEventList';
+import type { FilteredEvents } from './useEventList';
 import { useEventList } from './useEventList';
 import { useListCursor } from './useListCursor';
-import type { Placed } from './useLines';
+import type { PositionedRow } from './useLines';
 
 /** Must match the row height in the style sheet. */
-const LINE_REM = 2;
+const ROW_HEIGHT_REM = 2;
 
-function lineHeightPx(): number {
-  return LINE_REM * parseFloat(getComputedStyle(document.documentElement).fontSize);
+function getRowHeightPx(): number {
+  return ROW_HEIGHT_REM * parseFloat(getComputedStyle(document.documentElement).fontSize);
 }
 
-export function EventLines({ filter }: { readonly filter: EventFilter }): ReactNode {
+export function EventListBox({ filter }: { readonly filter: EventFilter }): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();
-  const looked = useEventList(filter);
-  const { list } = looked;
+  const filtered = useEventList(filter);
+  const { list } = filtered;
   const current = list.lineOf(session.playhead.event);
-  const [linePx] = useState(lineHeightPx);
+  const [linePx] = useState(getRowHeightPx);
   const cursor = useListCursor(list, linePx, current, (line) => {
     controls.seekEvent(list.at(line) + 1);
   });
-  const { here, lines, follows } = cursor;
+  const { activeRow, lines, isFollowing } = cursor;
   const isEmpty = list.count === 0;
   return (
     <>
       <div className="events__counts">
-        <Counts looked={looked} />
-        {!follows && current >= 0 && (
-          <Press label={t('events.back')} onPress={cursor.follow}>
+        <EventCounts filtered={filtered} />
+        {!isFollowing && current >= 0 && (
+          <Button label={t('events.back')} onPress={cursor.follow}>
             {t('events.back')}
-          </Press>
+          </Button>
         )}
       </div>
-      {isEmpty && looked.done && <p className="events__none">{t('events.none')}</p>}
+      {isEmpty && filtered.done && <p className="events__none">{t('events.none')}</p>}
       <div
         ref={cursor.scroller}
         className="events__lines"
         role="listbox"
         tabIndex={0}
         aria-label={t('panel.events')}
-        {...(lines.placed.some(({ line }) => line === here) && {
-          'aria-activedescendant': `event-${here}`,
+        {...(lines.placed.some(({ line }) => line === activeRow) && {
+          'aria-activedescendant': `event-${activeRow}`,
         })}
         data-scrolls
         onScroll={cursor.onScroll}
@@ -59,13 +59,13 @@ export function EventLines({ filter }: { readonly filter: EventFilter }): ReactN
       >
         <div className="events__sheet" role="presentation" style={{ height: lines.heightPx }}>
           {lines.placed.map((placed) => (
-            <EventLine
+            <EventRow
               key={placed.line}
-              looked={looked}
+              filtered={filtered}
               placed={placed}
-              isHere={placed.line === here}
+              isActive={placed.line === activeRow}
               isCurrent={placed.line === current}
-              onGo={cursor.choose}
+              onSelect={cursor.choose}
             />
           ))}
         </div>
@@ -74,32 +74,32 @@ export function EventLines({ filter }: { readonly filter: EventFilter }): ReactN
   );
 }
 
-function Counts({ looked }: { readonly looked: Looked }): ReactNode {
+function EventCounts({ filtered }: { readonly filtered: FilteredEvents }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
-  const { list, done } = looked;
-  const figure = (value: number): string => number(value, 0, i18n.language);
-  const shown = figure(list.count);
-  const all = figure(session.trace.length);
-  if (!done) return <p>{t('events.looking', { shown, all, looked: figure(list.lookedAt) })}</p>;
-  const isWhole = list.count === session.trace.length;
-  return <p>{isWhole ? t('events.count', { all }) : t('events.counts', { shown, all })}</p>;
+  const { list, done } = filtered;
+  const format = (value: number): string => formatNumber(value, 0, i18n.language);
+  const shown = format(list.count);
+  const all = format(session.trace.length);
+  if (!done) return <p>{t('events.looking', { shown, all, looked: format(list.scannedCount) })}</p>;
+  const isUnfiltered = list.count === session.trace.length;
+  return <p>{isUnfiltered ? t('events.count', { all }) : t('events.counts', { shown, all })}</p>;
 }
 
-interface EventLineProps {
-  readonly looked: Looked;
-  readonly placed: Placed;
-  readonly isHere: boolean;
+interface EventRowProps {
+  readonly filtered: FilteredEvents;
+  readonly placed: PositionedRow;
+  readonly isActive: boolean;
   /** True for the last row at or before the playhead. */
   readonly isCurrent: boolean;
-  readonly onGo: (line: number) => void;
+  readonly onSelect: (line: number) => void;
 }
 
-function EventLine(props: EventLineProps): ReactNode {
-  const { looked, placed, isHere, isCurrent, onGo } = props;
+function EventRow(props: EventRowProps): ReactNode {
+  const { filtered, placed, isActive, isCurrent, onSelect } = props;
   const { i18n } = useTranslation();
   const { session } = useApp();
-  const { list, words, done } = looked;
+  const { list, words, done } = filtered;
   const { line, topPx } = placed;
   const { trace, playhead } = session;
   const event = list.at(line);
@@ -109,17 +109,17 @@ function EventLine(props: EventLineProps): ReactNode {
       id={`event-${line}`}
       role="option"
       className={`event event--${trace.kind(event)}`}
-      aria-selected={isHere}
+      aria-selected={isActive}
       aria-setsize={done ? list.count : -1}
       aria-posinset={line + 1}
       {...(isNow && { 'aria-current': 'true' as const })}
       {...(isCurrent && !isNow && { 'data-before-now': '' })}
       {...(event >= playhead.event && { 'data-ahead': '' })}
       style={{ transform: `translateY(${topPx}px)` }}
-      onClick={() => onGo(line)}
+      onClick={() => onSelect(line)}
     >
-      <span className="event__when">{instant(trace.timeUs(event), i18n.language)}</span>
-      <span className="event__what">{words.of(event)}</span>
+      <span className="event__when">{formatTime(trace.timeUs(event), i18n.language)}</span>
+      <span className="event__what">{words.getLabel(event)}</span>
     </div>
   );
 }

@@ -4,24 +4,24 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Algorithm } from '../../../engine/protocol';
 import { useApp } from '../../state/context/app';
-import { ActButton } from '../actions/ActButton';
+import { ActionButton } from '../actions/ActButton';
 import type { EventFilter, KindFilter } from './eventList';
-import { EventLines } from './EventLines';
+import { EventListBox } from './EventLines';
 import './events.css';
 
 const KINDS: readonly KindFilter[] = ['all', 'messages', 'timers', 'commands'];
-const TYPE = 'type ';
+const TYPE_PREFIX = 'type ';
 
 /**
  * Returns all message types as the trace names them. Types of inner protocol layers are prefixed
  * with the layer's name.
  */
-function typesOf({ kinds }: Algorithm): readonly string[] {
+function getMessageTypes({ kinds }: Algorithm): readonly string[] {
   const types = new Set<string>();
   for (const { parts, order } of Object.values(kinds)) {
-    order.forEach((part, place) => {
+    order.forEach((part, depth) => {
       for (const type of Object.keys(parts[part]?.messages ?? {})) {
-        types.add(place === 0 ? type : `${part}/${type}`);
+        types.add(depth === 0 ? type : `${part}/${type}`);
       }
     });
   }
@@ -34,13 +34,13 @@ export function EventsPanel(): ReactNode {
   const [kind, setKind] = useState('all');
   const [actor, setActor] = useState(-1);
   const [text, setText] = useState('');
-  const types = useMemo(() => typesOf(session.algorithm), [session.algorithm]);
+  const types = useMemo(() => getMessageTypes(session.algorithm), [session.algorithm]);
   const filter = useMemo((): EventFilter => {
     const words = text.toLowerCase().split(/\s+/).filter(Boolean);
-    const ofType = kind.startsWith(TYPE);
+    const ofType = kind.startsWith(TYPE_PREFIX);
     return {
       kind: ofType ? 'messages' : (kind as KindFilter),
-      type: ofType ? kind.slice(TYPE.length) : '',
+      type: ofType ? kind.slice(TYPE_PREFIX.length) : '',
       actor,
       words,
     };
@@ -74,7 +74,7 @@ export function EventsPanel(): ReactNode {
           ))}
           <optgroup label={t('events.type')}>
             {types.map((type) => (
-              <option key={type} value={`${TYPE}${type}`}>
+              <option key={type} value={`${TYPE_PREFIX}${type}`}>
                 {type}
               </option>
             ))}
@@ -89,8 +89,8 @@ export function EventsPanel(): ReactNode {
           onChange={(event) => setText(event.target.value)}
         />
       </div>
-      <ActButton act="done" named className="events__done" iconSize={18} />
-      <EventLines filter={filter} />
+      <ActionButton action="done" showLabel className="events__done" iconSize={18} />
+      <EventListBox filter={filter} />
     </div>
   );
 }

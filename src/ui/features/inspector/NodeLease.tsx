@@ -4,13 +4,13 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { NodeView, Ornament, Until, Micros, WorldView } from '../../../engine/protocol';
-import { leftUs } from '../../../narration/left';
+import type { NodeView, Decoration, Deadline, Micros, WorldView } from '../../../engine/protocol';
+import { getRemainingUs } from '../../../narration/left';
 import type { RunView } from '../../../session/types';
 import { useApp } from '../../state/context/app';
-import { instant } from '../../../i18n/format';
+import { formatTime } from '../../../i18n/format';
 
-export interface Line {
+export interface LeaseRow {
   /** The suffix of the row's i18n key. */
   readonly key: 'holder' | 'service' | 'over' | 'tooLong' | 'arc';
   /** ID of the node whose clock measures the time. Empty for true time. */
@@ -23,42 +23,42 @@ export interface Line {
  * Returns the time remaining on the deadline's own clock, or null if it has expired or does not
  * exist.
  */
-function leftOn(
-  until: Until | null,
+function getRemainingTime(
+  until: Deadline | null,
   world: WorldView,
   us: Micros,
 ): { readonly clock: string; readonly left: Micros; readonly trueLeft: Micros } | null {
-  const trueLeft = until === null ? null : leftUs(world, us, until);
+  const trueLeft = until === null ? null : getRemainingUs(world, us, until);
   if (until === null || trueLeft === null || trueLeft <= 0) return null;
   const clock = 'clock' in until ? until.clock : until.of;
   const { ppm } = world.node(clock).clock;
   return { clock, trueLeft, left: Math.round(trueLeft + (trueLeft * ppm) / 1_000_000) };
 }
 
-function ofLease(
-  lease: Extract<Ornament, { kind: 'lease' }>,
+function getRowsForLease(
+  lease: Extract<Decoration, { kind: 'lease' }>,
   world: WorldView,
   us: Micros,
-): Line[] {
-  const holder = leftOn(lease.holder, world, us);
-  const service = leftOn(lease.service, world, us);
-  const lines: Line[] = [];
-  if (holder !== null) lines.push({ key: 'holder', clock: holder.clock, left: holder.left });
-  if (service !== null) lines.push({ key: 'service', clock: service.clock, left: service.left });
+): LeaseRow[] {
+  const holder = getRemainingTime(lease.holder, world, us);
+  const service = getRemainingTime(lease.service, world, us);
+  const rows: LeaseRow[] = [];
+  if (holder !== null) rows.push({ key: 'holder', clock: holder.clock, left: holder.left });
+  if (service !== null) rows.push({ key: 'service', clock: service.clock, left: service.left });
   if (holder === null && service === null) return [{ key: 'over', clock: '', left: 0 }];
   const ahead = (holder?.trueLeft ?? 0) - (service?.trueLeft ?? 0);
   if (holder !== null && ahead > 0) {
-    lines.push({ key: 'tooLong', clock: '', left: Math.round(ahead) });
+    rows.push({ key: 'tooLong', clock: '', left: Math.round(ahead) });
   }
-  return lines;
+  return rows;
 }
 
 /** Returns a row for each lease or timed arc of the node. */
-export function linesOf({ algorithm, world, playhead }: RunView, node: NodeView): readonly Line[] {
+export function getLeaseRows({ algorithm, world, playhead }: RunView, node: NodeView): readonly LeaseRow[] {
   if (!node.up) return [];
-  return algorithm.face.ornaments(node.state, world, node.id).flatMap((one): readonly Line[] => {
-    if (one.kind === 'lease') return ofLease(one, world, playhead.us);
-    const left = one.kind === 'arc' ? leftOn(one.until, world, playhead.us) : null;
+  return algorithm.presentation.decorations(node.state, world, node.id).flatMap((one): readonly LeaseRow[] => {
+    if (one.kind === 'lease') return getRowsForLease(one, world, playhead.us);
+    const left = one.kind === 'arc' ? getRemainingTime(one.until, world, playhead.us) : null;
     return left === null ? [] : [{ key: 'arc', clock: left.clock, left: left.left }];
   });
 }
@@ -66,13 +66,13 @@ export function linesOf({ algorithm, world, playhead }: RunView, node: NodeView)
 export function NodeLease({ node }: { readonly node: NodeView }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
-  const lines = linesOf(session, node);
-  if (lines.length === 0) return null;
+  const rows = getLeaseRows(session, node);
+  if (rows.length === 0) return null;
   return (
     <section>
       <h3>{t('node.lease')}</h3>
       <dl className="timers leases">
-        {lines.map(({ key, clock, left }) => (
+        {rows.map(({ key, clock, left }) => (
           <div key={`${key} ${clock}`}>
             <dt>{t(`node.lease.${key}`)}</dt>
             <dd>
@@ -80,7 +80,7 @@ export function NodeLease({ node }: { readonly node: NodeView }): ReactNode {
                 ? t('node.lease.nothing')
                 : t(clock === '' ? 'node.lease.true' : 'node.lease.left', {
                     clock,
-                    left: instant(left, i18n.language),
+                    left: formatTime(left, i18n.language),
                   })}
             </dd>
           </div>

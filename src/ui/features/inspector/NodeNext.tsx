@@ -5,44 +5,44 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeView } from '../../../engine/protocol';
-import { rulesAtRing } from '../../../session/rehearsal';
+import { predictTimerRules } from '../../../session/rehearsal';
 import { useApp } from '../../state/context/app';
-import { instant } from '../../../i18n/format';
-import { useNames } from './names';
-import type { Next } from './nextOf';
-import { nextOf } from './nextOf';
-import { RuleLines } from './RuleLines';
+import { formatTime } from '../../../i18n/format';
+import { useDisplayNames } from './names';
+import type { PredictedNodeEvent } from './nextOf';
+import { predictNextEvent } from './nextOf';
+import { PseudocodeLines } from './RuleLines';
 
-export function NodeNext({ node }: { readonly node: NodeView }): ReactNode {
+export function NodeNextEvent({ node }: { readonly node: NodeView }): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const { rules } = session.algorithm;
-  const next = nextOf(session, node);
-  const [first] = next.what === 'timer' ? rulesAtRing(session, node, next.timer) : [];
+  const next = predictNextEvent(session, node);
+  const [first] = next.what === 'timer' ? predictTimerRules(session, node, next.timer) : [];
   const rule = rules.find(({ id }) => id === first);
-  const words = useNextWords(next);
+  const text = useNextEventText(next);
   return (
     <section className="node__next">
       <h3>{t('node.next')}</h3>
-      <p>{words}</p>
+      <p>{text}</p>
       {rule !== undefined && (
         <div className="rule">
           <span className="rule__id" data-tip={rule.source}>
             {rule.id}
           </span>
-          <RuleLines lines={rule.lines} />
+          <PseudocodeLines lines={rule.lines} />
         </div>
       )}
     </section>
   );
 }
 
-function useNextWords(next: Next): string {
+function useNextEventText(next: PredictedNodeEvent): string {
   const { t, i18n } = useTranslation();
-  const names = useNames();
+  const names = useDisplayNames();
   if (!('inUs' in next)) return t(`node.next.${next.what}`);
   const isDue = next.inUs <= 0;
-  const time = instant(Math.abs(next.inUs), i18n.language);
+  const time = formatTime(Math.abs(next.inUs), i18n.language);
   switch (next.what) {
     case 'write':
       return t('node.next.write', { time });

@@ -8,32 +8,32 @@ import { useStore } from 'zustand';
 import type { NodeView, Algorithm } from '../../../engine/protocol';
 import { describeNode } from '../../../narration/state';
 import { selectNode } from '../../state/stores/selectionStore';
-import { useApp, useTick } from '../../state/context/app';
-import { instant } from '../../../i18n/format';
-import { WithTerms } from '../glossary/WithTerms';
-import { leaderNow } from '../../state/player/interventions';
-import { useWords } from '../../lib/story';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { formatTime } from '../../../i18n/format';
+import { GlossaryText } from '../glossary/WithTerms';
+import { findCurrentLeader } from '../../state/player/interventions';
+import { usePhraseFormatter } from '../../lib/story';
 import { NodeLease } from './NodeLease';
-import { NodeNext } from './NodeNext';
+import { NodeNextEvent } from './NodeNext';
 import { NodeVariables } from './NodeVariables';
 import { NodeClock, NodeInbox, NodeTimers } from './NodeWaits';
-import type { Variable } from './variableDiff';
-import { beforeOf, changesOf, lastEventOf, variablesOf } from './variableDiff';
+import type { VariableDiff } from './variableDiff';
+import { getStateBeforeStep, getChangedVariables, findLastHandledEvent, diffVariables } from './variableDiff';
 import './nodePanel.css';
 
 export function NodePanel(): ReactNode {
   const { t } = useTranslation();
   const { session, frames, stores } = useApp();
   const { world, algorithm } = session;
-  useTick();
-  const say = useWords(algorithm);
+  useSessionTick();
+  const say = usePhraseFormatter(algorithm);
   const selected = useStore(stores.selection, (state) => state.node);
   const playing = useStore(stores.player, (state) => state.playing);
   const { event } = session.playhead;
   // When stepping, show the node that just acted. During playback, stay on one node.
   const actor = playing || event === 0 ? null : session.trace.event(event - 1).actor;
-  const wanted = selected ?? actor ?? leaderNow(world) ?? world.candidates[0];
-  const id = wanted !== undefined && world.ids.includes(wanted) ? wanted : world.ids[0];
+  const preferred = selected ?? actor ?? findCurrentLeader(world) ?? world.candidates[0];
+  const id = preferred !== undefined && world.ids.includes(preferred) ? preferred : world.ids[0];
   if (id === undefined) return null;
   const node = world.node(id);
   return (
@@ -55,12 +55,12 @@ export function NodePanel(): ReactNode {
           ))}
         </select>
         <p>
-          <WithTerms text={describeNode(session, id).map(say).join(', ')} />
+          <GlossaryText text={describeNode(session, id).map(say).join(', ')} />
         </p>
       </div>
       <NodeLease node={node} />
-      <Changed key={id} node={node} />
-      <NodeNext node={node} />
+      <VariablesSection key={id} node={node} />
+      <NodeNextEvent node={node} />
       <NodeTimers node={node} />
       <NodeInbox node={node} />
       <NodeClock node={node} />
@@ -69,38 +69,38 @@ export function NodePanel(): ReactNode {
 }
 
 /** The node's variables, with the changes from its last event highlighted. */
-function Changed({ node }: { readonly node: NodeView }): ReactNode {
+function VariablesSection({ node }: { readonly node: NodeView }): ReactNode {
   const { session } = useApp();
   const { playhead, algorithm } = session;
-  const last = lastEventOf(session, node.index, playhead.event);
+  const last = findLastHandledEvent(session, node.index, playhead.event);
   // A crashed node has lost its volatile state, which should not be shown as a change.
   const step = last >= 0 && node.up ? session.step(last) : null;
-  const { variables = algorithm.face.variables, parts } = algorithm.face.kinds?.[node.kind] ?? {};
+  const { variables = algorithm.presentation.variables, parts } = algorithm.presentation.kinds?.[node.kind] ?? {};
   const all = [
-    ...variablesOf({ variables }, node.state, beforeOf(step, node.id)),
-    ...Object.entries(parts ?? {}).flatMap(([part, face]) => {
+    ...diffVariables({ variables }, node.state, getStateBeforeStep(step, node.id)),
+    ...Object.entries(parts ?? {}).flatMap(([part, presentation]) => {
       const now = session.world.part(node.id, part);
-      return variablesOf(face, now, beforeOf(step, node.id, placeOf(algorithm, node.kind, part)));
+      return diffVariables(presentation, now, getStateBeforeStep(step, node.id, getLayerIndex(algorithm, node.kind, part)));
     }),
   ];
   return (
     <>
-      <ChangedLine node={node} event={step === null ? -1 : last} changes={changesOf(all)} />
+      <ChangeSummary node={node} event={step === null ? -1 : last} changes={getChangedVariables(all)} />
       <NodeVariables all={all} />
     </>
   );
 }
 
 /** Returns a protocol layer's index in its node kind, outermost first. */
-function placeOf({ kinds }: Algorithm, kind: string, part: string): number {
+function getLayerIndex({ kinds }: Algorithm, kind: string, part: string): number {
   return kinds[kind]?.order.indexOf(part) ?? -1;
 }
 
-function ChangedLine(props: {
+function ChangeSummary(props: {
   readonly node: NodeView;
   /** The event that made the changes, or -1 if there is none. */
   readonly event: number;
-  readonly changes: readonly Variable[];
+  readonly changes: readonly VariableDiff[];
 }): ReactNode {
   const { node, event, changes } = props;
   const { t, i18n } = useTranslation();
@@ -108,27 +108,27 @@ function ChangedLine(props: {
   const playing = useStore(stores.player, (state) => state.playing);
   if (!node.up) return <p className="node__aside">{t('node.isDown')}</p>;
   if (event < 0) return <p className="node__aside">{t('node.noEvent')}</p>;
-  const isThis = event === session.playhead.event - 1;
+  const isCurrentEvent = event === session.playhead.event - 1;
   const names = changes.map(({ name }) => name).join(', ');
-  const spoken = changes.map(({ name, was, value }) => t('node.from', { name, was, value }));
+  const announcements = changes.map(({ name, was, value }) => t('node.from', { name, was, value }));
   return (
     <p className="node__aside">
-      {isThis && changes.length > 0 && t('node.changedNow', { names })}
-      {isThis && changes.length === 0 && t('node.unchangedNow')}
-      {!isThis && (
+      {isCurrentEvent && changes.length > 0 && t('node.changedNow', { names })}
+      {isCurrentEvent && changes.length === 0 && t('node.unchangedNow')}
+      {!isCurrentEvent && (
         <>
           {t(changes.length > 0 ? 'node.changedLast' : 'node.unchangedLast', { names })}{' '}
           <button type="button" className="jump" onClick={() => controls.seekEvent(event + 1)}>
             {t('node.eventAt', {
               event,
-              time: instant(session.trace.timeUs(event), i18n.language),
+              time: formatTime(session.trace.timeUs(event), i18n.language),
             })}
           </button>
         </>
       )}
       <span className="visually-hidden" role="status">
-        {!playing && isThis && changes.length > 0
-          ? t('node.announced', { node: node.id, changes: spoken.join('; ') })
+        {!playing && isCurrentEvent && changes.length > 0
+          ? t('node.announced', { node: node.id, changes: announcements.join('; ') })
           : ''}
       </span>
     </p>

@@ -6,13 +6,13 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
-import type { Variable } from './variableDiff';
-import { NOTHING } from './written';
-import { spaceOf } from '../../../i18n/words';
+import type { VariableDiff } from './variableDiff';
+import { NO_VALUE_TEXT } from './written';
+import { getAlgorithmNamespace } from '../../../i18n/words';
 
-export function NodeVariables({ all }: { readonly all: readonly Variable[] }): ReactNode {
+export function NodeVariables({ all }: { readonly all: readonly VariableDiff[] }): ReactNode {
   const { t } = useTranslation();
-  const parts = [
+  const groups = [
     { title: t('node.onDisk'), list: all.filter(({ durable }) => durable) },
     { title: t('node.inMemory'), list: all.filter(({ durable }) => !durable) },
   ];
@@ -25,7 +25,7 @@ export function NodeVariables({ all }: { readonly all: readonly Variable[] }): R
           <th scope="col">{t('node.value')}</th>
         </tr>
       </thead>
-      {parts
+      {groups
         .filter(({ list }) => list.length > 0)
         .map(({ title, list }) => (
           <tbody key={title}>
@@ -35,7 +35,7 @@ export function NodeVariables({ all }: { readonly all: readonly Variable[] }): R
               </th>
             </tr>
             {list.map((variable) => (
-              <Line key={variable.name} variable={variable} />
+              <VariableRow key={variable.name} variable={variable} />
             ))}
           </tbody>
         ))}
@@ -43,7 +43,7 @@ export function NodeVariables({ all }: { readonly all: readonly Variable[] }): R
   );
 }
 
-function Line({ variable }: { readonly variable: Variable }): ReactNode {
+function VariableRow({ variable }: { readonly variable: VariableDiff }): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const [open, setOpen] = useState(false);
@@ -70,7 +70,7 @@ function Line({ variable }: { readonly variable: Variable }): ReactNode {
           {changed && (
             <>
               <span className="visually-hidden">{t('node.was')} </span>
-              <del {...(was === NOTHING && { 'data-nothing': '' })}>{was}</del>{' '}
+              <del {...(was === NO_VALUE_TEXT && { 'data-nothing': '' })}>{was}</del>{' '}
               <span className="visually-hidden">{t('node.isNow')} </span>
             </>
           )}
@@ -79,7 +79,7 @@ function Line({ variable }: { readonly variable: Variable }): ReactNode {
       </tr>
       {open && (
         <tr className="variables__help">
-          <td colSpan={2}>{t(help, { ns: spaceOf(session.algorithm) })}</td>
+          <td colSpan={2}>{t(help, { ns: getAlgorithmNamespace(session.algorithm) })}</td>
         </tr>
       )}
     </>

@@ -3,28 +3,28 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeView, Micros } from '../../../engine/protocol';
 import { useApp } from '../../state/context/app';
-import { instant, number } from '../../../i18n/format';
-import { useNames } from './names';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import { useDisplayNames } from './names';
 
 /** Further inbox messages are only counted. */
-const NAMED = 6;
+const MAX_LISTED_MESSAGES = 6;
 
-interface OfNode {
+interface NodeProps {
   readonly node: NodeView;
 }
 
 /** Converts a true duration to a clock that runs `ppm` parts per million fast. */
-function onClock(us: Micros, ppm: number): Micros {
+function toLocalDuration(us: Micros, ppm: number): Micros {
   return us + (us * ppm) / 1_000_000;
 }
 
-export function NodeTimers({ node }: OfNode): ReactNode {
+export function NodeTimers({ node }: NodeProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
-  const names = useNames();
+  const names = useDisplayNames();
   const { us } = session.playhead;
   const { ppm } = node.clock;
-  const time = (span: Micros): string => instant(onClock(span, ppm), i18n.language);
+  const time = (span: Micros): string => formatTime(toLocalDuration(span, ppm), i18n.language);
   return (
     <section>
       <h3>{t(ppm === 0 ? 'node.timers' : 'node.timersOwn')}</h3>
@@ -44,15 +44,15 @@ export function NodeTimers({ node }: OfNode): ReactNode {
   );
 }
 
-export function NodeInbox({ node }: OfNode): ReactNode {
+export function NodeInbox({ node }: NodeProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const names = useNames();
+  const names = useDisplayNames();
   const waiting = session.flights().filter((one) => one.waiting && one.to === node.id);
   // The inbox also holds timers that fired and disk writes that completed while the node was paused
   // or busy.
   const others = Math.max(0, node.inbox - waiting.length);
-  const more = Math.max(0, waiting.length - NAMED) + others;
+  const more = Math.max(0, waiting.length - MAX_LISTED_MESSAGES) + others;
   return (
     <section>
       <h3>{t('node.inbox')}</h3>
@@ -61,7 +61,7 @@ export function NodeInbox({ node }: OfNode): ReactNode {
         <>
           <p className="node__aside">{t('node.inboxCount', { count: node.inbox })}</p>
           <ol className="node__inbox">
-            {waiting.slice(0, NAMED).map(({ sent, from, message }) => (
+            {waiting.slice(0, MAX_LISTED_MESSAGES).map(({ sent, from, message }) => (
               <li key={sent}>{t('node.inboxOne', { message: names.message(message), from })}</li>
             ))}
             {more > 0 && <li>{t('node.inboxMore', { count: more })}</li>}
@@ -73,22 +73,22 @@ export function NodeInbox({ node }: OfNode): ReactNode {
 }
 
 /** Shows the node's local clock if it differs from true time. */
-export function NodeClock({ node }: OfNode): ReactNode {
+export function NodeClock({ node }: NodeProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
   const { wallUs, ppm } = node.clock;
-  const offUs = wallUs - session.playhead.us;
-  if (offUs === 0 && ppm === 0) return null;
-  const time = (us: Micros): string => instant(us, i18n.language);
-  const way = offUs > 0 ? 'node.clock.ahead' : 'node.clock.behind';
-  const pace = ppm > 0 ? 'node.clock.fast' : 'node.clock.slow';
-  const percent = number(Math.abs(ppm) / 10_000, 4, i18n.language);
+  const offsetUs = wallUs - session.playhead.us;
+  if (offsetUs === 0 && ppm === 0) return null;
+  const time = (us: Micros): string => formatTime(us, i18n.language);
+  const offsetKey = offsetUs > 0 ? 'node.clock.ahead' : 'node.clock.behind';
+  const rateKey = ppm > 0 ? 'node.clock.fast' : 'node.clock.slow';
+  const percent = formatNumber(Math.abs(ppm) / 10_000, 4, i18n.language);
   return (
     <p className="node__aside">
       {t('node.clock', {
         time: time(wallUs),
-        off: offUs === 0 ? '' : t(way, { time: time(Math.abs(offUs)) }),
-        rate: ppm === 0 ? '' : t(pace, { percent }),
+        off: offsetUs === 0 ? '' : t(offsetKey, { time: time(Math.abs(offsetUs)) }),
+        rate: ppm === 0 ? '' : t(rateKey, { percent }),
       })}
     </p>
   );

@@ -9,21 +9,21 @@ import { useTranslation } from 'react-i18next';
 import type { PanelId } from '../../state/stores/viewStore';
 import { useApp } from '../../state/context/app';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
-import { Press } from '../../components/Press';
+import { Button } from '../../components/Press';
 import { TabList, TabPanel, Tabs } from '../../components/Tabs';
 import { addPageTexts } from '../../../i18n/words';
 import { panelTexts } from '../../../i18n/en/panels';
-import { choosingTexts } from '../../../i18n/en/choosing';
+import { pendingEventTexts } from '../../../i18n/en/choosing';
 import { ChecksPanel } from './ChecksPanel';
 import { EventsPanel } from './EventsPanel';
 import { NodePanel } from './NodePanel';
-import { DoneHead, DonePanel } from '../history/DonePanel';
-import { ChoosingHead, ChoosingPanel } from './ChoosingPanel';
+import { HistoryPanelHeader, HistoryPanel } from '../history/DonePanel';
+import { ManualSchedulingHeader, ManualSchedulingPanel } from './ChoosingPanel';
 import { WhyPanel } from './WhyPanel';
 import './panels.css';
 
 addPageTexts(panelTexts);
-addPageTexts(choosingTexts);
+addPageTexts(pendingEventTexts);
 
 const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }[] = [
   { id: 'why', Content: WhyPanel },
@@ -36,14 +36,14 @@ const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }
 const MODES: {
   readonly [id: string]: { readonly Head: () => ReactNode; readonly Content: () => ReactNode };
 } = {
-  choosing: { Head: ChoosingHead, Content: ChoosingPanel },
-  done: { Head: DoneHead, Content: DonePanel },
+  choosing: { Head: ManualSchedulingHeader, Content: ManualSchedulingPanel },
+  done: { Head: HistoryPanelHeader, Content: HistoryPanel },
 };
 
 /** Heights of the bottom sheet on narrow screens. */
 const HEIGHTS = ['peek', 'half', 'full'] as const;
 
-export function Panels(props: { readonly open: PanelId; readonly onClose: () => void }): ReactNode {
+export function InspectorPanels(props: { readonly open: PanelId; readonly onClose: () => void }): ReactNode {
   const { open, onClose } = props;
   const { t } = useTranslation();
   const { stores } = useApp();
@@ -63,30 +63,30 @@ export function Panels(props: { readonly open: PanelId; readonly onClose: () => 
       {mode ? <mode.Head /> : <h2 className="visually-hidden">{t('app.panels')}</h2>}
       {!mode && <TabList label={t('app.panels')} tabs={tabs} />}
       <span className="panel__sizes">
-        <Press
+        <Button
           label={t('panel.taller')}
           icon={ChevronUp}
-          reason={height === HEIGHTS.length - 1 ? t('panel.tallest') : null}
+          disabledReason={height === HEIGHTS.length - 1 ? t('panel.tallest') : null}
           onPress={() => setHeight(height + 1)}
         />
-        <Press
+        <Button
           label={t('panel.shorter')}
           icon={ChevronDown}
-          reason={height === 0 ? t('panel.shortest') : null}
+          disabledReason={height === 0 ? t('panel.shortest') : null}
           onPress={() => setHeight(height - 1)}
         />
       </span>
-      <Press label={t('panel.close')} icon={X} iconSize={18} onPress={onClose} />
+      <Button label={t('panel.close')} icon={X} iconSize={18} onPress={onClose} />
     </div>
   );
   const body = (
     <ErrorBoundary
-      instead={(again) => (
+      fallback={(retry) => (
         <div className="panel__failed" role="alert">
           <p>{t('panel.broken')}</p>
-          <Press className="button--outlined" label={t('panel.again')} onPress={again}>
+          <Button className="button--outlined" label={t('panel.again')} onPress={retry}>
             {t('panel.again')}
-          </Press>
+          </Button>
         </div>
       )}
     >

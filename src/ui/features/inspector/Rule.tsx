@@ -6,10 +6,10 @@ import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Guard, RuleText } from '../../../engine/protocol';
-import { RuleLines } from './RuleLines';
+import type { RuleCondition, PseudocodeRule as RuleText } from '../../../engine/protocol';
+import { PseudocodeLines } from './RuleLines';
 
-export interface RuleProps {
+export interface PseudocodeRuleProps {
   readonly rule: RuleText;
   /**
    * `shown`: the selected rule. `applied`: another rule applied in the same event. `passed`: not
@@ -17,21 +17,21 @@ export interface RuleProps {
    */
   readonly state: 'shown' | 'applied' | 'passed';
   /** Null if the event never reached this rule, or the conditions have not loaded. */
-  readonly guards: readonly Guard[] | null;
+  readonly conditions: readonly RuleCondition[] | null;
   /** Changes with every event and rule step, which scrolls the selected rule into view. */
-  readonly at: string;
+  readonly scrollKey: string;
 }
 
-export function Rule({ rule, state, guards, at }: RuleProps): ReactNode {
+export function PseudocodeRule({ rule, state, conditions, scrollKey }: PseudocodeRuleProps): ReactNode {
   const { t } = useTranslation();
   const element = useRef<HTMLDivElement>(null);
   const isShown = state === 'shown';
   // For a rule that was not applied, show only the conditions that failed.
-  const told = guards?.filter(({ holds }) => state !== 'passed' || !holds) ?? [];
-  const isTold = guards !== null;
+  const visibleConditions = conditions?.filter(({ holds }) => state !== 'passed' || !holds) ?? [];
+  const hasConditions = conditions !== null;
   useEffect(() => {
     if (isShown) element.current?.scrollIntoView({ block: 'nearest' });
-  }, [isShown, at, isTold]);
+  }, [isShown, scrollKey, hasConditions]);
   return (
     <div
       ref={element}
@@ -41,11 +41,11 @@ export function Rule({ rule, state, guards, at }: RuleProps): ReactNode {
       <span className="rule__id" data-tip={rule.source}>
         {rule.id}
       </span>
-      <RuleLines lines={rule.lines} />
-      {told.length > 0 && (
+      <PseudocodeLines lines={rule.lines} />
+      {visibleConditions.length > 0 && (
         <ul className="rule__guards" aria-label={t('why.guards', { rule: rule.id })}>
-          {told.map((guard) => (
-            <GuardLine key={guard.text} guard={guard} />
+          {visibleConditions.map((guard) => (
+            <ConditionLine key={guard.text} guard={guard} />
           ))}
         </ul>
       )}
@@ -54,7 +54,7 @@ export function Rule({ rule, state, guards, at }: RuleProps): ReactNode {
   );
 }
 
-function GuardLine({ guard }: { readonly guard: Guard }): ReactNode {
+function ConditionLine({ guard }: { readonly guard: RuleCondition }): ReactNode {
   const { t } = useTranslation();
   const { text, value, holds } = guard;
   const Icon = holds ? Check : X;

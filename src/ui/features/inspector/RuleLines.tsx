@@ -4,19 +4,19 @@
  */
 import type { CSSProperties, ReactNode } from 'react';
 
-const LEADING = /^(if|else|or|on|when|every|instead|while|for)\b/;
+const LEADING_KEYWORD = /^(if|else|or|on|when|every|instead|while|for)\b/;
 
-export function RuleLines({ lines }: { readonly lines: readonly string[] }): ReactNode {
+export function PseudocodeLines({ lines }: { readonly lines: readonly string[] }): ReactNode {
   return (
     <div className="rule__lines">
       {lines.map((line) => {
         const text = line.trimStart();
         const level = (line.length - text.length) / 2;
-        const word = LEADING.exec(text)?.[0] ?? '';
+        const keyword = LEADING_KEYWORD.exec(text)?.[0] ?? '';
         return (
           <p key={line} className="rule__line" style={{ '--level': level } as CSSProperties}>
-            {word !== '' && <b>{word}</b>}
-            {text.slice(word.length)}
+            {keyword !== '' && <b>{keyword}</b>}
+            {text.slice(keyword.length)}
           </p>
         );
       })}

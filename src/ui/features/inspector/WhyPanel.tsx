@@ -7,38 +7,38 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Step } from '../../../engine/protocol';
-import { stepSentence } from '../../../narration/stepSentence';
+import { describeEvent } from '../../../narration/stepSentence';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { instant } from '../../../i18n/format';
-import { WithTerms } from '../glossary/WithTerms';
-import { spaceOf } from '../../../i18n/words';
-import { useWords } from '../../lib/story';
-import { CauseLine } from './CauseLine';
-import { Rule } from './Rule';
-import type { RulePlace } from './ruleSteps';
-import { placeShown, rulesOf, tellingPlace } from './ruleSteps';
-import { useToldStep } from './useStep';
+import { Button } from '../../components/Press';
+import { formatTime } from '../../../i18n/format';
+import { GlossaryText } from '../glossary/WithTerms';
+import { getAlgorithmNamespace } from '../../../i18n/words';
+import { usePhraseFormatter } from '../../lib/story';
+import { EventCause } from './CauseLine';
+import { PseudocodeRule } from './Rule';
+import type { RuleSelection } from './ruleSteps';
+import { getSelectedRuleIndex, getAppliedRuleIds, findNarratedRuleIndex } from './ruleSteps';
+import { useCaptionStep } from './useStep';
 import './why.css';
 
 /** The maximum number of events to step through when looking for the next applied rule. */
-const FORWARD_EVENTS = 64;
+const MAX_EVENTS_TO_SEARCH = 64;
 
 export function WhyPanel(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const { face, guards, rules } = session.algorithm;
-  const step = useToldStep();
-  const [chosen, choose] = useState<RulePlace | null>(null);
-  const applied = rulesOf(step);
+  const { presentation, guards, rules } = session.algorithm;
+  const step = useCaptionStep();
+  const [chosen, setChosen] = useState<RuleSelection | null>(null);
+  const applied = getAppliedRuleIds(step);
   const event = step?.event.number ?? -1;
-  const place = placeShown(chosen, event, tellingPlace(applied, step, face));
+  const place = getSelectedRuleIndex(chosen, event, findNarratedRuleIndex(applied, step, presentation));
   const groups = useMemo(() => [...new Set(rules.map(({ group }) => group))], [rules]);
   return (
     <div className="why">
       <div className="why__now">
-        <RuleSteps applied={applied} place={place} step={step} onChoose={choose} />
-        {step === null ? <p>{t('why.start')}</p> : <Happened step={step} />}
+        <RuleStepper applied={applied} place={place} step={step} onChoose={setChosen} />
+        {step === null ? <p>{t('why.start')}</p> : <EventSummary step={step} />}
       </div>
       {groups.map((group) => (
         <section key={group} className="why__group">
@@ -46,22 +46,22 @@ export function WhyPanel(): ReactNode {
           {rules
             .filter((rule) => rule.group === group)
             .map((rule) => (
-              <Rule
+              <PseudocodeRule
                 key={rule.id}
                 rule={rule}
-                state={stateOf(rule.id, applied, place)}
-                guards={step === null ? null : (guards?.[rule.id]?.(step) ?? null)}
-                at={`${event} ${place}`}
+                state={getRuleState(rule.id, applied, place)}
+                conditions={step === null ? null : (guards?.[rule.id]?.(step) ?? null)}
+                scrollKey={`${event} ${place}`}
               />
             ))}
         </section>
       ))}
-      <About />
+      <AlgorithmAssumptions />
     </div>
   );
 }
 
-function stateOf(
+function getRuleState(
   id: string,
   applied: readonly string[],
   place: number,
@@ -71,28 +71,28 @@ function stateOf(
 }
 
 /** Describes the event and its cause. */
-function Happened({ step }: { readonly step: Step }): ReactNode {
+function EventSummary({ step }: { readonly step: Step }): ReactNode {
   const { session } = useApp();
-  const say = useWords(session.algorithm);
+  const say = usePhraseFormatter(session.algorithm);
   return (
     <>
       <p className="why__said">
-        <WithTerms text={say(stepSentence(session, step.event.number))} />
+        <GlossaryText text={say(describeEvent(session, step.event.number))} />
       </p>
-      <CauseLine step={step} />
+      <EventCause step={step} />
     </>
   );
 }
 
-interface RuleStepsProps {
+interface RuleStepperProps {
   readonly applied: readonly string[];
   readonly place: number;
   readonly step: Step | null;
-  readonly onChoose: (place: RulePlace) => void;
+  readonly onChoose: (place: RuleSelection) => void;
 }
 
 /** Steps through the event's rules, and then to the next event that applied any. */
-function RuleSteps({ applied, place, step, onChoose }: RuleStepsProps): ReactNode {
+function RuleStepper({ applied, place, step, onChoose }: RuleStepperProps): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, stores } = useApp();
   const event = step?.event.number ?? -1;
@@ -102,29 +102,29 @@ function RuleSteps({ applied, place, step, onChoose }: RuleStepsProps): ReactNod
       if (stores.player.getState().playing) controls.pause();
       return onChoose({ event, place: within });
     }
-    for (let tries = 0; tries < FORWARD_EVENTS; tries++) {
+    for (let tries = 0; tries < MAX_EVENTS_TO_SEARCH; tries++) {
       const from = session.playhead.event;
       if (by > 0) controls.eventForward();
       else controls.eventBack();
       const now = session.playhead.event - 1;
       if (now < 0 || session.playhead.event === from) return;
-      const { length } = rulesOf(session.step(now));
+      const { length } = getAppliedRuleIds(session.step(now));
       if (length > 0) return onChoose({ event: now, place: by > 0 ? 0 : length - 1 });
     }
   };
   const id = applied[place];
   return (
     <div className="why__steps" role="group" aria-label={t('why.steps')}>
-      <Press
+      <Button
         label={t('why.previousRule')}
         icon={ChevronLeft}
-        reason={event < 0 ? t('why.noneBefore') : null}
+        disabledReason={event < 0 ? t('why.noneBefore') : null}
         onPress={() => go(-1)}
       />
       <div className="why__step">
         {step !== null && (
           <p className="why__aside">
-            {t('why.event', { event, time: instant(step.event.us, i18n.language) })}
+            {t('why.event', { event, time: formatTime(step.event.us, i18n.language) })}
           </p>
         )}
         <p>
@@ -133,20 +133,20 @@ function RuleSteps({ applied, place, step, onChoose }: RuleStepsProps): ReactNod
             : t('why.rule', { rule: id, place: place + 1, count: applied.length })}
         </p>
       </div>
-      <Press label={t('why.nextRule')} icon={ChevronRight} onPress={() => go(1)} />
+      <Button label={t('why.nextRule')} icon={ChevronRight} onPress={() => go(1)} />
     </div>
   );
 }
 
 /** Lists the algorithm's assumptions and how this implementation differs from its source. */
-function About(): ReactNode {
+function AlgorithmAssumptions(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const { face } = session.algorithm;
-  const ns = spaceOf(session.algorithm);
+  const { presentation } = session.algorithm;
+  const ns = getAlgorithmNamespace(session.algorithm);
   const lists = [
-    { title: t('why.assumes'), keys: face.about.assumes },
-    { title: t('why.differs'), keys: face.about.differs },
+    { title: t('why.assumes'), keys: presentation.about.assumes },
+    { title: t('why.differs'), keys: presentation.about.differs },
   ].filter(({ keys }) => keys.length > 0);
   return (
     <>
@@ -156,7 +156,7 @@ function About(): ReactNode {
           <ul className="why__about">
             {keys.map((key) => (
               <li key={key}>
-                <WithTerms text={t(key, { ns })} />
+                <GlossaryText text={t(key, { ns })} />
               </li>
             ))}
           </ul>

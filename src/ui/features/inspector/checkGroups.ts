@@ -2,9 +2,9 @@
  * Sorts a run's property results for display: violations first, then the remaining properties by
  * category. Properties with the same assumptions are listed together.
  */
-import type { Category } from '../../../properties/category';
-import { CATEGORIES, getCategory } from '../../../properties/category';
-import type { Finding, Property, Verdict } from '../../../properties/types';
+import type { PropertyCategory } from '../../../properties/category';
+import { PROPERTY_CATEGORIES, getPropertyCategory } from '../../../properties/category';
+import type { PropertyResult, Property, Verdict } from '../../../properties/types';
 
 /** In display order. */
 const VERDICTS: readonly Verdict[] = ['bug', 'stalled', 'lesson', 'holds'];
@@ -13,23 +13,23 @@ export interface CheckGroup {
   readonly assumes: string;
   /** False if the run did not meet the assumptions, so nothing is guaranteed. */
   readonly assumed: boolean;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly PropertyResult[];
 }
 
 export interface CheckSection {
-  readonly category: Category;
+  readonly category: PropertyCategory;
   readonly verdict: Verdict;
   readonly count: number;
   readonly groups: readonly CheckGroup[];
 }
 
 /** The non-empty categories. A self-check of the simulator is included only if it failed. */
-export function groupByCategory(
-  findings: readonly Finding[],
+export function groupResultsByCategory(
+  findings: readonly PropertyResult[],
   properties: readonly Property[],
-): readonly { readonly category: Category; readonly findings: readonly Finding[] }[] {
-  const categories = new Map(properties.map((property) => [property.id, getCategory(property)]));
-  return CATEGORIES.map((category) => ({
+): readonly { readonly category: PropertyCategory; readonly findings: readonly PropertyResult[] }[] {
+  const categories = new Map(properties.map((property) => [property.id, getPropertyCategory(property)]));
+  return PROPERTY_CATEGORIES.map((category) => ({
     category,
     findings: findings.filter(
       ({ id, verdict }) =>
@@ -39,26 +39,26 @@ export function groupByCategory(
   })).filter((group) => group.findings.length > 0);
 }
 
-function groupByAssumptions(findings: readonly Finding[]): readonly CheckGroup[] {
+function groupByAssumptions(findings: readonly PropertyResult[]): readonly CheckGroup[] {
   return [true, false].flatMap((assumed) => {
-    const matching = findings.filter((finding) => finding.assumed === assumed);
+    const matching = findings.filter((result) => result.assumed === assumed);
     return [...new Set(matching.map(({ assumes }) => assumes))].map((assumes) => ({
       assumes,
       assumed,
-      findings: matching.filter((finding) => finding.assumes === assumes),
+      findings: matching.filter((result) => result.assumes === assumes),
     }));
   });
 }
 
 /** The non-empty sections, most serious first. */
-export function buildSections(
-  findings: readonly Finding[],
+export function buildCheckSections(
+  findings: readonly PropertyResult[],
   properties: readonly Property[],
 ): readonly CheckSection[] {
-  const byCategory = groupByCategory(findings, properties);
+  const byCategory = groupResultsByCategory(findings, properties);
   return VERDICTS.flatMap((verdict) =>
     byCategory.flatMap(({ category, findings: all }) => {
-      const own = all.filter((finding) => finding.verdict === verdict);
+      const own = all.filter((result) => result.verdict === verdict);
       if (own.length === 0) return [];
       return [{ category, verdict, count: own.length, groups: groupByAssumptions(own) }];
     }),

@@ -1,8 +1,8 @@
 /** Tests that the event list filters correctly, incrementally and with bounded memory. */
 import { describe, expect, it } from 'vitest';
-import type { EventKind, Sent } from '../../../engine/protocol';
+import type { EventKind, SendRecord } from '../../../engine/protocol';
 import type { TraceView } from '../../../session/types';
-import type { EventFilter, Told } from './eventList';
+import type { EventFilter, EventMatcher } from './eventList';
 import { EventList } from './eventList';
 
 interface Line {
@@ -23,7 +23,7 @@ function fakeTrace(lines: readonly Line[] | number): TraceView {
     kind: (event: number) => lineOf(event).kind,
     actorOf: (event: number) => lineOf(event).actor,
     messageOf: (event: number) => (lineOf(event).type === undefined ? -1 : event),
-    sent: (event: number) => ({ type: lineOf(event).type ?? '' }) as Sent,
+    sent: (event: number) => ({ type: lineOf(event).type ?? '' }) as SendRecord,
   };
   return trace as unknown as TraceView;
 }
@@ -36,48 +36,48 @@ const LINES: readonly Line[] = [
   { kind: 'command', actor: -1 },
   { kind: 'drop', actor: 2, type: 'RequestVote' },
 ];
-const TOLD: Told = {
+const MATCHER: EventMatcher = {
   has: (event, words) =>
     words.every((word) => `line ${event} ${LINES[event]?.kind}`.includes(word)),
   concerns: (_event, actor) => actor === 2,
 };
 
-function found(filter: Partial<EventFilter>, lines: readonly Line[] = LINES): readonly number[] {
-  const list = new EventList(fakeTrace(lines), { ...ALL, ...filter }, TOLD);
-  list.look(() => true);
+function filterEvents(filter: Partial<EventFilter>, lines: readonly Line[] = LINES): readonly number[] {
+  const list = new EventList(fakeTrace(lines), { ...ALL, ...filter }, MATCHER);
+  list.scan(() => true);
   return Array.from({ length: list.count }, (_, line) => list.at(line));
 }
 
 describe("event filtering", () => {
   it("filters by kind, message type or node, including commands that target the node", () => {
-    expect(found({})).toEqual([0, 1, 2, 3, 4]);
-    expect(found({ kind: 'messages' })).toEqual([1, 2, 4]);
-    expect(found({ kind: 'timers' })).toEqual([0]);
-    expect(found({ kind: 'messages', type: 'RequestVote' })).toEqual([1, 4]);
-    expect(found({ actor: 0 })).toEqual([0, 2]);
-    expect(found({ actor: 2 })).toEqual([3, 4]);
+    expect(filterEvents({})).toEqual([0, 1, 2, 3, 4]);
+    expect(filterEvents({ kind: 'messages' })).toEqual([1, 2, 4]);
+    expect(filterEvents({ kind: 'timers' })).toEqual([0]);
+    expect(filterEvents({ kind: 'messages', type: 'RequestVote' })).toEqual([1, 4]);
+    expect(filterEvents({ actor: 0 })).toEqual([0, 2]);
+    expect(filterEvents({ actor: 2 })).toEqual([3, 4]);
   });
 
   it("requires every word and every filter to match", () => {
-    expect(found({ words: ['deliver'] })).toEqual([1, 2]);
-    expect(found({ words: ['line 4', 'drop'] })).toEqual([4]);
-    expect(found({ words: ['deliver'], actor: 1 })).toEqual([1]);
-    expect(found({ words: ['nowhere'] })).toEqual([]);
+    expect(filterEvents({ words: ['deliver'] })).toEqual([1, 2]);
+    expect(filterEvents({ words: ['line 4', 'drop'] })).toEqual([4]);
+    expect(filterEvents({ words: ['deliver'], actor: 1 })).toEqual([1]);
+    expect(filterEvents({ words: ['nowhere'] })).toEqual([]);
   });
 
   it("picks up events as the run grows", () => {
     const lines = [...LINES];
-    const list = new EventList(fakeTrace(lines), { ...ALL, kind: 'timers' }, TOLD);
-    list.look(() => true);
+    const list = new EventList(fakeTrace(lines), { ...ALL, kind: 'timers' }, MATCHER);
+    list.scan(() => true);
     expect(list.lineOf(5)).toBe(0);
     lines.push({ kind: 'timer', actor: 1 });
-    list.look(() => true);
+    list.scan(() => true);
     expect([list.count, list.at(1), list.lineOf(6)]).toEqual([2, 5, 1]);
   });
 
   it("finds the last row at or before a position", () => {
-    const list = new EventList(fakeTrace(LINES), { ...ALL, kind: 'messages' }, TOLD);
-    list.look(() => true);
+    const list = new EventList(fakeTrace(LINES), { ...ALL, kind: 'messages' }, MATCHER);
+    list.scan(() => true);
     expect([0, 1, 2, 3, 4, 5].map((handled) => list.lineOf(handled))).toEqual([-1, -1, 0, 1, 1, 2]);
   });
 });
@@ -86,8 +86,8 @@ describe('a million events', () => {
   const MANY = 1_000_000;
 
   it("are available immediately without a filter", () => {
-    const list = new EventList(fakeTrace(MANY), ALL, TOLD);
-    expect([list.look(() => false), list.count, list.at(999_999), list.lineOf(MANY)]).toEqual([
+    const list = new EventList(fakeTrace(MANY), ALL, MATCHER);
+    expect([list.scan(() => false), list.count, list.at(999_999), list.lineOf(MANY)]).toEqual([
       true,
       MANY,
       999_999,
@@ -96,18 +96,18 @@ describe('a million events', () => {
   });
 
   it("are scanned in slices, and every row can be looked up", () => {
-    const list = new EventList(fakeTrace(MANY), { ...ALL, actor: 3 }, TOLD);
+    const list = new EventList(fakeTrace(MANY), { ...ALL, actor: 3 }, MATCHER);
     let slices = 0;
     const slice = (): boolean => {
-      let looks = 0;
-      return list.look(() => ++looks <= 200);
+      let checks = 0;
+      return list.scan(() => ++checks <= 200);
     };
-    let lookedBefore = 0;
+    let scannedBefore = 0;
     while (!slice()) {
       slices += 1;
       // 200 budget checks of 64 events each. No slice scans more, however few rows it finds.
-      expect(list.lookedAt - lookedBefore).toBeLessThanOrEqual(12_800);
-      lookedBefore = list.lookedAt;
+      expect(list.scannedCount - scannedBefore).toBeLessThanOrEqual(12_800);
+      scannedBefore = list.scannedCount;
     }
     expect(slices).toBe(78);
     expect(list.count).toBe(Math.ceil((MANY - 3) / 7));

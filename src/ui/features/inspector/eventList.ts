@@ -18,7 +18,7 @@ export interface EventFilter {
   readonly words: readonly string[];
 }
 
-const KINDS: Readonly<Record<KindFilter, readonly EventKind[] | null>> = {
+const EVENT_KINDS_BY_FILTER: Readonly<Record<KindFilter, readonly EventKind[] | null>> = {
   all: null,
   messages: ['deliver', 'drop', 'arrive'],
   timers: ['timer', 'written'],
@@ -26,12 +26,12 @@ const KINDS: Readonly<Record<KindFilter, readonly EventKind[] | null>> = {
 };
 
 /** Events per block. Finding one row rescans at most this many. */
-const BLOCK = 1024;
-const AT_A_TIME = 64;
-const REMEMBERED = 8;
+const BLOCK_SIZE = 1024;
+const EVENTS_PER_BUDGET_CHECK = 64;
+const MAX_CACHED_BLOCKS = 8;
 
 /** Matching that needs more of the run than its trace. */
-export interface Told {
+export interface EventMatcher {
   /** True if all the lowercase words occur in the event's text. */
   has(event: number, words: readonly string[]): boolean;
   /** True if this event's command targets the node at index `actor`. */
@@ -40,43 +40,43 @@ export interface Told {
 
 export class EventList {
   /** Number of events scanned so far. */
-  private looked = 0;
+  private scanned = 0;
   /** The number of rows before each block. The last entry is the total. */
-  private readonly before: number[] = [0];
-  private readonly remembered = new Map<number, readonly number[]>();
-  private readonly isWhole: boolean;
+  private readonly rowsBeforeBlock: number[] = [0];
+  private readonly blockCache = new Map<number, readonly number[]>();
+  private readonly isUnfiltered: boolean;
 
   constructor(
     private readonly trace: TraceView,
     private readonly filter: EventFilter,
-    private readonly told: Told,
+    private readonly matcher: EventMatcher,
   ) {
     const { kind, type, actor, words } = filter;
-    this.isWhole = kind === 'all' && type === '' && actor < 0 && words.length === 0;
+    this.isUnfiltered = kind === 'all' && type === '' && actor < 0 && words.length === 0;
   }
 
   /** Number of rows found so far. */
   get count(): number {
-    return this.isWhole ? this.trace.length : (this.before[this.before.length - 1] as number);
+    return this.isUnfiltered ? this.trace.length : (this.rowsBeforeBlock[this.rowsBeforeBlock.length - 1] as number);
   }
 
-  get lookedAt(): number {
-    return this.isWhole ? this.trace.length : this.looked;
+  get scannedCount(): number {
+    return this.isUnfiltered ? this.trace.length : this.scanned;
   }
 
   /** Scans while `hasTimeLeft` returns true. Returns true once the whole run is scanned. */
-  look(mayGoOn: () => boolean): boolean {
-    if (this.isWhole) return true;
+  scan(hasTimeLeft: () => boolean): boolean {
+    if (this.isUnfiltered) return true;
     const { trace } = this;
-    while (this.looked < trace.length) {
-      if (!mayGoOn()) return false;
-      const end = Math.min(trace.length, this.looked + AT_A_TIME);
-      for (; this.looked < end; this.looked++) {
-        const block = Math.floor(this.looked / BLOCK);
-        if (this.before.length < block + 2) this.before.push(this.count);
-        if (this.matches(this.looked)) {
-          this.before[block + 1] = (this.before[block + 1] as number) + 1;
-          this.remembered.delete(block);
+    while (this.scanned < trace.length) {
+      if (!hasTimeLeft()) return false;
+      const end = Math.min(trace.length, this.scanned + EVENTS_PER_BUDGET_CHECK);
+      for (; this.scanned < end; this.scanned++) {
+        const block = Math.floor(this.scanned / BLOCK_SIZE);
+        if (this.rowsBeforeBlock.length < block + 2) this.rowsBeforeBlock.push(this.count);
+        if (this.matches(this.scanned)) {
+          this.rowsBeforeBlock[block + 1] = (this.rowsBeforeBlock[block + 1] as number) + 1;
+          this.blockCache.delete(block);
         }
       }
     }
@@ -85,64 +85,64 @@ export class EventList {
 
   /** Returns the event number of a row, for 0 <= line < count. */
   at(line: number): number {
-    if (this.isWhole) return line;
-    const block = this.blockOf(line);
-    return this.linesOf(block)[line - (this.before[block] as number)] as number;
+    if (this.isUnfiltered) return line;
+    const block = this.findBlock(line);
+    return this.getBlockRows(block)[line - (this.rowsBeforeBlock[block] as number)] as number;
   }
 
   /** Returns the row of the last matching event before `handled`, or -1 if there is none. */
   lineOf(handled: number): number {
-    if (this.isWhole) return Math.min(handled, this.trace.length) - 1;
-    const until = Math.min(handled, this.looked);
-    const block = Math.floor(until / BLOCK);
-    const lines = this.linesOf(block);
+    if (this.isUnfiltered) return Math.min(handled, this.trace.length) - 1;
+    const until = Math.min(handled, this.scanned);
+    const block = Math.floor(until / BLOCK_SIZE);
+    const lines = this.getBlockRows(block);
     let within = 0;
     while (within < lines.length && (lines[within] as number) < until) within++;
-    return (this.before[Math.min(block, this.before.length - 1)] as number) + within - 1;
+    return (this.rowsBeforeBlock[Math.min(block, this.rowsBeforeBlock.length - 1)] as number) + within - 1;
   }
 
   /** Binary search for the block that contains a row. */
-  private blockOf(line: number): number {
+  private findBlock(line: number): number {
     let low = 0;
-    let high = this.before.length - 1;
+    let high = this.rowsBeforeBlock.length - 1;
     while (high - low > 1) {
       const middle = (low + high) >>> 1;
-      if ((this.before[middle] as number) <= line) low = middle;
+      if ((this.rowsBeforeBlock[middle] as number) <= line) low = middle;
       else high = middle;
     }
     return low;
   }
 
-  private linesOf(block: number): readonly number[] {
-    const known = this.remembered.get(block);
+  private getBlockRows(block: number): readonly number[] {
+    const known = this.blockCache.get(block);
     if (known !== undefined) return known;
     const lines: number[] = [];
-    const end = Math.min(this.looked, (block + 1) * BLOCK);
-    for (let event = block * BLOCK; event < end; event++) {
+    const end = Math.min(this.scanned, (block + 1) * BLOCK_SIZE);
+    for (let event = block * BLOCK_SIZE; event < end; event++) {
       if (this.matches(event)) lines.push(event);
     }
-    if (this.remembered.size >= REMEMBERED) {
-      const [oldest] = this.remembered.keys();
-      this.remembered.delete(oldest as number);
+    if (this.blockCache.size >= MAX_CACHED_BLOCKS) {
+      const [oldest] = this.blockCache.keys();
+      this.blockCache.delete(oldest as number);
     }
-    this.remembered.set(block, lines);
+    this.blockCache.set(block, lines);
     return lines;
   }
 
   private matches(event: number): boolean {
     const { trace, filter } = this;
-    const kinds = KINDS[filter.kind];
+    const kinds = EVENT_KINDS_BY_FILTER[filter.kind];
     if (kinds !== null && !kinds.includes(trace.kind(event))) return false;
-    if (filter.actor >= 0 && !this.isOf(event, filter.actor)) return false;
+    if (filter.actor >= 0 && !this.involves(event, filter.actor)) return false;
     if (filter.type !== '') {
       const sent = trace.messageOf(event);
       if (sent < 0 || trace.sent(sent).type !== filter.type) return false;
     }
-    return filter.words.length === 0 || this.told.has(event, filter.words);
+    return filter.words.length === 0 || this.matcher.has(event, filter.words);
   }
 
-  private isOf(event: number, actor: number): boolean {
+  private involves(event: number, actor: number): boolean {
     const own = this.trace.actorOf(event);
-    return own === actor || (own < 0 && this.told.concerns(event, actor));
+    return own === actor || (own < 0 && this.matcher.concerns(event, actor));
   }
 }

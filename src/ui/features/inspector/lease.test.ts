@@ -3,23 +3,23 @@
  */
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import { sessionOf } from '../../../scene/testing/runs';
+import { createTestSession } from '../../../scene/testing/runs';
 import type { Scenario } from '../../../scenario/types';
-import { linesOf } from './NodeLease';
-import { examplesOf } from '../../../scenario/examples';
+import { getLeaseRows } from './NodeLease';
+import { getAlgorithmPresets } from '../../../scenario/examples';
 
 it("shows both sides of a lease, and how far a slow clock overruns it", async () => {
   const algorithm = await loadAlgorithm('consul');
-  const drift = examplesOf(algorithm!).find(({ id }) => id === 'drift');
-  const session = await sessionOf(drift?.scenario as Partial<Scenario>);
-  const told = (ms: number): readonly string[] => {
+  const drift = getAlgorithmPresets(algorithm!).find(({ id }) => id === 'drift');
+  const session = await createTestSession(drift?.scenario as Partial<Scenario>);
+  const rowsAt = (ms: number): readonly string[] => {
     session.seekUs(ms * 1000);
-    return linesOf(session, session.world.node('n1')).map(({ key, clock }) => `${key} ${clock}`);
+    return getLeaseRows(session, session.world.node('n1')).map(({ key, clock }) => `${key} ${clock}`);
   };
-  expect(told(1900)).toEqual(['holder n1', 'service s1']);
-  expect(told(3700)).toEqual(['holder n1', 'service s1', 'tooLong ']);
+  expect(rowsAt(1900)).toEqual(['holder n1', 'service s1']);
+  expect(rowsAt(3700)).toEqual(['holder n1', 'service s1', 'tooLong ']);
   // n1 runs at half the true rate, so its own clock shows less time remaining than a true one.
-  const [holder, service, tooLong] = linesOf(session, session.world.node('n1'));
+  const [holder, service, tooLong] = getLeaseRows(session, session.world.node('n1'));
   expect((holder?.left ?? 0) * 2 - (service?.left ?? 0) / 1.5).toBeCloseTo(tooLong?.left ?? 0, -1);
-  expect(told(4300)).toEqual(['holder n1', 'tooLong ']);
+  expect(rowsAt(4300)).toEqual(['holder n1', 'tooLong ']);
 });

@@ -1,25 +1,25 @@
 /** Display names of messages and timers in the inspector panels. */
 import { useTranslation } from 'react-i18next';
 import type { AnyMessage } from '../../../engine/protocol';
-import { looksOf } from '../../../scene/messageLooks';
+import { getMessageAppearance } from '../../../scene/messageLooks';
 import { formatMessageLabel } from '../../../narration/messageName';
 import { useApp } from '../../state/context/app';
-import { spaceOf } from '../../../i18n/words';
+import { getAlgorithmNamespace } from '../../../i18n/words';
 
-export interface Names {
+export interface DisplayNames {
   message(message: AnyMessage | null): string;
   timer(name: string): string;
 }
 
-export function useNames(): Names {
+export function useDisplayNames(): DisplayNames {
   const { t } = useTranslation();
   const { session } = useApp();
-  const { face } = session.algorithm;
-  const ns = spaceOf(session.algorithm);
+  const { presentation } = session.algorithm;
+  const ns = getAlgorithmNamespace(session.algorithm);
   return {
-    message: (message) => (message === null ? '' : formatMessageLabel(looksOf(session, message))),
+    message: (message) => (message === null ? '' : formatMessageLabel(getMessageAppearance(session, message))),
     timer: (name) => {
-      const wait = face.waits[name];
+      const wait = presentation.waits[name];
       return wait === undefined ? name : t(wait.word, { ns });
     },
   };

@@ -6,7 +6,7 @@ import type { AnyMessage, NodeId, NodeView, TimerView, Micros } from '../../../e
 import type { RunView } from '../../../session/types';
 
 /** `inUs` is true time from the playhead. It is negative for an event that is held and overdue. */
-export type Next =
+export type PredictedNodeEvent =
   | {
       readonly what: 'message';
       readonly message: AnyMessage;
@@ -17,21 +17,21 @@ export type Next =
   | { readonly what: 'write'; readonly inUs: Micros }
   | { readonly what: 'down' | 'paused' | 'waits' };
 
-export function nextOf(run: Pick<RunView, 'flights' | 'playhead'>, node: NodeView): Next {
+export function predictNextEvent(run: Pick<RunView, 'flights' | 'playhead'>, node: NodeView): PredictedNodeEvent {
   if (!node.up) return { what: 'down' };
   if (node.paused) return { what: 'paused' };
   const now = run.playhead.us;
   // A node handles no events during a disk write.
   if (node.writingUntilUs !== null) return { what: 'write', inUs: node.writingUntilUs - now };
-  const known: Next[] = [];
+  const candidates: PredictedNodeEvent[] = [];
   for (const flight of run.flights()) {
     if (flight.to !== node.id) continue;
     const inUs = flight.waiting ? 0 : flight.arrivesUs - now;
-    known.push({ what: 'message', message: flight.message, from: flight.from, inUs });
+    candidates.push({ what: 'message', message: flight.message, from: flight.from, inUs });
   }
-  for (const timer of node.timers) known.push({ what: 'timer', timer, inUs: timer.dueUs - now });
-  let soonest: Next = { what: 'waits' };
-  for (const one of known) {
+  for (const timer of node.timers) candidates.push({ what: 'timer', timer, inUs: timer.dueUs - now });
+  let soonest: PredictedNodeEvent = { what: 'waits' };
+  for (const one of candidates) {
     if (!('inUs' in one)) continue;
     if (!('inUs' in soonest) || one.inUs < soonest.inUs) soonest = one;
   }

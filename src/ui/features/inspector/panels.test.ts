@@ -5,17 +5,17 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Step } from '../../../engine/protocol';
 import { loadProperties } from '../../../properties/registry';
-import type { Finding } from '../../../properties/types';
+import type { PropertyResult } from '../../../properties/types';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import { rulesAtRing } from '../../../session/rehearsal';
+import { predictTimerRules } from '../../../session/rehearsal';
 import type { Session } from '../../../session/types';
-import { causeOf } from './causes';
-import { buildSections } from './checkGroups';
-import { nextOf } from './nextOf';
-import { placeShown, rulesOf, tellingPlace } from './ruleSteps';
-import { beforeOf, changesOf, lastEventOf, variablesOf } from './variableDiff';
-import { written } from './written';
+import { findEventCause } from './causes';
+import { buildCheckSections } from './checkGroups';
+import { predictNextEvent } from './nextOf';
+import { getSelectedRuleIndex, getAppliedRuleIds, findNarratedRuleIndex } from './ruleSteps';
+import { getStateBeforeStep, getChangedVariables, findLastHandledEvent, diffVariables } from './variableDiff';
+import { formatStateValue } from './written';
 
 const SCENARIO: Scenario = {
   v: 2,
@@ -38,20 +38,20 @@ beforeAll(async () => {
   run.seekUs(3_000_000);
 });
 
-function stepWhere(is: (step: Step) => boolean): Step {
+function findStep(matches: (step: Step) => boolean): Step {
   for (let event = 0; event < run.trace.length; event++) {
     const step = run.step(event);
-    if (is(step)) return step;
+    if (matches(step)) return step;
   }
   throw new Error('no such step');
 }
 
 describe("event causes", () => {
   it("traces a message to the event that sent it", () => {
-    const step = stepWhere(
+    const step = findStep(
       ({ event, message }) => event.kind === 'deliver' && message?.type === 'RequestVote',
     );
-    const cause = causeOf(run, step, true);
+    const cause = findEventCause(run, step, true);
     expect(cause).toMatchObject({ by: 'message', from: step.from });
     const origin = run.step(cause?.origin?.event ?? -1);
     expect(origin.node).toBe(step.from);
@@ -61,8 +61,8 @@ describe("event causes", () => {
   });
 
   it("traces a timer to the event that last set it", () => {
-    const step = stepWhere(({ event }) => event.timer?.name === 'election' && event.us > 1_500_000);
-    const cause = causeOf(run, step, true);
+    const step = findStep(({ event }) => event.timer?.name === 'election' && event.us > 1_500_000);
+    const cause = findEventCause(run, step, true);
     expect(cause).toMatchObject({ by: 'timer', timer: 'election' });
     const from = cause?.origin?.event ?? -1;
     const sets = ({ effects }: Step): boolean =>
@@ -71,15 +71,15 @@ describe("event causes", () => {
     for (let event = from + 1; event < step.event.number; event++) {
       if (run.step(event).node === step.node) expect(sets(run.step(event))).toBe(false);
     }
-    expect(causeOf(run, step, false)).toMatchObject({ by: 'timer', origin: null });
+    expect(findEventCause(run, step, false)).toMatchObject({ by: 'timer', origin: null });
   });
 
   it("traces a disk write to its start, and a restart to its command", () => {
-    const ended = stepWhere(({ event }) => event.kind === 'written');
-    const begun = run.step(causeOf(run, ended, true)?.origin?.event ?? -1);
-    expect(begun.effects.some((one) => one.do === 'persist')).toBe(true);
-    const restart = stepWhere(({ event }) => event.kind === 'restart');
-    const cause = causeOf(run, restart, true);
+    const ended = findStep(({ event }) => event.kind === 'written');
+    const origin = run.step(findEventCause(run, ended, true)?.origin?.event ?? -1);
+    expect(origin.effects.some((one) => one.do === 'persist')).toBe(true);
+    const restart = findStep(({ event }) => event.kind === 'restart');
+    const cause = findEventCause(run, restart, true);
     expect(cause?.by).toBe('script');
     expect(run.trace.kind(cause?.origin?.event ?? -1)).toBe('command');
   });
@@ -87,29 +87,29 @@ describe("event causes", () => {
 
 describe("applied rules", () => {
   it("lists an event's rules in order and selects the one behind the caption", () => {
-    const step = stepWhere(
+    const step = findStep(
       ({ message, event }) => message?.type === 'RequestVote' && event.kind === 'deliver',
     );
-    const rules = rulesOf(step);
+    const rules = getAppliedRuleIds(step);
     expect(rules).toEqual(['T1', 'RV4']);
-    expect(tellingPlace(rules, step, run.algorithm.face)).toBe(1);
-    expect(rulesOf(null)).toEqual([]);
+    expect(findNarratedRuleIndex(rules, step, run.algorithm.presentation)).toBe(1);
+    expect(getAppliedRuleIds(null)).toEqual([]);
   });
 
   it("keeps the selected rule until the event changes", () => {
-    expect(placeShown({ event: 5, place: 0 }, 5, 1)).toBe(0);
-    expect(placeShown({ event: 5, place: 0 }, 6, 1)).toBe(1);
-    expect(placeShown(null, 6, 2)).toBe(2);
+    expect(getSelectedRuleIndex({ event: 5, place: 0 }, 5, 1)).toBe(0);
+    expect(getSelectedRuleIndex({ event: 5, place: 0 }, 6, 1)).toBe(1);
+    expect(getSelectedRuleIndex(null, 6, 2)).toBe(2);
   });
 });
 
 describe("variable changes", () => {
   it("reports old and new values for only the changed variables", () => {
-    const step = stepWhere(({ effects }) =>
+    const step = findStep(({ effects }) =>
       effects.some((one) => one.do === 'becomes' && one.role === 'candidate'),
     );
-    const all = variablesOf(run.algorithm.face, step.after!, beforeOf(step, step.node ?? ''));
-    expect(changesOf(all).map(({ name, was, value }) => `${name}: ${was} > ${value}`)).toEqual([
+    const all = diffVariables(run.algorithm.presentation, step.after!, getStateBeforeStep(step, step.node ?? ''));
+    expect(getChangedVariables(all).map(({ name, was, value }) => `${name}: ${was} > ${value}`)).toEqual([
       'currentTerm: 0 > 1',
       `votedFor: – > ${step.node}`,
       'role: follower > candidate',
@@ -119,18 +119,18 @@ describe("variable changes", () => {
   });
 
   it("reports removed variables, and no changes without a previous state", () => {
-    const step = stepWhere(({ effects }) =>
+    const step = findStep(({ effects }) =>
       effects.some((one) => one.do === 'becomes' && one.role === 'leader'),
     );
-    const all = variablesOf(run.algorithm.face, step.after!, step.before);
+    const all = diffVariables(run.algorithm.presentation, step.after!, step.before);
     expect(all.find(({ name }) => name === 'votes')).toMatchObject({ value: '–' });
-    expect(changesOf(variablesOf(run.algorithm.face, step.after!, null))).toEqual([]);
-    expect(beforeOf(step, 'nobody')).toBeNull();
+    expect(getChangedVariables(diffVariables(run.algorithm.presentation, step.after!, null))).toEqual([]);
+    expect(getStateBeforeStep(step, 'nobody')).toBeNull();
   });
 
   it("finds a node's last handled event, ignoring dropped and queued messages", () => {
     for (let index = 0; index < 3; index++) {
-      const event = lastEventOf(run, index, run.trace.length);
+      const event = findLastHandledEvent(run, index, run.trace.length);
       expect(run.trace.actorOf(event)).toBe(index);
       for (let later = event + 1; later < run.trace.length; later++) {
         if (run.trace.actorOf(later) === index) {
@@ -138,7 +138,7 @@ describe("variable changes", () => {
         }
       }
     }
-    expect(lastEventOf(run, 0, 0)).toBe(-1);
+    expect(findLastHandledEvent(run, 0, 0)).toBe(-1);
   });
 });
 
@@ -150,14 +150,14 @@ describe("next event prediction", () => {
       run.seekEvent(event);
       const { kind, actor } = run.trace.event(event);
       if (actor === null || (kind !== 'timer' && kind !== 'deliver')) continue;
-      const next = nextOf(run, run.world.node(actor));
+      const next = predictNextEvent(run, run.world.node(actor));
       if (!('inUs' in next) || next.what === 'write') continue;
       expect(run.playhead.us + next.inUs).toBe(run.trace.timeUs(event));
       expect(next.what).toBe(kind === 'timer' ? 'timer' : 'message');
       if (next.what === 'timer') {
         timers += 1;
-        const rules = rulesAtRing(run, run.world.node(actor), next.timer);
-        expect(rules[0]).toBe(rulesOf(run.step(event))[0]);
+        const rules = predictTimerRules(run, run.world.node(actor), next.timer);
+        expect(rules[0]).toBe(getAppliedRuleIds(run.step(event))[0]);
       } else messages += 1;
     }
     expect(Math.min(timers, messages)).toBeGreaterThan(3);
@@ -166,12 +166,12 @@ describe("next event prediction", () => {
   it("predicts no event for a crashed node", () => {
     run.seekUs(2_000_000);
     const down = run.world.ids.find((id) => !run.world.node(id).up) ?? '';
-    expect(nextOf(run, run.world.node(down))).toEqual({ what: 'down' });
+    expect(predictNextEvent(run, run.world.node(down))).toEqual({ what: 'down' });
   });
 });
 
 describe("check ordering", () => {
-  const finding = (id: string, more: Partial<Finding>): Finding => ({
+  const createResult = (id: string, more: Partial<PropertyResult>): PropertyResult => ({
     id,
     kind: 'IF',
     verdict: 'holds',
@@ -184,8 +184,8 @@ describe("check ordering", () => {
     ...more,
   });
 
-  async function summarize(findings: readonly Finding[]): Promise<readonly string[]> {
-    return buildSections(findings, await loadProperties('raft')).map(
+  async function summarize(results: readonly PropertyResult[]): Promise<readonly string[]> {
+    return buildCheckSections(results, await loadProperties('raft')).map(
       ({ category, verdict, groups }) => {
         const ids = groups.map((group) => group.findings.map(({ id }) => id).join(' '));
         return `${category} ${verdict}: ${ids.join(' | ')}`;
@@ -194,8 +194,8 @@ describe("check ordering", () => {
   }
 
   it('groups by category, and lists a conditional safety property under safety', async () => {
-    const findings = ['R13', 'R11', 'R1', 'R14'].map((id) => finding(id, {}));
-    expect(await summarize(findings)).toEqual([
+    const results = ['R13', 'R11', 'R1', 'R14'].map((id) => createResult(id, {}));
+    expect(await summarize(results)).toEqual([
       'safety holds: R1 R14',
       'liveness holds: R11',
       'complexity holds: R13',
@@ -203,23 +203,23 @@ describe("check ordering", () => {
   });
 
   it('groups by assumptions, with properties that are not guaranteed last', async () => {
-    const findings = [
-      finding('R1', { assumes: 'x', assumed: false }),
-      finding('R2', { assumes: 'x' }),
-      finding('R3', { assumes: 'y' }),
-      finding('R4', { assumes: 'x' }),
+    const results = [
+      createResult('R1', { assumes: 'x', assumed: false }),
+      createResult('R2', { assumes: 'x' }),
+      createResult('R3', { assumes: 'y' }),
+      createResult('R4', { assumes: 'x' }),
     ];
-    expect(await summarize(findings)).toEqual(['safety holds: R2 R4 | R3 | R1']);
+    expect(await summarize(results)).toEqual(['safety holds: R2 R4 | R3 | R1']);
   });
 
   it('lists violations of every category first, most serious first', async () => {
-    const findings = [
-      finding('R1', {}),
-      finding('R14', { verdict: 'lesson', assumed: false }),
-      finding('R11', { verdict: 'stalled' }),
-      finding('R13', { verdict: 'bug' }),
+    const results = [
+      createResult('R1', {}),
+      createResult('R14', { verdict: 'lesson', assumed: false }),
+      createResult('R11', { verdict: 'stalled' }),
+      createResult('R13', { verdict: 'bug' }),
     ];
-    expect(await summarize(findings)).toEqual([
+    expect(await summarize(results)).toEqual([
       'complexity bug: R13',
       'liveness stalled: R11',
       'safety lesson: R14',
@@ -228,15 +228,15 @@ describe("check ordering", () => {
   });
 
   it('shows a self-check of the simulator only when it fails', async () => {
-    const findings = [finding('R1', {}), finding('E1', {}), finding('E2', { verdict: 'bug' })];
-    expect(await summarize(findings)).toEqual(['simulator bug: E2', 'safety holds: R1']);
+    const results = [createResult('R1', {}), createResult('E1', {}), createResult('E2', { verdict: 'bug' })];
+    expect(await summarize(results)).toEqual(['simulator bug: E2', 'safety holds: R1']);
   });
 });
 
 it("formats state values compactly", () => {
-  expect([null, true, 3, 'n1'].map(written)).toEqual(['–', 'true', '3', 'n1']);
-  expect([written([]), written({}), written(['a', 'b'])]).toEqual(['empty', 'empty', 'a, b']);
-  expect(written({ n1: 4, n2: [1] })).toBe('n1 4, n2 [1]');
-  expect(written(['1: x = 1 (term 1)', '2: y'])).toBe('1: x = 1 (term 1)\n2: y');
-  expect(written('x'.repeat(900))).toHaveLength(400);
+  expect([null, true, 3, 'n1'].map(formatStateValue)).toEqual(['–', 'true', '3', 'n1']);
+  expect([formatStateValue([]), formatStateValue({}), formatStateValue(['a', 'b'])]).toEqual(['empty', 'empty', 'a, b']);
+  expect(formatStateValue({ n1: 4, n2: [1] })).toBe('n1 4, n2 [1]');
+  expect(formatStateValue(['1: x = 1 (term 1)', '2: y'])).toBe('1: x = 1 (term 1)\n2: y');
+  expect(formatStateValue('x'.repeat(900))).toHaveLength(400);
 });

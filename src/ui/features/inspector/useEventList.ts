@@ -5,8 +5,8 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp, useTick } from '../../state/context/app';
-import { EventWords } from './eventWords';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { EventLabels } from './eventWords';
 import type { EventFilter } from './eventList';
 import { EventList } from './eventList';
 
@@ -15,50 +15,50 @@ import { EventList } from './eventList';
  */
 const SLICE_MS = 8;
 /** Minimum time between renders while the scan is in progress. */
-const RENEW_MS = 120;
+const RERENDER_INTERVAL_MS = 120;
 
-export interface Looked {
+export interface FilteredEvents {
   readonly list: EventList;
-  readonly words: EventWords;
+  readonly words: EventLabels;
   /** True once the whole run has been scanned. */
   readonly done: boolean;
 }
 
-function budget(ms: number): () => boolean {
+function createTimeBudget(ms: number): () => boolean {
   const end = performance.now() + ms;
   return () => performance.now() < end;
 }
 
-export function useEventList(filter: EventFilter): Looked {
+export function useEventList(filter: EventFilter): FilteredEvents {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const opened = useStore(stores.player, (state) => state.opened);
-  useTick();
-  const [, renew] = useState(0);
+  useSessionTick();
+  const [, rerender] = useState(0);
   const { revision, trace } = session;
-  const made = useMemo(() => {
+  const filtered = useMemo(() => {
     // Opening another run or forking this one requires a new list.
     void opened;
     void revision;
-    const words = new EventWords(session, t);
-    return { words, list: new EventList(trace, filter, words) };
+    const labels = new EventLabels(session, t);
+    return { words: labels, list: new EventList(trace, filter, labels) };
   }, [session, trace, filter, t, opened, revision]);
-  const done = made.list.look(budget(SLICE_MS));
+  const done = filtered.list.scan(createTimeBudget(SLICE_MS));
   useEffect(() => {
     if (done) return undefined;
     let timer = 0;
-    let renewedAt = performance.now();
-    const goOn = (): void => {
-      const isDone = made.list.look(budget(SLICE_MS));
+    let renderedAt = performance.now();
+    const scanSlice = (): void => {
+      const isDone = filtered.list.scan(createTimeBudget(SLICE_MS));
       const now = performance.now();
-      if (isDone || now - renewedAt >= RENEW_MS) {
-        renewedAt = now;
-        renew((count) => count + 1);
+      if (isDone || now - renderedAt >= RERENDER_INTERVAL_MS) {
+        renderedAt = now;
+        rerender((count) => count + 1);
       }
-      if (!isDone) timer = window.setTimeout(goOn);
+      if (!isDone) timer = window.setTimeout(scanSlice);
     };
-    timer = window.setTimeout(goOn);
+    timer = window.setTimeout(scanSlice);
     return () => window.clearTimeout(timer);
-  }, [made, done]);
-  return { ...made, done };
+  }, [filtered, done]);
+  return { ...filtered, done };
 }

@@ -4,16 +4,16 @@
  */
 import type { KeyboardEvent, RefObject } from 'react';
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { Lines } from './useLines';
-import { linesAt, useLines } from './useLines';
+import type { VirtualRows } from './useLines';
+import { computeVirtualRows, useVirtualRows } from './useLines';
 
 export interface ListCursor {
   readonly scroller: RefObject<HTMLDivElement | null>;
-  readonly lines: Lines;
+  readonly lines: VirtualRows;
   /** The row that Enter activates, or -1 if there is none. */
-  readonly here: number;
+  readonly activeRow: number;
   /** False if the user has scrolled away from the playhead's row. */
-  readonly follows: boolean;
+  readonly isFollowing: boolean;
   readonly onScroll: () => void;
   readonly onKeyDown: (event: KeyboardEvent) => void;
   /** Moves the cursor back to the playhead's row and resumes following it. */
@@ -24,7 +24,7 @@ export interface ListCursor {
 interface Cursor {
   readonly line: number;
   /** The list that this cursor belongs to. */
-  readonly of: object;
+  readonly list: object;
 }
 
 /** The cursor resets when `list` changes identity. `current` is the playhead's row. */
@@ -36,24 +36,24 @@ export function useListCursor(
 ): ListCursor {
   const { count } = list;
   const scroller = useRef<HTMLDivElement>(null);
-  const lines = useLines(scroller, count, linePx);
+  const lines = useVirtualRows(scroller, count, linePx);
   const [cursor, setCursor] = useState<Cursor | null>(null);
   const [follows, setFollows] = useState(true);
   /** The last programmatic scroll position. Any other position means that the user scrolled. */
   const scrolledTo = useRef(-1);
-  const here = Math.min(cursor !== null && cursor.of === list ? cursor.line : current, count - 1);
+  const here = Math.min(cursor !== null && cursor.list === list ? cursor.line : current, count - 1);
 
-  const seen = (element: HTMLElement): Lines =>
-    linesAt(count, linePx, element.scrollTop, element.clientHeight);
-  const bring = (line: number): void => {
+  const getVisibleRows = (element: HTMLElement): VirtualRows =>
+    computeVirtualRows(count, linePx, element.scrollTop, element.clientHeight);
+  const scrollToRow = (line: number): void => {
     const element = scroller.current;
-    const to = element === null || line < 0 ? null : seen(element).scrollFor(line);
+    const to = element === null || line < 0 ? null : getVisibleRows(element).scrollFor(line);
     if (element === null || to === null) return;
     element.scrollTop = to;
     scrolledTo.current = element.scrollTop;
   };
   useLayoutEffect(() => {
-    if (follows) bring(current);
+    if (follows) scrollToRow(current);
   });
   const choose = (line: number): void => {
     if (line < 0 || line >= count) return;
@@ -64,8 +64,8 @@ export function useListCursor(
   return {
     scroller,
     lines,
-    here,
-    follows,
+    activeRow: here,
+    isFollowing: follows,
     choose,
     follow: () => {
       setCursor(null);
@@ -75,7 +75,7 @@ export function useListCursor(
       const element = scroller.current;
       if (element === null || Math.abs(element.scrollTop - scrolledTo.current) < 1) return;
       scrolledTo.current = -1;
-      const { first, last } = seen(element);
+      const { first, last } = getVisibleRows(element);
       setFollows(current >= first - 1 && current <= last + 1);
     },
     onKeyDown: (event) => {
@@ -84,18 +84,18 @@ export function useListCursor(
         return choose(here);
       }
       const page = Math.max(1, lines.last - lines.first);
-      const target = targetOf(event.key, here, count, page);
+      const target = getTargetRow(event.key, here, count, page);
       if (target === null) return;
       event.preventDefault();
-      setCursor({ line: target, of: list });
+      setCursor({ line: target, list });
       setFollows(target === current);
-      bring(target);
+      scrollToRow(target);
     },
   };
 }
 
 /** Returns null for keys that do not move the cursor. */
-function targetOf(key: string, here: number, count: number, page: number): number | null {
+function getTargetRow(key: string, here: number, count: number, page: number): number | null {
   const targets: { readonly [key: string]: number } = {
     ArrowDown: here + 1,
     ArrowUp: here - 1,

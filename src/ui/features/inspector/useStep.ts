@@ -5,26 +5,26 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Step } from '../../../engine/protocol';
-import { useApp, useTick } from '../../state/context/app';
-import { captionNow } from '../../../narration/spoken';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { getCurrentCaption } from '../../../narration/spoken';
 
-export function useToldStep(): Step | null {
+export function useCaptionStep(): Step | null {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const pace = useStore(stores.player, (state) => state.pace);
-  const beat = playing ? (captionNow(session, playing, pace)?.beat ?? null) : null;
-  return useEvent(beat?.until ?? session.playhead.event);
+  const keyEvent = playing ? (getCurrentCaption(session, playing, pace)?.beat ?? null) : null;
+  return useStepBefore(keyEvent?.until ?? session.playhead.event);
 }
 
-export function useStep(): Step | null {
+export function usePlayheadStep(): Step | null {
   const { session } = useApp();
-  return useEvent(session.playhead.event);
+  return useStepBefore(session.playhead.event);
 }
 
 /** Returns the last of the first `event` events, or null if `event` is 0. */
-function useEvent(event: number): Step | null {
+function useStepBefore(event: number): Step | null {
   const { session } = useApp();
-  const tick = useTick();
+  const tick = useSessionTick();
   const { revision } = session;
   return useMemo(() => {
     // The session is mutable, so these dependencies signal when it may have changed.

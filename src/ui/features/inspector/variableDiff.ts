@@ -1,13 +1,13 @@
 /**
  * Computes how an event changed a node's variables, and finds the last event that a node handled.
  */
-import type { Face, PartState, Step } from '../../../engine/protocol';
+import type { Presentation, LayerState, Step } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
-import { NOTHING, written } from './written';
+import { NO_VALUE_TEXT, formatStateValue } from './written';
 
-const BACK_EVENTS = 20_000;
+const MAX_LOOKBACK_EVENTS = 20_000;
 
-export interface Variable {
+export interface VariableDiff {
   readonly name: string;
   readonly value: string;
   /** The previous value, or null if it is unchanged. A dash if the variable did not exist. */
@@ -18,35 +18,35 @@ export interface Variable {
 }
 
 /** Lists the variables of `now` in order, compared with `before`. Removed variables come last. */
-export function variablesOf(
-  face: Pick<Face, 'variables'>,
-  now: PartState,
-  before: PartState | null,
-): readonly Variable[] {
+export function diffVariables(
+  presentation: Pick<Presentation, 'variables'>,
+  now: LayerState,
+  before: LayerState | null,
+): readonly VariableDiff[] {
   const earlier = new Map(
-    before === null ? [] : face.variables(before).map((one) => [one.name, one]),
+    before === null ? [] : presentation.variables(before).map((one) => [one.name, one]),
   );
-  const listed: Variable[] = [];
-  for (const { name, value, durable, help = '' } of face.variables(now)) {
-    const is = written(value);
+  const diffs: VariableDiff[] = [];
+  for (const { name, value, durable, help = '' } of presentation.variables(now)) {
+    const current = formatStateValue(value);
     const old = earlier.get(name);
     earlier.delete(name);
-    const was = old === undefined ? NOTHING : written(old.value);
-    listed.push({
+    const was = old === undefined ? NO_VALUE_TEXT : formatStateValue(old.value);
+    diffs.push({
       name,
-      value: is,
-      was: before === null || was === is ? null : was,
+      value: current,
+      was: before === null || was === current ? null : was,
       durable,
       help,
     });
   }
   for (const { name, value, durable, help = '' } of earlier.values()) {
-    listed.push({ name, value: NOTHING, was: written(value), durable, help });
+    diffs.push({ name, value: NO_VALUE_TEXT, was: formatStateValue(value), durable, help });
   }
-  return listed;
+  return diffs;
 }
 
-export function changesOf(variables: readonly Variable[]): readonly Variable[] {
+export function getChangedVariables(variables: readonly VariableDiff[]): readonly VariableDiff[] {
   return variables.filter(({ was }) => was !== null);
 }
 
@@ -54,9 +54,9 @@ export function changesOf(variables: readonly Variable[]): readonly Variable[] {
  * Returns the last event before `handled` in which this node ran a handler, or -1 if there is none
  * within the lookback limit.
  */
-export function lastEventOf(run: Pick<RunView, 'trace'>, index: number, handled: number): number {
+export function findLastHandledEvent(run: Pick<RunView, 'trace'>, index: number, handled: number): number {
   const { trace } = run;
-  for (let event = handled - 1; event >= Math.max(0, handled - BACK_EVENTS); event--) {
+  for (let event = handled - 1; event >= Math.max(0, handled - MAX_LOOKBACK_EVENTS); event--) {
     if (trace.actorOf(event) !== index) continue;
     const kind = trace.kind(event);
     if (kind !== 'drop' && kind !== 'arrive') return event;
@@ -68,7 +68,7 @@ export function lastEventOf(run: Pick<RunView, 'trace'>, index: number, handled:
  * Returns a protocol layer's state before a step, or null if the step belongs to another node.
  * Layer 0 is the outermost.
  */
-export function beforeOf(step: Step | null, node: string, place = 0): PartState | null {
+export function getStateBeforeStep(step: Step | null, node: string, layerIndex = 0): LayerState | null {
   if (step === null || step.node !== node) return null;
-  return place === 0 ? step.before : (step.within?.before?.[place] ?? null);
+  return layerIndex === 0 ? step.before : (step.within?.before?.[layerIndex] ?? null);
 }

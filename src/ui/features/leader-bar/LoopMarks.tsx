@@ -11,15 +11,15 @@ interface Props {
    */
   readonly top: number;
   readonly bottom: number;
-  readonly letters: number;
+  readonly labelY: number;
 }
 
-const NAMES = [
+const MARKER_LABELS = [
   ['fromUs', 'A'],
   ['toUs', 'B'],
 ] as const;
 
-export function LoopMarks({ spanUs, widthPx, top, bottom, letters }: Props): ReactNode {
+export function LoopMarkers({ spanUs, widthPx, top, bottom, labelY }: Props): ReactNode {
   const { stores } = useApp();
   const loop = useStore(stores.time, (state) => state.loop);
   const x = (us: number): number => (Math.min(us, spanUs) / spanUs) * widthPx;
@@ -27,16 +27,16 @@ export function LoopMarks({ spanUs, widthPx, top, bottom, letters }: Props): Rea
   return (
     <g className="strip__loop">
       {fromUs !== null && toUs !== null && (
-        <line className="strip__loop-bar" x1={x(fromUs)} x2={x(toUs)} y1={letters} y2={letters} />
+        <line className="strip__loop-bar" x1={x(fromUs)} x2={x(toUs)} y1={labelY} y2={labelY} />
       )}
-      {NAMES.map(([mark, name]) => {
+      {MARKER_LABELS.map(([mark, name]) => {
         const us = loop[mark];
         if (us === null) return null;
         return (
           <g key={mark} transform={`translate(${x(us)} 0)`} data-loop={name}>
             <line y1={top} y2={bottom} />
-            <rect x={-9} y={letters - 9} width={18} height={18} rx={4} />
-            <text y={letters + 4.5} textAnchor="middle">
+            <rect x={-9} y={labelY - 9} width={18} height={18} rx={4} />
+            <text y={labelY + 4.5} textAnchor="middle">
               {name}
             </text>
           </g>

@@ -7,78 +7,78 @@ import { CircleQuestionMark } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { canBothLead } from '../../../narration/rivals';
+import { isSplitBrain } from '../../../narration/rivals';
 import { useStore } from 'zustand';
-import { Patterns } from '../../../render/leader-bar/Patterns';
-import type { StripWords } from '../../../render/leader-bar/StripBody';
-import { Axis, Believers, LOW, Marks, StripBody, TALL } from '../../../render/leader-bar/StripBody';
-import { countedUsOf } from '../../../session/runEnd';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { axis, instant, number } from '../../../i18n/format';
-import { useWords } from '../../lib/story';
-import { LoopMarks } from './LoopMarks';
-import { showTimeSheet } from '../../state/stores/timeStore';
-import type { Scrubbing } from './useScrubbing';
+import { LeaderBarPatterns } from '../../../render/leader-bar/Patterns';
+import type { LeaderBarFormatters } from '../../../render/leader-bar/StripBody';
+import { LeaderBarTimeAxis, SelfDeclaredLeaderLabels, COMPACT_LEADER_BAR_ROWS, LeaderBarEventMarkers, LeaderBarBody, TALL_LEADER_BAR_ROWS } from '../../../render/leader-bar/StripBody';
+import { getRunMetricsEndUs } from '../../../session/runEnd';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
+import { formatAxisTick, formatTime, formatNumber } from '../../../i18n/format';
+import { usePhraseFormatter } from '../../lib/story';
+import { LoopMarkers } from './LoopMarks';
+import { toggleTimeDialog } from '../../state/stores/timeStore';
+import type { ScrubState } from './useScrubbing';
 import { useScrubbing } from './useScrubbing';
-import { useHead, useSpan, useStripPicture, useWidth } from './useStrip';
+import { usePlayheadRefs, useVisibleTimeSpan, useLeaderBarLayout, useElementWidth } from './useStrip';
 
 /** Below this width the bar uses its compact layout, because phones are short of vertical space. */
-const LOW_BELOW_PX = 600;
+const COMPACT_BREAKPOINT_PX = 600;
 
 /** The scrubber, followed by the button that opens its legend. */
-export function Strip(): ReactNode {
+export function LeaderBar(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const isOpen = useStore(stores.time, (state) => state.sheet === 'key');
   return (
     <div className="strip-row">
-      <Scrubber />
-      <Press
+      <LeaderBarScrubber />
+      <Button
         className="strip-row__key"
         label={t('strip.key')}
         icon={CircleQuestionMark}
         iconSize={18}
         expanded={isOpen}
-        onPress={() => showTimeSheet(stores.time, 'key')}
+        onPress={() => toggleTimeDialog(stores.time, 'key')}
       />
     </div>
   );
 }
 
-function useStripWords(): StripWords {
+function useLeaderBarFormatters(): LeaderBarFormatters {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
-  const say = useWords(session.algorithm);
+  const say = usePhraseFormatter(session.algorithm);
   const { language } = i18n;
   return {
     t: (key, values = {}) => t(key, values),
     say,
-    instant: (us) => instant(us, language),
-    axis: (us) => axis(us, language),
+    instant: (us) => formatTime(us, language),
+    axis: (us) => formatAxisTick(us, language),
   };
 }
 
 /** The leader bar without its legend button. */
-export function Scrubber(): ReactNode {
+export function LeaderBarScrubber(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, frames, controls } = useApp();
   const root = useRef<HTMLDivElement>(null);
-  const widthPx = useWidth(root);
-  const spanUs = useSpan();
+  const widthPx = useElementWidth(root);
+  const spanUs = useVisibleTimeSpan();
   // Fall back to the window width, so that the height does not change when the bar is first
   // measured.
-  const rows = (widthPx || window.innerWidth) < LOW_BELOW_PX ? LOW : TALL;
-  const picture = useStripPicture(spanUs, widthPx);
-  const { known, pale, head } = useHead(spanUs, widthPx);
+  const rows = (widthPx || window.innerWidth) < COMPACT_BREAKPOINT_PX ? COMPACT_LEADER_BAR_ROWS : TALL_LEADER_BAR_ROWS;
+  const picture = useLeaderBarLayout(spanUs, widthPx);
+  const { known, pale, head } = usePlayheadRefs(spanUs, widthPx);
   const knownId = useId();
   const scrub = useScrubbing(root, spanUs, widthPx, picture.marks);
-  useTick();
+  useSessionTick();
 
   const atUs = session.playhead.us;
   const x = (us: number): number => (Math.min(us, spanUs) / spanUs) * widthPx;
-  const who = useReigning();
-  const drawn = { picture, rows, words: useStripWords() };
+  const leaderDescription = useLeaderDescription();
+  const drawn = { picture, rows, words: useLeaderBarFormatters() };
   useEffect(() => frames.invalidate(), [frames, picture]);
 
   return (
@@ -92,20 +92,20 @@ export function Scrubber(): ReactNode {
       aria-valuemin={0}
       aria-valuemax={Math.round(spanUs / 1000)}
       aria-valuenow={Math.round(atUs / 1000)}
-      aria-valuetext={t('strip.value', { time: instant(atUs, i18n.language), who })}
+      aria-valuetext={t('strip.value', { time: formatTime(atUs, i18n.language), who: leaderDescription })}
       onKeyDown={(event) => {
-        const goal = keyGoal(event.key, atUs, spanUs);
-        if (goal === null && event.key !== 'End') return;
+        const targetUs = getSeekTargetForKey(event.key, atUs, spanUs);
+        if (targetUs === null && event.key !== 'End') return;
         event.preventDefault();
-        if (goal === null) controls.toEnd();
-        else controls.seekUs(goal);
+        if (targetUs === null) controls.toEnd();
+        else controls.seekUs(targetUs);
       }}
       // Scrubbing with the mouse must not take focus, so that global shortcuts keep working.
       onMouseDown={(event) => event.preventDefault()}
       {...scrub.handlers}
     >
       <svg width={widthPx} height={rows.height} aria-hidden="true" focusable="false">
-        <Patterns />
+        <LeaderBarPatterns />
         <clipPath id={knownId}>
           <rect ref={known} x={0} y={0} width={0} height={rows.height} />
         </clipPath>
@@ -117,48 +117,48 @@ export function Scrubber(): ReactNode {
           y2={rows.band + rows.bandHeight - 0.5}
         />
         <g clipPath={`url(#${knownId})`}>
-          <StripBody {...drawn} atUs={atUs} countedUs={countedUsOf(session)} />
+          <LeaderBarBody {...drawn} atUs={atUs} countedUs={getRunMetricsEndUs(session)} />
         </g>
-        <Marks {...drawn} />
+        <LeaderBarEventMarkers {...drawn} />
         <rect ref={pale} className="strip__pale" y={0} height={rows.marks + 8} width={0} />
-        <Axis {...drawn} />
-        <Believers {...drawn} knownX={x(session.frontier.us)} headX={x(atUs)} />
-        <LoopMarks
+        <LeaderBarTimeAxis {...drawn} />
+        <SelfDeclaredLeaderLabels {...drawn} knownX={x(session.frontier.us)} headX={x(atUs)} />
+        <LoopMarkers
           {...{ spanUs, widthPx }}
           top={rows.band - 4}
           bottom={rows.axis - 12}
-          letters={rows.axis - 4}
+          labelY={rows.axis - 4}
         />
         <g ref={head} className="strip__head">
           <line x1={0} x2={0} y1={3} y2={rows.marks + 8} />
           <circle cx={0} cy={4} r={4} />
         </g>
       </svg>
-      <Finer now={scrub.now} />
+      <ScrubPrecisionHint now={scrub.now} />
     </div>
   );
 }
 
 /** Tells touch users that sliding up scrubs more precisely, and shows the current precision. */
-function Finer({ now }: { readonly now: Scrubbing }): ReactNode {
+function ScrubPrecisionHint({ now }: { readonly now: ScrubState }): ReactNode {
   const { t, i18n } = useTranslation();
-  if (!now.finger && now.share === 1) return null;
-  const share = number(1 / now.share, 1, i18n.language);
+  if (!now.isTouch && now.sensitivity === 1) return null;
+  const share = formatNumber(1 / now.sensitivity, 1, i18n.language);
   return (
     <span className="strip__finer">
-      {now.share === 1 ? t('strip.rise') : t('strip.finer', { share })}
+      {now.sensitivity === 1 ? t('strip.rise') : t('strip.finer', { share })}
     </span>
   );
 }
 
 /** Describes the leaders at the playhead, for screen readers. */
-function useReigning(): string {
+function useLeaderDescription(): string {
   const { t } = useTranslation();
   const { session } = useApp();
-  const { seats } = session.world;
-  const nodes = seats.map(({ node }) => node).join(', ');
-  if (canBothLead(session, seats)) return t('strip.lead', { nodes });
-  const [node, ...old] = seats.toSorted((a, b) => b.attempt - a.attempt).map((seat) => seat.node);
+  const { leaderships } = session.world;
+  const nodes = leaderships.map(({ node }) => node).join(', ');
+  if (isSplitBrain(session, leaderships)) return t('strip.lead', { nodes });
+  const [node, ...old] = leaderships.toSorted((a, b) => b.attempt - a.attempt).map((seat) => seat.node);
   if (node === undefined) return t('strip.nobody');
   return t(old.length === 0 ? 'strip.leads' : 'strip.leadsOver', { node, old: old.join(', ') });
 }
@@ -167,7 +167,7 @@ function useReigning(): string {
  * Returns the time that a slider key seeks to, or null for other keys. Steps are fractions of the
  * visible span.
  */
-function keyGoal(key: string, atUs: number, spanUs: number): number | null {
+function getSeekTargetForKey(key: string, atUs: number, spanUs: number): number | null {
   const step = spanUs / 200;
   switch (key) {
     case 'ArrowLeft':

@@ -7,98 +7,98 @@ import type { PointerEvent, RefObject } from 'react';
 import { useRef, useState } from 'react';
 import { useApp } from '../../state/context/app';
 import { getLocalPoint } from '../../lib/cssZoom';
-import type { Stores } from '../../state/stores/stores';
-import { scrubShare, SIGN_PX } from '../../../scene/leader-bar/stripGeometry';
-import type { Mark } from '../../../scene/leader-bar/stripTypes';
-import type { Loop } from '../../state/stores/timeStore';
-import { markLoop } from '../../state/stores/timeStore';
+import type { RunStores } from '../../state/stores/stores';
+import { getScrubSensitivity, MARKER_ICON_WIDTH_PX } from '../../../scene/leader-bar/stripGeometry';
+import type { KeyEventMarkerGroup } from '../../../scene/leader-bar/stripTypes';
+import type { LoopMarkers } from '../../state/stores/timeStore';
+import { setLoopMarker } from '../../state/stores/timeStore';
 
 /** A click within this distance hits a mark, but only inside the row of marks. */
-const MARK_REACH_PX = 9;
+const MARK_HIT_RADIUS_PX = 9;
 const MARK_ROW_FROM = 0.55;
 const MARK_ROW_TO = 0.82;
 /** A click below the marks and within this distance hits a loop marker. */
-const LETTER_REACH_PX = 12;
+const LOOP_MARKER_HIT_RADIUS_PX = 12;
 
-interface Scrub {
+interface ScrubGesture {
   readonly pointer: number;
   lastX: number;
   /** Target position of the playhead, in fractional pixels. */
   atPx: number;
   /** The loop marker being dragged, or null when the playhead is dragged. */
-  readonly loop: keyof Loop | null;
+  readonly loop: keyof LoopMarkers | null;
 }
 
-export interface Scrubbing {
+export interface ScrubState {
   /** Fraction of the horizontal pointer movement that is applied to the playhead. */
-  readonly share: number;
+  readonly sensitivity: number;
   /** True while the user scrubs by touch. */
-  readonly finger: boolean;
+  readonly isTouch: boolean;
 }
 
-const STILL: Scrubbing = { share: 1, finger: false };
+const IDLE: ScrubState = { sensitivity: 1, isTouch: false };
 
 export function useScrubbing(
   root: RefObject<HTMLElement | null>,
   spanUs: number,
   widthPx: number,
-  marks: readonly Mark[],
+  marks: readonly KeyEventMarkerGroup[],
 ) {
   const { controls, frames, stores } = useApp();
-  const scrub = useRef<Scrub | null>(null);
-  const [now, setNow] = useState(STILL);
+  const scrub = useRef<ScrubGesture | null>(null);
+  const [now, setNow] = useState(IDLE);
 
-  const goTo = ({ loop, atPx }: Scrub): void => {
+  const goTo = ({ loop, atPx }: ScrubGesture): void => {
     const clamped = Math.min(widthPx, Math.max(0, atPx));
     const us = (clamped / widthPx) * spanUs;
     if (loop === null) controls.seekUs(us);
-    else if (mayMark(stores, loop, us)) {
-      markLoop(stores.time, loop, us);
+    else if (canMoveLoopMarker(stores, loop, us)) {
+      setLoopMarker(stores.time, loop, us);
       frames.invalidate();
     }
   };
-  const down = (event: PointerEvent): void => {
-    const strip = root.current;
-    if (strip === null || event.button !== 0) return;
-    const { x, y } = getLocalPoint(strip, event);
-    const height = y / strip.offsetHeight;
-    const moment = momentAt(marks, x, height);
-    const letter = height >= MARK_ROW_TO ? letterAt(stores, x, widthPx / spanUs) : null;
-    if (moment !== undefined && letter === null && !event.shiftKey) {
+  const handlePointerDown = (event: PointerEvent): void => {
+    const bar = root.current;
+    if (bar === null || event.button !== 0) return;
+    const { x, y } = getLocalPoint(bar, event);
+    const height = y / bar.offsetHeight;
+    const moment = findKeyEventAt(marks, x, height);
+    const loopMarker = height >= MARK_ROW_TO ? findLoopMarkerAt(stores, x, widthPx / spanUs) : null;
+    if (moment !== undefined && loopMarker === null && !event.shiftKey) {
       controls.seekEvent(moment.event);
       return;
     }
-    strip.setPointerCapture(event.pointerId);
-    if (event.shiftKey && letter === null) markLoop(stores.time, 'fromUs', (x / widthPx) * spanUs);
-    const loop = letter ?? (event.shiftKey ? 'toUs' : null);
+    bar.setPointerCapture(event.pointerId);
+    if (event.shiftKey && loopMarker === null) setLoopMarker(stores.time, 'fromUs', (x / widthPx) * spanUs);
+    const loop = loopMarker ?? (event.shiftKey ? 'toUs' : null);
     scrub.current = { pointer: event.pointerId, lastX: x, atPx: x, loop };
-    setNow({ share: 1, finger: event.pointerType === 'touch' });
+    setNow({ sensitivity: 1, isTouch: event.pointerType === 'touch' });
     if (loop === null) goTo(scrub.current);
   };
-  const move = (event: PointerEvent): void => {
-    const held = scrub.current;
-    const strip = root.current;
-    if (held === null || strip === null || event.pointerId !== held.pointer) return;
-    const { x, y } = getLocalPoint(strip, event);
-    const share = scrubShare(-y);
-    held.atPx = share === 1 && now.share === 1 ? x : held.atPx + (x - held.lastX) * share;
-    held.lastX = x;
-    if (share !== now.share) setNow({ ...now, share });
-    goTo(held);
+  const handlePointerMove = (event: PointerEvent): void => {
+    const gesture = scrub.current;
+    const bar = root.current;
+    if (gesture === null || bar === null || event.pointerId !== gesture.pointer) return;
+    const { x, y } = getLocalPoint(bar, event);
+    const share = getScrubSensitivity(-y);
+    gesture.atPx = share === 1 && now.sensitivity === 1 ? x : gesture.atPx + (x - gesture.lastX) * share;
+    gesture.lastX = x;
+    if (share !== now.sensitivity) setNow({ ...now, sensitivity: share });
+    goTo(gesture);
   };
-  const up = (): void => {
+  const handlePointerUp = (): void => {
     scrub.current = null;
-    setNow(STILL);
+    setNow(IDLE);
   };
 
   return {
     now,
     handlers: {
-      onPointerDown: down,
-      onPointerMove: move,
-      onPointerUp: up,
-      onPointerCancel: up,
-      onLostPointerCapture: up,
+      onPointerDown: handlePointerDown,
+      onPointerMove: handlePointerMove,
+      onPointerUp: handlePointerUp,
+      onPointerCancel: handlePointerUp,
+      onLostPointerCapture: handlePointerUp,
     },
   };
 }
@@ -107,27 +107,27 @@ export function useScrubbing(
  * Returns the key event of the symbol under the pointer, or the first one if the symbol represents
  * several.
  */
-function momentAt(marks: readonly Mark[], x: number, height: number) {
+function findKeyEventAt(marks: readonly KeyEventMarkerGroup[], x: number, height: number) {
   if (height <= MARK_ROW_FROM || height >= MARK_ROW_TO) return undefined;
   const mark = marks.find((one) => {
     const beyond = x - one.x;
-    return beyond >= -MARK_REACH_PX && beyond <= MARK_REACH_PX + (one.signs.at(-1)?.dx ?? 0);
+    return beyond >= -MARK_HIT_RADIUS_PX && beyond <= MARK_HIT_RADIUS_PX + (one.signs.at(-1)?.dx ?? 0);
   });
   if (mark === undefined) return undefined;
   // A mark can have several symbols side by side, so find the one that was clicked.
-  const sign = mark.signs.findLast(({ dx }) => x - mark.x >= dx - SIGN_PX / 2) ?? mark.signs[0];
+  const sign = mark.signs.findLast(({ dx }) => x - mark.x >= dx - MARKER_ICON_WIDTH_PX / 2) ?? mark.signs[0];
   return mark.moments.find(({ kind }) => kind === sign?.kind) ?? mark.moments[0];
 }
 
-function letterAt(stores: Stores, x: number, pxPerUs: number): keyof Loop | null {
+function findLoopMarkerAt(stores: RunStores, x: number, pxPerUs: number): keyof LoopMarkers | null {
   const { loop } = stores.time.getState();
   const isAt = (us: number | null): boolean =>
-    us !== null && Math.abs(us * pxPerUs - x) <= LETTER_REACH_PX;
+    us !== null && Math.abs(us * pxPerUs - x) <= LOOP_MARKER_HIT_RADIUS_PX;
   return isAt(loop.toUs) ? 'toUs' : isAt(loop.fromUs) ? 'fromUs' : null;
 }
 
 /** A dragged loop marker must not cross the other marker. */
-function mayMark(stores: Stores, mark: keyof Loop, us: number): boolean {
+function canMoveLoopMarker(stores: RunStores, mark: keyof LoopMarkers, us: number): boolean {
   const { fromUs, toUs } = stores.time.getState().loop;
   return mark === 'fromUs' ? toUs === null || us < toUs : fromUs === null || us > fromUs;
 }

@@ -3,24 +3,24 @@ import type { RefObject } from 'react';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
-import { useFail } from '../../components/ErrorBoundary';
-import { canBothLead } from '../../../narration/rivals';
-import { moments } from '../../../scene/leader-bar/moments';
-import { spanFor, stripPicture } from '../../../scene/leader-bar/stripGeometry';
-import type { StripPicture } from '../../../scene/leader-bar/stripTypes';
+import { useThrowToBoundary } from '../../components/ErrorBoundary';
+import { isSplitBrain } from '../../../narration/rivals';
+import { getKeyEventMarkers } from '../../../scene/leader-bar/moments';
+import { getLeaderBarSpanUs, buildLeaderBarLayout } from '../../../scene/leader-bar/stripGeometry';
+import type { LeaderBarLayout } from '../../../scene/leader-bar/stripTypes';
 
 /**
  * Any label fits in a segment this wide. Narrower segments are checked again each time they grow by
  * `LABEL_CHECK_STEP_PX`.
  */
-const NAME_PX = 112;
-const LOOK_PX = 16;
+const MAX_LABEL_PX = 112;
+const LABEL_CHECK_STEP_PX = 16;
 
 /**
  * Tracks an element's width in px. Returns 0 until the element has been laid out, because measuring
  * earlier would force a full page layout and a second commit before the first frame.
  */
-export function useWidth(element: RefObject<HTMLElement | null>): number {
+export function useElementWidth(element: RefObject<HTMLElement | null>): number {
   const [widthPx, setWidthPx] = useState(0);
   useLayoutEffect(() => {
     if (element.current === null) return;
@@ -34,18 +34,18 @@ export function useWidth(element: RefObject<HTMLElement | null>): number {
 }
 
 /** The span doubles when the run outgrows it, and shrinks only when another run is opened. */
-export function useSpan(): number {
+export function useVisibleTimeSpan(): number {
   const { session, frames, stores } = useApp();
-  const fail = useFail();
+  const fail = useThrowToBoundary();
   const opened = useStore(stores.player, (state) => state.opened);
   useLayoutEffect(() => {
-    const look = (): void => {
+    const updateSpan = (): void => {
       const now = stores.span.getState();
-      const us = spanFor(session.frontier.us);
+      const us = getLeaderBarSpanUs(session.frontier.us);
       if (now.opened !== opened || us > now.us) stores.span.setState({ opened, us });
     };
-    look();
-    return frames.on('after', look, fail);
+    updateSpan();
+    return frames.on('after', updateSpan, fail);
   }, [session, frames, stores, opened, fail]);
   return useStore(stores.span, ({ us }) => us);
 }
@@ -54,17 +54,17 @@ export function useSpan(): number {
  * With more facts than this the layout is slow to compute, so it is updated at most once per
  * `THROTTLE_MS`.
  */
-const MANY_FACTS = 2000;
-const RENEW_EVERY_MS = 250;
+const THROTTLE_FACT_COUNT = 2000;
+const THROTTLE_MS = 250;
 
 /** Recomputes the layout only when the run produces something new to show. */
-export function useStripPicture(spanUs: number, widthPx: number): StripPicture {
+export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLayout {
   const { session, frames } = useApp();
-  const fail = useFail();
-  const [news, setNews] = useState('');
+  const fail = useThrowToBoundary();
+  const [changeKey, setChangeKey] = useState('');
   useEffect(() => {
-    let told = '';
-    let toldMs = -Infinity;
+    let lastKey = '';
+    let lastUpdateMs = -Infinity;
     return frames.on(
       'after',
       ({ wallMs }) => {
@@ -72,22 +72,22 @@ export function useStripPicture(spanUs: number, widthPx: number): StripPicture {
         // A label appears once its leadership period, or leaderless gap, is wide enough to hold it.
         const last = reigns[reigns.length - 1];
         const sinceUs = last?.toUs ?? last?.fromUs ?? 0;
-        const seenPx = Math.min(NAME_PX, ((frontier.us - sinceUs) / spanUs) * widthPx);
-        const seen = Math.floor(seenPx / LOOK_PX);
+        const visiblePx = Math.min(MAX_LABEL_PX, ((frontier.us - sinceUs) / spanUs) * widthPx);
+        const widthStep = Math.floor(visiblePx / LABEL_CHECK_STEP_PX);
         const now = [
           revision,
           facts.length,
           reigns.length,
           elections.length,
           ended?.us,
-          seen,
+          widthStep,
         ].join();
-        if (now === told) return false;
+        if (now === lastKey) return false;
         // Request another frame, which will apply the throttled update.
-        if (facts.length > MANY_FACTS && wallMs - toldMs < RENEW_EVERY_MS) return true;
-        told = now;
-        toldMs = wallMs;
-        setNews(now);
+        if (facts.length > THROTTLE_FACT_COUNT && wallMs - lastUpdateMs < THROTTLE_MS) return true;
+        lastKey = now;
+        lastUpdateMs = wallMs;
+        setChangeKey(now);
         return false;
       },
       fail,
@@ -95,25 +95,25 @@ export function useStripPicture(spanUs: number, widthPx: number): StripPicture {
   }, [session, frames, spanUs, widthPx, fail]);
   return useMemo(() => {
     // `changeKey` only signals that the lists have grown. They are read from the session itself.
-    void news;
-    return stripPicture({
+    void changeKey;
+    return buildLeaderBarLayout({
       reigns: session.reigns,
       selfBeliefs: session.selfBeliefs,
       facts: session.facts,
-      canBothLead: (reigns) => canBothLead(session, reigns),
-      moments: moments(session),
+      canBothLead: (reigns) => isSplitBrain(session, reigns),
+      moments: getKeyEventMarkers(session),
       spanUs,
       frontierUs: session.frontier.us,
       widthPx,
       nodes: session.world.candidates,
     });
-  }, [session, news, spanUs, widthPx]);
+  }, [session, changeKey, spanUs, widthPx]);
 }
 
 /** Returns refs for the three SVG elements that the frame loop moves directly. */
-export function useHead(spanUs: number, widthPx: number) {
+export function usePlayheadRefs(spanUs: number, widthPx: number) {
   const { session, frames } = useApp();
-  const fail = useFail();
+  const fail = useThrowToBoundary();
   const known = useRef<SVGRectElement>(null);
   const pale = useRef<SVGRectElement>(null);
   const head = useRef<SVGGElement>(null);

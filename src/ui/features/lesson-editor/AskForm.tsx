@@ -6,56 +6,56 @@ import { Check, ChevronDown, ChevronRight, Minus, Plus, Trash2 } from 'lucide-re
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Option, Question } from '../../../lessons';
-import { OPTIONS_MAX } from '../../../lessons/limits';
-import { ABOUT_POINTS_MAX } from '../../../scenario/limits';
-import { Press } from '../../components/Press';
+import type { AnswerOption, Question } from '../../../lessons';
+import { MAX_ANSWER_OPTIONS } from '../../../lessons/limits';
+import { MAX_ABOUT_CODE_POINTS } from '../../../scenario/limits';
+import { Button } from '../../components/Press';
 import { removeExercise } from './edits';
-import { describeNewLeader } from './ready';
-import { changeScene, desk } from './ourDesk';
-import { Field } from './Field';
-import { Filled } from './Filled';
-import { GoalPlace } from './GoalPlace';
-import type { Seen } from './useAhead';
-import { isPlayed, useRight } from './useAhead';
+import { getNewLeaderCondition } from './ready';
+import { changeScene, draftStore } from './ourDesk';
+import { LessonTextField } from './Field';
+import { PlaceholderPreview } from './Filled';
+import { SceneGoalField } from './GoalPlace';
+import type { ScenePreviewResult } from './useAhead';
+import { isPreviewReady, useCorrectOptions } from './useAhead';
 
 interface Props {
   readonly scene: string;
   readonly ask: Question;
-  readonly seen: Seen | null;
+  readonly preview: ScenePreviewResult | null;
 }
 
-export function AskForm({ scene, ask, seen }: Props): ReactNode {
+export function QuestionForm({ scene, ask, preview }: Props): ReactNode {
   const { t } = useTranslation();
   const { text, options } = ask;
-  const right = useRight(seen, ask);
+  const right = useCorrectOptions(preview, ask);
   const count = right?.filter(Boolean).length ?? 1;
   const change = (next: Partial<Question>, isTyped = false): void =>
     changeScene(scene, { ask: { ...ask, ...next } }, isTyped ? 'ask' : undefined);
-  const changeOption = (at: number, next: Partial<Option>, isTyped = true): void =>
+  const changeOption = (at: number, next: Partial<AnswerOption>, isTyped = true): void =>
     change(
       { options: options.map((one, index) => (index === at ? { ...one, ...next } : one)) },
       isTyped,
     );
-  const newGoal = isPlayed(seen) ? describeNewLeader(seen) : ({ when: 'seated' } as const);
-  const said = { 0: 'writing.noneRight', 1: 'writing.oneRight' }[count] ?? 'writing.manyRight';
+  const newGoal = isPreviewReady(preview) ? getNewLeaderCondition(preview) : ({ when: 'seated' } as const);
+  const statusKey = { 0: 'writing.noneRight', 1: 'writing.oneRight' }[count] ?? 'writing.manyRight';
   return (
     <section className="writing__ask">
-      <Field
+      <LessonTextField
         label={t('writing.question')}
         value={text}
-        most={ABOUT_POINTS_MAX}
-        onType={(words) => change({ text: words }, true)}
+        maxLength={MAX_ABOUT_CODE_POINTS}
+        onType={(newText) => change({ text: newText }, true)}
       />
       <ol className="writing__answers">
         {options.map((option, at) => (
-          <AnswerPart
+          <AnswerSection
             key={at}
             scene={scene}
             number={at + 1}
             option={option}
             isRight={right?.[at] ?? null}
-            seen={seen}
+            preview={preview}
             onChange={(next, isTyped) => changeOption(at, next, isTyped)}
             onRemove={
               options.length > 2
@@ -66,11 +66,11 @@ export function AskForm({ scene, ask, seen }: Props): ReactNode {
         ))}
       </ol>
       <p className={count === 1 ? 'writing__said' : 'writing__wrong'} role="status">
-        {t(said, { count })}
+        {t(statusKey, { count })}
       </p>
       <div className="writing__row">
-        {options.length < OPTIONS_MAX && (
-          <Press
+        {options.length < MAX_ANSWER_OPTIONS && (
+          <Button
             className="writing__quiet"
             label={t('writing.addAnswer')}
             icon={Plus}
@@ -80,17 +80,17 @@ export function AskForm({ scene, ask, seen }: Props): ReactNode {
             }
           >
             {t('writing.addAnswer')}
-          </Press>
+          </Button>
         )}
-        <Press
+        <Button
           className="writing__quiet"
           label={t('writing.removeQuestion')}
           icon={Trash2}
           iconSize={16}
-          onPress={() => desk.change(removeExercise(scene, 'ask'))}
+          onPress={() => draftStore.change(removeExercise(scene, 'ask'))}
         >
           {t('writing.removeQuestion')}
-        </Press>
+        </Button>
       </div>
     </section>
   );
@@ -100,21 +100,21 @@ interface AnswerProps {
   /** The scene's `key`. */
   readonly scene: string;
   readonly number: number;
-  readonly option: Option;
+  readonly option: AnswerOption;
   /** Null if correctness is not known yet. */
   readonly isRight: boolean | null;
-  readonly seen: Seen | null;
-  readonly onChange: (next: Partial<Option>, isTyped?: boolean) => void;
+  readonly preview: ScenePreviewResult | null;
+  readonly onChange: (next: Partial<AnswerOption>, isTyped?: boolean) => void;
   /** Null if the question is already at its minimum number of answers. */
   readonly onRemove: (() => void) | null;
 }
 
-function AnswerPart({
+function AnswerSection({
   scene,
   number,
   option,
   isRight,
-  seen,
+  preview,
   onChange,
   onRemove,
 }: AnswerProps): ReactNode {
@@ -132,16 +132,16 @@ function AnswerPart({
             </>
           )}
         </span>
-        <Field
-          short
-          plain
+        <LessonTextField
+          singleLine
+          hideLabel
           label={t('writing.answer', { number })}
           placeholder={t('writing.answer', { number })}
           value={option.text}
-          most={ABOUT_POINTS_MAX}
+          maxLength={MAX_ABOUT_CODE_POINTS}
           onType={(text) => onChange({ text }, true)}
         />
-        <Press
+        <Button
           label={t('writing.details', { number })}
           icon={isOpen ? ChevronDown : ChevronRight}
           iconSize={16}
@@ -151,28 +151,28 @@ function AnswerPart({
       </div>
       {isOpen && (
         <div className="writing__details">
-          <GoalPlace
+          <SceneGoalField
             scene={scene}
             label={t('writing.rightIf')}
             goal={option.right}
-            seen={seen}
+            preview={preview}
             onChange={(right) => onChange({ right }, false)}
           />
-          <Field
+          <LessonTextField
             label={t('writing.because')}
             value={option.because}
-            most={ABOUT_POINTS_MAX}
+            maxLength={MAX_ABOUT_CODE_POINTS}
             onType={(because) => onChange({ because }, true)}
           />
-          <Filled text={option.because} seen={seen} />
-          <Press
+          <PlaceholderPreview text={option.because} preview={preview} />
+          <Button
             className="writing__quiet"
             label={t('writing.removeAnswer')}
-            reason={onRemove === null ? t('writing.twoAnswers') : null}
+            disabledReason={onRemove === null ? t('writing.twoAnswers') : null}
             onPress={() => onRemove?.()}
           >
             {t('writing.removeAnswer')}
-          </Press>
+          </Button>
         </div>
       )}
     </li>

@@ -5,41 +5,41 @@
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Press } from '../../components/Press';
+import { Button } from '../../components/Press';
 import type { SceneChange } from './edits';
 import { addExercise } from './edits';
-import { desk } from './ourDesk';
-import type { Say } from './ready';
-import { describeNewLeader, readyQuestions, readyTasks } from './ready';
-import type { Seen } from './useAhead';
-import { isPlayed } from './useAhead';
+import { draftStore } from './ourDesk';
+import type { TranslateFn } from './ready';
+import { getNewLeaderCondition, suggestQuestions, suggestTasks } from './ready';
+import type { ScenePreviewResult } from './useAhead';
+import { isPreviewReady } from './useAhead';
 
 /** Number of questions shown before the list is expanded. */
-const FEW = 3;
+const INITIAL_QUESTION_COUNT = 3;
 
 interface Props {
   readonly scene: string;
-  readonly seen: Seen | null;
+  readonly preview: ScenePreviewResult | null;
 }
 
-export function Choices({ scene, seen }: Props): ReactNode {
+export function ExerciseSuggestions({ scene, preview }: Props): ReactNode {
   const { t } = useTranslation();
-  const [all, setAll] = useState(false);
-  const ready = useMemo(() => {
-    if (!isPlayed(seen)) return null;
-    const say: Say = (key, values = {}) => t(key, values);
+  const [showAll, setShowAll] = useState(false);
+  const suggestions = useMemo(() => {
+    if (!isPreviewReady(preview)) return null;
+    const translate: TranslateFn = (key, values = {}) => t(key, values);
     return {
-      questions: readyQuestions(seen, say),
-      tasks: readyTasks(seen, say),
-      goal: describeNewLeader(seen),
+      questions: suggestQuestions(preview, translate),
+      tasks: suggestTasks(preview, translate),
+      goal: getNewLeaderCondition(preview),
     };
-  }, [seen, t]);
-  if (ready === null) return null;
-  const questions = all ? ready.questions : ready.questions.slice(0, FEW);
-  const tasks = all ? ready.tasks : ready.tasks.slice(0, 1);
-  const add = (change: SceneChange): void => desk.change(addExercise(scene, change));
-  const option = { text: '', right: ready.goal, because: '' };
-  const other = { text: '', right: { not: ready.goal }, because: '' };
+  }, [preview, t]);
+  if (suggestions === null) return null;
+  const questions = showAll ? suggestions.questions : suggestions.questions.slice(0, INITIAL_QUESTION_COUNT);
+  const tasks = showAll ? suggestions.tasks : suggestions.tasks.slice(0, 1);
+  const add = (change: SceneChange): void => draftStore.change(addExercise(scene, change));
+  const option = { text: '', right: suggestions.goal, because: '' };
+  const other = { text: '', right: { not: suggestions.goal }, because: '' };
   return (
     <>
       <div className="writing__ready" role="group" aria-labelledby={`${scene}-ask`}>
@@ -47,23 +47,23 @@ export function Choices({ scene, seen }: Props): ReactNode {
           {t('writing.ask')}
         </p>
         {questions.map(({ id, ask, until }) => (
-          <Press
+          <Button
             key={id}
             className="button--outlined"
             label={ask.text}
             onPress={() => add({ ask, ...(until && { until }) })}
           >
             {ask.text}
-          </Press>
+          </Button>
         ))}
-        {all && (
-          <Press
+        {showAll && (
+          <Button
             className="button--outlined"
             label={t('writing.own')}
             onPress={() => add({ ask: { text: '', options: [option, other] } })}
           >
             {t('writing.own')}
-          </Press>
+          </Button>
         )}
       </div>
       <div className="writing__ready" role="group" aria-labelledby={`${scene}-task`}>
@@ -71,33 +71,33 @@ export function Choices({ scene, seen }: Props): ReactNode {
           {t('writing.task')}
         </p>
         {tasks.map(({ id, task }) => (
-          <Press
+          <Button
             key={id}
             className="button--outlined"
             label={task.text}
             onPress={() => add({ task, until: undefined })}
           >
             {task.text}
-          </Press>
+          </Button>
         ))}
-        {all && (
-          <Press
+        {showAll && (
+          <Button
             className="button--outlined"
             label={t('writing.ownTask')}
-            onPress={() => add({ task: { text: '', goal: ready.goal }, until: undefined })}
+            onPress={() => add({ task: { text: '', goal: suggestions.goal }, until: undefined })}
           >
             {t('writing.ownTask')}
-          </Press>
+          </Button>
         )}
-        {!all && (
-          <Press
+        {!showAll && (
+          <Button
             className="writing__quiet"
             label={t('writing.more')}
             expanded={false}
-            onPress={() => setAll(true)}
+            onPress={() => setShowAll(true)}
           >
             {t('writing.more')}
-          </Press>
+          </Button>
         )}
       </div>
     </>

@@ -1,53 +1,53 @@
 /** A labeled text field that filters out characters that a lesson document cannot contain. */
 import type { ReactNode } from 'react';
 import { useId } from 'react';
-import { typed } from './draft';
+import { sanitizeText } from './draft';
 
 interface Props {
   readonly label: string;
   readonly value: string;
-  readonly most: number;
-  readonly short?: boolean;
+  readonly maxLength: number;
+  readonly singleLine?: boolean;
   readonly placeholder?: string;
   /** Exposes the label to screen readers only, for fields whose purpose is already visible. */
-  readonly plain?: boolean;
+  readonly hideLabel?: boolean;
   readonly onType: (text: string) => void;
 }
 
-export function Field({
+export function LessonTextField({
   label,
   value,
-  most,
-  short = false,
+  maxLength,
+  singleLine = false,
   placeholder,
-  plain = false,
+  hideLabel = false,
   onType,
 }: Props): ReactNode {
   const id = useId();
-  const given = {
+  const inputProps = {
     id,
     value,
-    maxLength: most,
+    maxLength,
     dir: 'auto',
     className: 'field',
     ...(placeholder !== undefined && { placeholder }),
   };
   return (
     <div className="writing__field">
-      <label htmlFor={id} className={plain ? 'visually-hidden' : 'writing__label'}>
+      <label htmlFor={id} className={hideLabel ? 'visually-hidden' : 'writing__label'}>
         {label}
       </label>
-      {short ? (
+      {singleLine ? (
         <input
-          {...given}
+          {...inputProps}
           autoComplete="off"
-          onChange={(event) => onType(typed(event.target.value, most))}
+          onChange={(event) => onType(sanitizeText(event.target.value, maxLength))}
         />
       ) : (
         <textarea
-          {...given}
+          {...inputProps}
           rows={2}
-          onChange={(event) => onType(typed(event.target.value, most))}
+          onChange={(event) => onType(sanitizeText(event.target.value, maxLength))}
         />
       )}
     </div>

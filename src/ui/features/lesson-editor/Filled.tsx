@@ -4,19 +4,19 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { fillText } from '../../../lessons';
-import type { Seen } from './useAhead';
-import { isPlayed } from './useAhead';
+import { fillPlaceholders } from '../../../lessons';
+import type { ScenePreviewResult } from './useAhead';
+import { isPreviewReady } from './useAhead';
 
 interface Props {
   readonly text: string;
-  readonly seen: Seen | null;
+  readonly preview: ScenePreviewResult | null;
 }
 
-export function Filled({ text, seen }: Props): ReactNode {
+export function PlaceholderPreview({ text, preview }: Props): ReactNode {
   const { t } = useTranslation();
-  if (!isPlayed(seen) || !text.includes('{{')) return null;
-  const filled = fillText(text, seen.run, seen.from, seen.until ?? seen.run.frontier);
+  if (!isPreviewReady(preview) || !text.includes('{{')) return null;
+  const filled = fillPlaceholders(text, preview.run, preview.from, preview.until ?? preview.run.frontier);
   return (
     <p className="writing__said">
       {t('writing.reads')} <bdi>{filled}</bdi>

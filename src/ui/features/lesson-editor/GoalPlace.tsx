@@ -6,58 +6,58 @@ import type { ReactNode } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Goal } from '../../../scenario/types';
-import { useApp, useTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/app';
 import { GoalForm } from '../goal-editor/GoalForm';
-import { computeOn } from './ahead';
-import { describeNewLeader } from './ready';
-import { isOnStage } from './onStage';
-import { ToStage } from './ToStage';
-import type { Seen } from './useAhead';
-import { isPlayed } from './useAhead';
+import { computeRunUntil } from './ahead';
+import { getNewLeaderCondition } from './ready';
+import { isDraftSceneOnStage } from './onStage';
+import { ShowSceneButton } from './ToStage';
+import type { ScenePreviewResult } from './useAhead';
+import { isPreviewReady } from './useAhead';
 
 interface Props {
   /** The scene's `key`. */
   readonly scene: string;
   readonly label: string;
   readonly goal: Goal;
-  readonly seen: Seen | null;
+  readonly preview: ScenePreviewResult | null;
   readonly onChange: (goal: Goal) => void;
 }
 
-export function GoalPlace({ scene, label, goal, seen, onChange }: Props): ReactNode {
+export function SceneGoalField({ scene, label, goal, preview, onChange }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  useTick();
-  const isThere = isOnStage(app, scene);
-  const endUs = isPlayed(seen) ? (seen.until?.us ?? null) : null;
+  useSessionTick();
+  const isSceneOnStage = isDraftSceneOnStage(app, scene);
+  const endUs = isPreviewReady(preview) ? (preview.until?.us ?? null) : null;
   useEffect(() => {
-    if (!isThere || endUs === null) return undefined;
+    if (!isSceneOnStage || endUs === null) return undefined;
     let isWanted = true;
     const { session, stores } = app;
     // The goal can only be evaluated on the computed part of the run.
-    void computeOn(session, endUs, () => isWanted).then(() =>
+    void computeRunUntil(session, endUs, () => isWanted).then(() =>
       stores.player.setState(({ tick }) => ({ tick: tick + 1 })),
     );
     return () => {
       isWanted = false;
     };
-  }, [app, isThere, endUs]);
-  if (!isPlayed(seen)) return null;
-  if (isThere) {
+  }, [app, isSceneOnStage, endUs]);
+  if (!isPreviewReady(preview)) return null;
+  if (isSceneOnStage) {
     return (
       <GoalForm
         label={label}
         goal={goal}
-        from={seen.from}
+        from={preview.from}
         // A goal needs at least one condition, so removing the last one restores the default.
-        onChange={(next) => onChange(next ?? describeNewLeader(seen))}
+        onChange={(next) => onChange(next ?? getNewLeaderCondition(preview))}
       />
     );
   }
   return (
     <div className="writing__field">
       <p className="writing__label">{label}</p>
-      <ToStage scene={scene} label={t('writing.choose')} />
+      <ShowSceneButton scene={scene} label={t('writing.choose')} />
     </div>
   );
 }

@@ -8,33 +8,33 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../lessons';
-import { saveText } from '../../lib/saveText';
+import { downloadText } from '../../lib/saveText';
 import { tryExport } from '../../state/actions/tryExport';
-import { Press } from '../../components/Press';
-import { desk } from './ourDesk';
-import { documentOf, withoutNotes } from './finished';
-import { LinkPart } from './LinkPart';
-import { openForWriting } from './openFile';
-import { LessonList } from './YourLessons';
+import { Button } from '../../components/Press';
+import { draftStore } from './ourDesk';
+import { buildLessonDocument, omitTeacherNotes } from './finished';
+import { LessonLinkSection } from './LinkPart';
+import { openLessonFileInEditor } from './openFile';
+import { DraftList } from './YourLessons';
 
 /** Converts a lesson title to a file name that is valid on every operating system. */
-function fileName(title: string): string {
+function toFileName(title: string): string {
   const safe = title.replaceAll(/[^\p{L}\p{N}]+/gu, '-').replaceAll(/^-|-$/g, '');
   return `${safe.toLowerCase() || 'lesson'}.json`;
 }
 
 function saveLesson(lesson: Lesson): void {
-  saveText(fileName(lesson.title), JSON.stringify(lesson, null, 2));
-  desk.markSavedAsFile();
+  downloadText(toFileName(lesson.title), JSON.stringify(lesson, null, 2));
+  draftStore.markSavedAsFile();
 }
 
 /** Returns the current draft as an exportable lesson, or null while it is being built. */
-function useDocument(): Lesson | null {
-  const draft = useStore(desk.store, (state) => state.draft);
+function useLessonDocument(): Lesson | null {
+  const draft = useStore(draftStore.store, (state) => state.draft);
   const [lesson, setLesson] = useState<Lesson | null>(null);
   useEffect(() => {
     let isWanted = true;
-    void documentOf(draft).then((made) => isWanted && setLesson(made));
+    void buildLessonDocument(draft).then((built) => isWanted && setLesson(built));
     return () => {
       isWanted = false;
     };
@@ -42,15 +42,15 @@ function useDocument(): Lesson | null {
   return lesson;
 }
 
-export function HandOn({ onBack }: { readonly onBack: () => void }): ReactNode {
+export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): ReactNode {
   const { t } = useTranslation();
-  const lesson = useDocument();
+  const lesson = useLessonDocument();
   const [withNotes, setNotes] = useState(false);
   const isEmpty = lesson === null || lesson.scenes.length === 0;
   const reason = isEmpty ? t('writing.empty') : null;
   return (
     <div className="writing__body">
-      <Press
+      <Button
         className="writing__quiet"
         label={t('writing.back')}
         icon={ArrowLeft}
@@ -59,29 +59,29 @@ export function HandOn({ onBack }: { readonly onBack: () => void }): ReactNode {
         onPress={onBack}
       >
         {t('writing.back')}
-      </Press>
+      </Button>
       <p className="writing__said">{t('writing.opened')}</p>
-      <Press
+      <Button
         className="button--outlined"
         label={t('writing.file')}
         icon={Download}
         iconSize={18}
-        reason={reason}
+        disabledReason={reason}
         onPress={() => {
           if (lesson === null) return;
           void tryExport(() => saveLesson(lesson));
         }}
       >
         {t('writing.file')}
-      </Press>
+      </Button>
       <div>
-        <LinkPart
+        <LessonLinkSection
           key={String(withNotes)}
           label={t('writing.link')}
           reason={reason}
           lesson={async () => {
-            const whole = lesson ?? (await documentOf(desk.store.getState().draft));
-            return withNotes ? whole : withoutNotes(whole);
+            const fullLesson = lesson ?? (await buildLessonDocument(draftStore.store.getState().draft));
+            return withNotes ? fullLesson : omitTeacherNotes(fullLesson);
           }}
         />
         <label className="writing__check">
@@ -95,20 +95,20 @@ export function HandOn({ onBack }: { readonly onBack: () => void }): ReactNode {
       </div>
       <section className="writing__others">
         <h2>{t('writing.others')}</h2>
-        <LessonList onOpened={onBack} />
+        <DraftList onOpened={onBack} />
         <div className="writing__row">
-          <Press
+          <Button
             className="button--outlined"
             label={t('writing.new')}
             icon={Plus}
             iconSize={18}
             onPress={() => {
-              desk.begin();
+              draftStore.begin();
               onBack();
             }}
           >
             {t('writing.new')}
-          </Press>
+          </Button>
           <FilePicker onOpened={onBack} />
         </div>
       </section>
@@ -121,7 +121,7 @@ function FilePicker({ onOpened }: { readonly onOpened: () => void }): ReactNode 
   const picker = useRef<HTMLInputElement>(null);
   return (
     <>
-      <Press
+      <Button
         className="button--outlined"
         label={t('writing.open')}
         icon={FolderOpen}
@@ -129,7 +129,7 @@ function FilePicker({ onOpened }: { readonly onOpened: () => void }): ReactNode 
         onPress={() => picker.current?.click()}
       >
         {t('writing.open')}
-      </Press>
+      </Button>
       <input
         ref={picker}
         hidden
@@ -138,7 +138,7 @@ function FilePicker({ onOpened }: { readonly onOpened: () => void }): ReactNode 
         onChange={({ target }) => {
           const file = target.files?.[0];
           target.value = '';
-          if (file !== undefined) void openForWriting(file).then((isOpen) => isOpen && onOpened());
+          if (file !== undefined) void openLessonFileInEditor(file).then((isOpen) => isOpen && onOpened());
         }}
       />
     </>

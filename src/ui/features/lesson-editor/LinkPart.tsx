@@ -7,10 +7,10 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Lesson } from '../../../lessons';
-import { lessonLink } from '../../../lessons';
+import { encodeLessonLink } from '../../../lessons';
 import type { Result } from '../../../scenario/types';
-import { addressOf, copyFrom } from '../../lib/copying';
-import { Press } from '../../components/Press';
+import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/copying';
+import { Button } from '../../components/Press';
 
 interface Props {
   readonly label: string;
@@ -19,34 +19,34 @@ interface Props {
   readonly reason: string | null;
 }
 
-export function LinkPart({ label, lesson, reason }: Props): ReactNode {
+export function LessonLinkSection({ label, lesson, reason }: Props): ReactNode {
   const { t } = useTranslation();
   const [link, setLink] = useState<Result<string> | null>(null);
   const [isCopied, setCopied] = useState<boolean | null>(null);
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    if (link?.ok === true) void copyFrom(field.current).then(setCopied);
+    if (link?.ok === true) void copyFieldToClipboard(field.current).then(setCopied);
   }, [link]);
   const problems = link === null ? [] : link.ok ? (link.notes ?? []) : link.problems;
   return (
     <div className="writing__link">
-      <Press
+      <Button
         className="button--outlined"
         label={label}
         icon={isCopied === true ? Check : Link}
         iconSize={16}
-        reason={reason}
-        onPress={() => void lesson().then((whole) => setLink(lessonLink(whole)))}
+        disabledReason={reason}
+        onPress={() => void lesson().then((built) => setLink(encodeLessonLink(built)))}
       >
         {label}
-      </Press>
+      </Button>
       {link?.ok === true && (
         <input
           ref={field}
           className="field mono"
           aria-label={t('writing.address')}
           readOnly
-          value={addressOf(link.value)}
+          value={getUrlWithFragment(link.value)}
           onFocus={({ target }) => target.select()}
         />
       )}

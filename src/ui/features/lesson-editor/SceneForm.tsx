@@ -2,29 +2,29 @@
 import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ABOUT_POINTS_MAX, NOTES_POINTS_MAX } from '../../../scenario/limits';
-import { Press } from '../../components/Press';
-import { AskForm } from './AskForm';
-import { Choices } from './Choices';
-import { changeScene, desk } from './ourDesk';
+import { MAX_ABOUT_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../scenario/limits';
+import { Button } from '../../components/Press';
+import { QuestionForm } from './AskForm';
+import { ExerciseSuggestions } from './Choices';
+import { changeScene, draftStore } from './ourDesk';
 import type { DraftScene } from './draft';
-import { Field } from './Field';
-import { Filled } from './Filled';
-import { documentOf, withoutNotes } from './finished';
-import { LinkPart } from './LinkPart';
-import { StretchPart } from './StretchPart';
+import { LessonTextField } from './Field';
+import { PlaceholderPreview } from './Filled';
+import { buildLessonDocument, omitTeacherNotes } from './finished';
+import { LessonLinkSection } from './LinkPart';
+import { SceneRangeSection } from './StretchPart';
 import { TaskForm } from './TaskForm';
-import { ToStage } from './ToStage';
-import { useAhead } from './useAhead';
+import { ShowSceneButton } from './ToStage';
+import { useScenePreview } from './useAhead';
 
 /**
  * Removes a scene and focuses its neighbor, so that the undo shortcut still applies to the editor.
  */
-function remove(key: string): void {
+function removeScene(key: string): void {
   const item = document.querySelector(`[data-key="${key}"]`);
   const next =
     item?.nextElementSibling ?? item?.previousElementSibling ?? item?.closest('.writing');
-  desk.change((draft) => ({
+  draftStore.change((draft) => ({
     ...draft,
     scenes: draft.scenes.filter((scene) => scene.key !== key),
   }));
@@ -34,41 +34,41 @@ function remove(key: string): void {
 export function SceneForm({ scene }: { readonly scene: DraftScene }): ReactNode {
   const { t } = useTranslation();
   const { key, say = '', notes = '', ask, task } = scene;
-  const seen = useAhead(scene);
+  const preview = useScenePreview(scene);
   return (
     <div className="scene__form">
-      <ToStage scene={key} label={t('writing.toStage')} />
-      <Field
+      <ShowSceneButton scene={key} label={t('writing.toStage')} />
+      <LessonTextField
         label={t('writing.say')}
         value={say}
-        most={ABOUT_POINTS_MAX}
+        maxLength={MAX_ABOUT_CODE_POINTS}
         onType={(text) => changeScene(key, { say: text }, 'say')}
       />
-      <Filled text={say} seen={seen} />
-      <Field
+      <PlaceholderPreview text={say} preview={preview} />
+      <LessonTextField
         label={t('writing.notes')}
         value={notes}
-        most={NOTES_POINTS_MAX}
+        maxLength={MAX_NOTES_CODE_POINTS}
         onType={(text) => changeScene(key, { notes: text }, 'notes')}
       />
-      {ask !== undefined && <AskForm scene={key} ask={ask} seen={seen} />}
-      {task !== undefined && <TaskForm scene={key} task={task} seen={seen} />}
-      {ask === undefined && task === undefined && <Choices scene={key} seen={seen} />}
-      <StretchPart scene={scene} seen={seen} />
-      <LinkPart
+      {ask !== undefined && <QuestionForm scene={key} ask={ask} preview={preview} />}
+      {task !== undefined && <TaskForm scene={key} task={task} preview={preview} />}
+      {ask === undefined && task === undefined && <ExerciseSuggestions scene={key} preview={preview} />}
+      <SceneRangeSection scene={scene} preview={preview} />
+      <LessonLinkSection
         label={t('writing.linkOne')}
         reason={null}
-        lesson={async () => withoutNotes(await documentOf({ title: scene.title, scenes: [scene] }))}
+        lesson={async () => omitTeacherNotes(await buildLessonDocument({ title: scene.title, scenes: [scene] }))}
       />
-      <Press
+      <Button
         className="writing__quiet"
         label={t('writing.delete')}
         icon={Trash2}
         iconSize={16}
-        onPress={() => remove(key)}
+        onPress={() => removeScene(key)}
       >
         {t('writing.delete')}
-      </Press>
+      </Button>
     </div>
   );
 }

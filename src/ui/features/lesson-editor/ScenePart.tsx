@@ -2,25 +2,25 @@
 import { ChevronDown, ChevronRight, GripVertical } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LABEL_POINTS_MAX } from '../../../scenario/limits';
-import { Press } from '../../components/Press';
-import { desk } from './ourDesk';
+import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
+import { Button } from '../../components/Press';
+import { draftStore } from './ourDesk';
 import type { DraftScene } from './draft';
-import { typedLine } from './draft';
-import { renamed } from './edits';
+import { sanitizeLine } from './draft';
+import { renameScene } from './edits';
 import { SceneForm } from './SceneForm';
-import type { Reorder } from './useReorder';
+import type { SceneReorder } from './useReorder';
 
 interface Props {
   readonly scene: DraftScene;
   readonly number: number;
   readonly isOpen: boolean;
-  readonly reorder: Reorder;
+  readonly reorder: SceneReorder;
   /** The side of this item where the dragged scene would be dropped, or null. */
   readonly drop: 'before' | 'after' | null;
 }
 
-export function ScenePart({ scene, number, isOpen, reorder, drop }: Props): ReactNode {
+export function SceneListItem({ scene, number, isOpen, reorder, drop }: Props): ReactNode {
   const { t } = useTranslation();
   const { key, title } = scene;
   const name = title || t('writing.sceneNumber', { number });
@@ -37,7 +37,7 @@ export function ScenePart({ scene, number, isOpen, reorder, drop }: Props): Reac
     >
       <div className="scene__head">
         <span className="scene__grip" {...reorder.grip(key)}>
-          <Press
+          <Button
             label={t('writing.move', { title: name })}
             icon={GripVertical}
             iconSize={16}
@@ -54,23 +54,23 @@ export function ScenePart({ scene, number, isOpen, reorder, drop }: Props): Reac
               className="scene__title"
               aria-label={t('writing.title')}
               placeholder={name}
-              maxLength={LABEL_POINTS_MAX}
+              maxLength={MAX_LABEL_CODE_POINTS}
               autoComplete="off"
               value={title}
               onChange={({ target }) =>
-                desk.change(renamed(key, typedLine(target.value, LABEL_POINTS_MAX)), `${key} title`)
+                draftStore.change(renameScene(key, sanitizeLine(target.value, MAX_LABEL_CODE_POINTS)), `${key} title`)
               }
             />
-            <Press
+            <Button
               label={t('writing.fold')}
               icon={ChevronDown}
               iconSize={16}
               expanded
-              onPress={() => desk.openScene(null)}
+              onPress={() => draftStore.openScene(null)}
             />
           </>
         ) : (
-          <Folded scene={scene} name={name} />
+          <CollapsedScene scene={scene} name={name} />
         )}
       </div>
       {isOpen && <SceneForm scene={scene} />}
@@ -78,7 +78,7 @@ export function ScenePart({ scene, number, isOpen, reorder, drop }: Props): Reac
   );
 }
 
-function Folded({ scene, name }: Pick<Props, 'scene'> & { readonly name: string }): ReactNode {
+function CollapsedScene({ scene, name }: Pick<Props, 'scene'> & { readonly name: string }): ReactNode {
   const { t } = useTranslation();
   const { key, ask, task } = scene;
   const kind = ask ? t('writing.hasQuestion') : task ? t('writing.hasTask') : '';
@@ -87,7 +87,7 @@ function Folded({ scene, name }: Pick<Props, 'scene'> & { readonly name: string 
       type="button"
       className="scene__name"
       aria-expanded={false}
-      onClick={() => desk.openScene(key)}
+      onClick={() => draftStore.openScene(key)}
     >
       <span dir="auto" className="scene__title">
         {name}

@@ -4,39 +4,39 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { ABOUT_POINTS_MAX } from '../../../scenario/limits';
+import { MAX_ABOUT_CODE_POINTS } from '../../../scenario/limits';
 import { pageStore } from '../../state/stores/pageStore';
-import { Press } from '../../components/Press';
-import { Field } from './Field';
-import { ScenePart } from './ScenePart';
-import { dropAt, useReorder } from './useReorder';
-import { desk } from './ourDesk';
+import { Button } from '../../components/Press';
+import { LessonTextField } from './Field';
+import { SceneListItem } from './ScenePart';
+import { getDropIndicatorSide, useSceneReorder } from './useReorder';
+import { draftStore } from './ourDesk';
 
-export function Scenes(): ReactNode {
+export function SceneList(): ReactNode {
   const { t } = useTranslation();
-  const { draft, open, hasFile, isSaved } = useStore(desk.store);
+  const { draft, open, hasFile, isSaved } = useStore(draftStore.store);
   const list = useRef<HTMLOListElement>(null);
-  const reorder = useReorder(list);
+  const reorder = useSceneReorder(list);
   const { scenes, end = '' } = draft;
   const keys = scenes.map(({ key }) => key);
   const isEmpty = scenes.length === 0;
   const moved = scenes.find(({ key }) => key === reorder.moved);
   const number = moved === undefined ? 0 : scenes.indexOf(moved) + 1;
   useEffect(() => {
-    if (open !== null) showOpen(list.current, open);
+    if (open !== null) scrollToOpenScene(list.current, open);
   }, [open]);
   return (
     <div className="writing__body">
       {isEmpty && <p>{t('writing.begin')}</p>}
       <ol ref={list} className="writing__scenes" aria-label={t('writing.scenes')}>
         {scenes.map((scene, at) => (
-          <ScenePart
+          <SceneListItem
             key={scene.key}
             scene={scene}
             number={at + 1}
             isOpen={scene.key === open}
             reorder={reorder}
-            drop={dropAt(reorder, keys, at)}
+            drop={getDropIndicatorSide(reorder, keys, at)}
           />
         ))}
       </ol>
@@ -48,7 +48,7 @@ export function Scenes(): ReactNode {
             all: scenes.length,
           })}
       </p>
-      <Press
+      <Button
         className="button--outlined"
         label={t('writing.findScenario')}
         icon={Search}
@@ -56,13 +56,13 @@ export function Scenes(): ReactNode {
         onPress={() => pageStore.setState({ dialog: 'scenarios' })}
       >
         {t('writing.findScenario')}
-      </Press>
+      </Button>
       {!isEmpty && (
-        <Field
+        <LessonTextField
           label={t('writing.end')}
           value={end}
-          most={ABOUT_POINTS_MAX}
-          onType={(text) => desk.change((now) => ({ ...now, end: text }), 'end of the lesson')}
+          maxLength={MAX_ABOUT_CODE_POINTS}
+          onType={(text) => draftStore.change((now) => ({ ...now, end: text }), 'end of the lesson')}
         />
       )}
       {!isEmpty && isSaved && !hasFile && <p className="writing__said">{t('writing.noFile')}</p>}
@@ -71,10 +71,10 @@ export function Scenes(): ReactNode {
 }
 
 /** Scrolls the expanded scene into view, and focuses it unless another control has focus. */
-function showOpen(list: HTMLElement | null, key: string): void {
+function scrollToOpenScene(list: HTMLElement | null, key: string): void {
   const item = list?.querySelector<HTMLElement>(`[data-key="${key}"]`);
   item?.scrollIntoView({ block: 'start' });
   const { activeElement } = document;
-  const isFree = activeElement === document.body || activeElement?.matches('.caption') === true;
-  if (isFree) item?.focus({ preventScroll: true });
+  const canTakeFocus = activeElement === document.body || activeElement?.matches('.caption') === true;
+  if (canTakeFocus) item?.focus({ preventScroll: true });
 }

@@ -1,49 +1,49 @@
 /** Shows when a scene starts and ends, with buttons that move either boundary to the playhead. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { instant } from '../../../i18n/format';
-import { isOnStage, moveEdge } from './onStage';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
+import { formatTime } from '../../../i18n/format';
+import { isDraftSceneOnStage, moveSceneBoundary } from './onStage';
 import type { DraftScene } from './draft';
-import type { Seen } from './useAhead';
-import { isPlayed } from './useAhead';
+import type { ScenePreviewResult } from './useAhead';
+import { isPreviewReady } from './useAhead';
 
 interface Props {
   readonly scene: DraftScene;
-  readonly seen: Seen | null;
+  readonly preview: ScenePreviewResult | null;
 }
 
-export function StretchPart({ scene, seen }: Props): ReactNode {
+export function SceneRangeSection({ scene, preview }: Props): ReactNode {
   const app = useApp();
   const { t, i18n } = useTranslation();
-  useTick();
-  if (seen === null) return null;
-  if (!isPlayed(seen)) {
+  useSessionTick();
+  if (preview === null) return null;
+  if (!isPreviewReady(preview)) {
     return (
       <p role="alert">
-        {t('writing.noRun')} {seen[0]?.problem}
+        {t('writing.noRun')} {preview[0]?.problem}
       </p>
     );
   }
-  const { from, until, missing } = seen;
-  const isThere = isOnStage(app, scene.key);
+  const { from, until, missing } = preview;
+  const isSceneOnStage = isDraftSceneOnStage(app, scene.key);
   const { us } = app.session.playhead;
-  const elsewhere = isThere ? null : t('writing.notOnStage');
-  const late = until !== null && us >= until.us ? t('writing.tooLate') : null;
-  const early = us <= from.us ? t('writing.tooEarly') : null;
-  const time = (place: { readonly us: number }): string => instant(place.us, i18n.language);
+  const notOnStageReason = isSceneOnStage ? null : t('writing.notOnStage');
+  const tooLateReason = until !== null && us >= until.us ? t('writing.tooLate') : null;
+  const tooEarlyReason = us <= from.us ? t('writing.tooEarly') : null;
+  const formatPosition = (place: { readonly us: number }): string => formatTime(place.us, i18n.language);
   return (
     <div className="writing__stretch">
-      <p>{t('writing.opens', { time: time(from) })}</p>
-      <Press
+      <p>{t('writing.opens', { time: formatPosition(from) })}</p>
+      <Button
         className="button--outlined"
         label={t('writing.opensHere')}
-        reason={elsewhere ?? late}
-        onPress={() => void moveEdge(app, scene.key, 'from')}
+        disabledReason={notOnStageReason ?? tooLateReason}
+        onPress={() => void moveSceneBoundary(app, scene.key, 'from')}
       >
         {t('writing.opensHere')}
-      </Press>
+      </Button>
       {until === null ? (
         <p role="alert">
           {t('writing.endsNever')} {missing?.why}
@@ -56,18 +56,18 @@ export function StretchPart({ scene, seen }: Props): ReactNode {
               : scene.ask
                 ? 'writing.endsForQuestion'
                 : 'writing.endsForTask',
-            { time: time(until) },
+            { time: formatPosition(until) },
           )}
         </p>
       )}
-      <Press
+      <Button
         className="button--outlined"
         label={t('writing.endsHere')}
-        reason={elsewhere ?? early}
-        onPress={() => void moveEdge(app, scene.key, 'until')}
+        disabledReason={notOnStageReason ?? tooEarlyReason}
+        onPress={() => void moveSceneBoundary(app, scene.key, 'until')}
       >
         {t('writing.endsHere')}
-      </Press>
+      </Button>
     </div>
   );
 }

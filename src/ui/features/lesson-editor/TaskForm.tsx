@@ -4,46 +4,46 @@ import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Task } from '../../../lessons';
-import { ABOUT_POINTS_MAX } from '../../../scenario/limits';
-import { judgeGoal } from '../../../session/goals';
-import { Press } from '../../components/Press';
+import { MAX_ABOUT_CODE_POINTS } from '../../../scenario/limits';
+import { evaluateGoal } from '../../../session/goals';
+import { Button } from '../../components/Press';
 import { removeExercise } from './edits';
-import { changeScene, desk } from './ourDesk';
-import { Field } from './Field';
-import { GoalPlace } from './GoalPlace';
-import type { Seen } from './useAhead';
-import { isPlayed } from './useAhead';
+import { changeScene, draftStore } from './ourDesk';
+import { LessonTextField } from './Field';
+import { SceneGoalField } from './GoalPlace';
+import type { ScenePreviewResult } from './useAhead';
+import { isPreviewReady } from './useAhead';
 
-const MOST = [1, 2, 3, 4, 5, 10] as const;
+const CHANGE_LIMIT_OPTIONS = [1, 2, 3, 4, 5, 10] as const;
 
 interface Props {
   readonly scene: string;
   readonly task: Task;
-  readonly seen: Seen | null;
+  readonly preview: ScenePreviewResult | null;
 }
 
-export function TaskForm({ scene, task, seen }: Props): ReactNode {
+export function TaskForm({ scene, task, preview }: Props): ReactNode {
   const { t } = useTranslation();
   const { text, goal, atMost, hint = '', done = '' } = task;
   const isSolved = useMemo(() => {
-    if (!isPlayed(seen)) return false;
-    return judgeGoal(seen.run, goal, seen.from, seen.until ?? seen.run.frontier).met;
-  }, [seen, goal]);
+    if (!isPreviewReady(preview)) return false;
+    return evaluateGoal(preview.run, goal, preview.from, preview.until ?? preview.run.frontier).met;
+  }, [preview, goal]);
   const change = (next: Partial<Task>, isTyped = false): void =>
     changeScene(scene, { task: { ...task, ...next } }, isTyped ? 'task' : undefined);
   return (
     <section className="writing__ask">
-      <Field
+      <LessonTextField
         label={t('writing.taskText')}
         value={text}
-        most={ABOUT_POINTS_MAX}
-        onType={(words) => change({ text: words }, true)}
+        maxLength={MAX_ABOUT_CODE_POINTS}
+        onType={(newText) => change({ text: newText }, true)}
       />
-      <GoalPlace
+      <SceneGoalField
         scene={scene}
         label={t('writing.goal')}
         goal={goal}
-        seen={seen}
+        preview={preview}
         onChange={(next) => change({ goal: next })}
       />
       {isSolved && (
@@ -58,39 +58,39 @@ export function TaskForm({ scene, task, seen }: Props): ReactNode {
           value={atMost ?? ''}
           onChange={({ target }) => {
             const { atMost: _, ...rest } = task;
-            const most = Number(target.value);
-            changeScene(scene, { task: most === 0 ? rest : { ...rest, atMost: most } });
+            const limit = Number(target.value);
+            changeScene(scene, { task: limit === 0 ? rest : { ...rest, atMost: limit } });
           }}
         >
           <option value="">{t('writing.anyNumber')}</option>
-          {[...new Set([...MOST, ...(atMost === undefined ? [] : [atMost])])].map((count) => (
+          {[...new Set([...CHANGE_LIMIT_OPTIONS, ...(atMost === undefined ? [] : [atMost])])].map((count) => (
             <option key={count} value={count}>
               {count}
             </option>
           ))}
         </select>
       </label>
-      <Field
+      <LessonTextField
         label={t('writing.hint')}
         value={hint}
-        most={ABOUT_POINTS_MAX}
-        onType={(words) => change({ hint: words }, true)}
+        maxLength={MAX_ABOUT_CODE_POINTS}
+        onType={(newText) => change({ hint: newText }, true)}
       />
-      <Field
+      <LessonTextField
         label={t('writing.because')}
         value={done}
-        most={ABOUT_POINTS_MAX}
-        onType={(words) => change({ done: words }, true)}
+        maxLength={MAX_ABOUT_CODE_POINTS}
+        onType={(newText) => change({ done: newText }, true)}
       />
-      <Press
+      <Button
         className="writing__quiet"
         label={t('writing.removeTask')}
         icon={Trash2}
         iconSize={16}
-        onPress={() => desk.change(removeExercise(scene, 'task'))}
+        onPress={() => draftStore.change(removeExercise(scene, 'task'))}
       >
         {t('writing.removeTask')}
-      </Press>
+      </Button>
     </section>
   );
 }

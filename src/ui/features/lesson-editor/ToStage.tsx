@@ -3,10 +3,10 @@
  */
 import { Eye } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { isOnStage, showScene } from './onStage';
-import { desk } from './ourDesk';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
+import { isDraftSceneOnStage, openSceneOnStage } from './onStage';
+import { draftStore } from './ourDesk';
 
 interface Props {
   /** The scene's `key`. */
@@ -15,17 +15,17 @@ interface Props {
 }
 
 /** Renders nothing if the scene is already on the stage. */
-export function ToStage({ scene, label }: Props): ReactNode {
+export function ShowSceneButton({ scene, label }: Props): ReactNode {
   const app = useApp();
-  useTick();
-  if (isOnStage(app, scene)) return null;
+  useSessionTick();
+  if (isDraftSceneOnStage(app, scene)) return null;
   const show = (): void => {
-    const whole = desk.store.getState().draft.scenes.find(({ key }) => key === scene);
-    if (whole !== undefined) void showScene(app, whole);
+    const draftScene = draftStore.store.getState().draft.scenes.find(({ key }) => key === scene);
+    if (draftScene !== undefined) void openSceneOnStage(app, draftScene);
   };
   return (
-    <Press className="writing__quiet" label={label} icon={Eye} iconSize={16} onPress={show}>
+    <Button className="writing__quiet" label={label} icon={Eye} iconSize={16} onPress={show}>
       {label}
-    </Press>
+    </Button>
   );
 }

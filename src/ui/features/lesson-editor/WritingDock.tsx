@@ -4,48 +4,48 @@ import type { KeyboardEvent, ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { LABEL_POINTS_MAX } from '../../../scenario/limits';
+import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import { pageStore } from '../../state/stores/pageStore';
-import { shortcut } from '../../state/actions/pageActs';
+import { getActionShortcut } from '../../state/actions/pageActs';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { writingTexts } from '../../../i18n/en/writing';
+import { Button } from '../../components/Press';
+import { lessonEditorTexts } from '../../../i18n/en/writing';
 import { addPageTexts } from '../../../i18n/words';
-import { add } from './adding';
-import { desk } from './ourDesk';
-import { typedLine } from './draft';
-import { HandOn } from './HandOn';
-import { Scenes } from './Scenes';
-import { tryOut, usePresented } from './playing';
+import { addCurrentScene } from './adding';
+import { draftStore } from './ourDesk';
+import { sanitizeLine } from './draft';
+import { LessonExportPanel } from './HandOn';
+import { SceneList } from './Scenes';
+import { playDraft, useHideEditorWhilePresenting } from './playing';
 import './writing.css';
 
 export { YourLessons } from './YourLessons';
-export { add, addListed, addScene } from './adding';
-export { turnDesk } from './turnDesk';
+export { addCurrentScene, addLibraryScenario, addScene } from './adding';
+export { toggleLessonEditor } from './turnDesk';
 
-addPageTexts(writingTexts);
+addPageTexts(lessonEditorTexts);
 
-export function WritingDock(): ReactNode {
+export function LessonEditorDock(): ReactNode {
   const { t } = useTranslation();
-  usePresented();
-  const [isLeaving, setLeaving] = useState(false);
-  const id = useStore(desk.store, (state) => state.id);
+  useHideEditorWhilePresenting();
+  const [isExporting, setExporting] = useState(false);
+  const id = useStore(draftStore.store, (state) => state.id);
   return (
     <div
       className="writing"
       role="group"
       aria-label={t('writing.frame')}
       tabIndex={-1}
-      onKeyDown={press}
+      onKeyDown={handleKeyDown}
       data-scrolls
     >
-      <Head />
-      {isLeaving ? (
-        <HandOn key={id} onBack={() => setLeaving(false)} />
+      <EditorHeader />
+      {isExporting ? (
+        <LessonExportPanel key={id} onBack={() => setExporting(false)} />
       ) : (
         <>
-          <Scenes />
-          <Ways onHandOn={() => setLeaving(true)} />
+          <SceneList />
+          <EditorFooter onExport={() => setExporting(true)} />
         </>
       )}
     </div>
@@ -56,12 +56,12 @@ export function WritingDock(): ReactNode {
  * Inside the editor, undo and redo apply to the draft. Escape leaves a text field, so that global
  * shortcuts work again.
  */
-function press(event: KeyboardEvent<HTMLElement>): void {
+function handleKeyDown(event: KeyboardEvent<HTMLElement>): void {
   const { key, ctrlKey, metaKey, shiftKey } = event;
   const target = event.target as HTMLElement;
   const letter = ctrlKey || metaKey ? key.toLowerCase() : '';
-  if (letter === 'z' && !shiftKey) desk.undo();
-  else if (letter === 'z' || letter === 'y') desk.redo();
+  if (letter === 'z' && !shiftKey) draftStore.undo();
+  else if (letter === 'z' || letter === 'y') draftStore.redo();
   else if (letter === 'k') pageStore.setState({ dialog: 'palette' });
   else if (key === 'Escape' && target.matches('input, textarea')) {
     const scene = target.closest<HTMLElement>('[data-key]');
@@ -71,10 +71,10 @@ function press(event: KeyboardEvent<HTMLElement>): void {
   event.preventDefault();
 }
 
-function Head(): ReactNode {
+function EditorHeader(): ReactNode {
   const { t } = useTranslation();
   const { stores } = useApp();
-  const { draft, past, future, isSaved, told } = useStore(desk.store);
+  const { draft, past, future, isSaved, told } = useStore(draftStore.store);
   return (
     <header className="writing__head">
       <input
@@ -82,31 +82,31 @@ function Head(): ReactNode {
         className="writing__name"
         aria-label={t('writing.name')}
         placeholder={t('writing.noTitle')}
-        maxLength={LABEL_POINTS_MAX}
+        maxLength={MAX_LABEL_CODE_POINTS}
         autoComplete="off"
         value={draft.title}
         onChange={({ target }) =>
-          desk.change(
-            (now) => ({ ...now, title: typedLine(target.value, LABEL_POINTS_MAX) }),
+          draftStore.change(
+            (now) => ({ ...now, title: sanitizeLine(target.value, MAX_LABEL_CODE_POINTS) }),
             'title of the lesson',
           )
         }
       />
-      <Press
+      <Button
         label={t('writing.undo')}
         icon={Undo2}
         iconSize={18}
-        reason={past.length === 0 ? t('writing.nothingToUndo') : null}
-        onPress={desk.undo}
+        disabledReason={past.length === 0 ? t('writing.nothingToUndo') : null}
+        onPress={draftStore.undo}
       />
-      <Press
+      <Button
         label={t('writing.redo')}
         icon={Redo2}
         iconSize={18}
-        reason={future.length === 0 ? t('writing.nothingToRedo') : null}
-        onPress={desk.redo}
+        disabledReason={future.length === 0 ? t('writing.nothingToRedo') : null}
+        onPress={draftStore.redo}
       />
-      <Press
+      <Button
         label={t('writing.close')}
         icon={X}
         iconSize={18}
@@ -120,45 +120,45 @@ function Head(): ReactNode {
       {told !== null && (
         <p className="writing__alert" role="status">
           {t(`writing.${told}`)}{' '}
-          <Press className="button--outlined" label={t('writing.understood')} onPress={desk.heard}>
+          <Button className="button--outlined" label={t('writing.understood')} onPress={draftStore.heard}>
             {t('writing.understood')}
-          </Press>
+          </Button>
         </p>
       )}
     </header>
   );
 }
 
-function Ways({ onHandOn }: { readonly onHandOn: () => void }): ReactNode {
+function EditorFooter({ onExport }: { readonly onExport: () => void }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const isEmpty = useStore(desk.store, ({ draft }) => draft.scenes.length === 0);
+  const isEmpty = useStore(draftStore.store, ({ draft }) => draft.scenes.length === 0);
   return (
     <footer className="writing__ways">
-      <Press
+      <Button
         className={isEmpty ? 'button--strong' : 'button--outlined'}
         label={t('writing.add')}
         tip={t('writing.addTip')}
         icon={Plus}
         iconSize={18}
-        shortcut={shortcut('addToLesson')}
-        onPress={() => void add(app)}
+        shortcut={getActionShortcut('addToLesson')}
+        onPress={() => void addCurrentScene(app)}
       >
         {t('writing.add')}
-      </Press>
-      <Press
+      </Button>
+      <Button
         className="button--outlined"
         label={t('writing.try')}
         icon={Play}
         iconSize={18}
-        reason={isEmpty ? t('writing.empty') : null}
-        onPress={() => void tryOut(app)}
+        disabledReason={isEmpty ? t('writing.empty') : null}
+        onPress={() => void playDraft(app)}
       >
         {t('writing.try')}
-      </Press>
-      <Press className="button--outlined" label={t('writing.handOn')} onPress={onHandOn}>
+      </Button>
+      <Button className="button--outlined" label={t('writing.handOn')} onPress={onExport}>
         {t('writing.handOn')}
-      </Press>
+      </Button>
     </footer>
   );
 }

@@ -5,37 +5,37 @@ import { useId, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
-import { leaveSheet } from '../../state/actions/leaveSheet';
-import { Press } from '../../components/Press';
-import { isWritten } from '../../state/stores/lessonStore';
-import { desk, nameOf, offerBack } from './ourDesk';
-import { turnDesk } from './turnDesk';
-import { deviceDrawer } from './deviceDrawer';
-import { coversIn, takeOut } from './drawer';
+import { closeDialogAndFocusCaption } from '../../state/actions/leaveSheet';
+import { Button } from '../../components/Press';
+import { isEditingLesson } from '../../state/stores/lessonStore';
+import { draftStore, getLessonDisplayTitle, offerToRestoreDraft } from './ourDesk';
+import { toggleLessonEditor } from './turnDesk';
+import { browserDraftStorage } from './deviceDrawer';
+import { listStoredDrafts, loadDraft } from './drawer';
 
 /** Rereads the stored drafts whenever storage may have changed. */
-function useKept(): ReturnType<typeof coversIn> {
-  const revision = useStore(desk.store, (state) => state.revision);
+function useStoredDrafts(): ReturnType<typeof listStoredDrafts> {
+  const revision = useStore(draftStore.store, (state) => state.revision);
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- the storage changes with every revision
-  return useMemo(() => coversIn(deviceDrawer), [revision]);
+  return useMemo(() => listStoredDrafts(browserDraftStorage), [revision]);
 }
 
-export function LessonList({ onOpened }: { readonly onOpened: () => void }): ReactNode {
+export function DraftList({ onOpened }: { readonly onOpened: () => void }): ReactNode {
   const { t } = useTranslation();
-  const { covers, damaged } = useKept();
-  const open = useStore(desk.store, (state) => state.id);
-  const throwAway = (id: string): void => {
+  const { covers, damaged } = useStoredDrafts();
+  const open = useStore(draftStore.store, (state) => state.id);
+  const discard = (id: string): void => {
     // Take the open draft from memory, because the browser may have failed to store its latest
     // changes.
-    const draft = id === open ? desk.store.getState().draft : takeOut(deviceDrawer, id)?.draft;
-    desk.throwAway(id);
-    if (draft !== undefined) offerBack('writing.thrownAway', draft);
+    const draft = id === open ? draftStore.store.getState().draft : loadDraft(browserDraftStorage, id)?.draft;
+    draftStore.throwAway(id);
+    if (draft !== undefined) offerToRestoreDraft('writing.thrownAway', draft);
   };
   return (
     <>
       <ul className="writing__kept">
         {covers.map(({ id, title: given, scenes, hasFile }) => {
-          const title = nameOf(given);
+          const title = getLessonDisplayTitle(given);
           return (
             <li key={id}>
               <button
@@ -43,7 +43,7 @@ export function LessonList({ onOpened }: { readonly onOpened: () => void }): Rea
                 className="entry"
                 {...(id === open && { 'aria-current': true })}
                 onClick={() => {
-                  if (id !== open) desk.open(id);
+                  if (id !== open) draftStore.open(id);
                   onOpened();
                 }}
               >
@@ -55,11 +55,11 @@ export function LessonList({ onOpened }: { readonly onOpened: () => void }): Rea
                   {!hasFile && ` · ${t('writing.notDownloaded')}`}
                 </span>
               </button>
-              <Press
+              <Button
                 label={t('writing.throwAway', { title })}
                 icon={Trash2}
                 iconSize={16}
-                onPress={() => throwAway(id)}
+                onPress={() => discard(id)}
               />
             </li>
           );
@@ -76,25 +76,25 @@ export function YourLessons(): ReactNode {
   const app = useApp();
   const id = useId();
   const open = (): void => {
-    leaveSheet();
-    if (!isWritten(app.stores.lesson.getState())) turnDesk(app);
+    closeDialogAndFocusCaption();
+    if (!isEditingLesson(app.stores.lesson.getState())) toggleLessonEditor(app);
   };
   return (
     <section aria-labelledby={id}>
       <h3 id={id}>{t('writing.others')}</h3>
-      <LessonList onOpened={open} />
-      <Press
+      <DraftList onOpened={open} />
+      <Button
         className="button--outlined"
         label={t('writing.new')}
         icon={Plus}
         iconSize={18}
         onPress={() => {
-          desk.begin();
+          draftStore.begin();
           open();
         }}
       >
         {t('writing.new')}
-      </Press>
+      </Button>
     </section>
   );
 }

@@ -2,50 +2,50 @@
 import type { Scene } from '../../../lessons';
 import { notify } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
-import { besideStore } from '../../state/context/beside';
-import { leave } from '../lesson/conductor';
-import { runOf } from './ahead';
-import { besideNow, isWhole, momentOf, runNow, sceneOnStage, viewNow } from './capture';
+import { comparisonStore } from '../../state/context/beside';
+import { leaveLesson } from '../lesson/conductor';
+import { loadSceneSession } from './ahead';
+import { captureComparedScenarios, shouldCaptureEntireRun, playheadToMoment, captureScenario, getUnmodifiedLessonScene, captureSceneView } from './capture';
 import type { DraftScene } from './draft';
-import { newKey } from '../../lib/newKey';
-import { noteOnStage } from './onStage';
-import { desk, nameOf } from './ourDesk';
-import { stretchOf, withEnd } from './stretch';
-import { titleFor } from './titleFor';
+import { generateRandomId } from '../../lib/newKey';
+import { linkScenarioToScene } from './onStage';
+import { draftStore, getLessonDisplayTitle } from './ourDesk';
+import { chooseSceneRange, chooseSceneRangeFromStart } from './stretch';
+import { suggestSceneTitle } from './titleFor';
 
-async function sceneNow(app: App): Promise<Scene> {
-  const other = sceneOnStage(app);
-  if (other !== null) return withoutPart(other);
-  const taken = desk.store.getState().draft.scenes.map(({ title }) => title);
-  const [title, show, whole] = [titleFor(app, taken), viewNow(app), isWhole(app)];
+async function captureCurrentScene(app: App): Promise<Scene> {
+  const other = getUnmodifiedLessonScene(app);
+  if (other !== null) return omitSectionTitle(other);
+  const taken = draftStore.store.getState().draft.scenes.map(({ title }) => title);
+  const [title, show, isEntireRun] = [suggestSceneTitle(app, taken), captureSceneView(app), shouldCaptureEntireRun(app)];
   const { scenario: given, playhead, commands } = app.session;
-  const from = momentOf(playhead);
-  const beside = besideNow();
-  const scenario = await runNow(app);
-  const stretch = whole
-    ? await stretchOf(scenario, { scenario: given, commands })
-    : await withEnd({ scenario, ...(from && { from }) });
+  const from = playheadToMoment(playhead);
+  const beside = captureComparedScenarios();
+  const scenario = await captureScenario(app);
+  const range = isEntireRun
+    ? await chooseSceneRange(scenario, { scenario: given, commands })
+    : await chooseSceneRangeFromStart({ scenario, ...(from && { from }) });
   const { about } = given;
   return {
     title,
     scenario,
-    ...stretch,
+    ...range,
     ...(about !== undefined && { notes: about }),
     ...(beside && { beside }),
     ...(show && { show }),
   };
 }
 
-let adding: Promise<unknown> = Promise.resolve();
+let queue: Promise<unknown> = Promise.resolve();
 
 /** Runs additions one at a time, in request order. A failure does not block later ones. */
-function inTurn(next: () => Promise<void>): Promise<void> {
-  const mine = adding.then(next, next);
-  adding = mine;
-  return mine;
+function enqueue(next: () => Promise<void>): Promise<void> {
+  const result = queue.then(next, next);
+  queue = result;
+  return result;
 }
 
-export interface Listed {
+export interface LibraryScenarioRef {
   readonly id: string;
   readonly title: string;
   /** Description of what happens in the scenario. */
@@ -56,51 +56,51 @@ export interface Listed {
  * Adds a library scenario without opening it. The scene runs from just before the first fault to
  * the scenario's highlight.
  */
-export function addListed({ id, title, watch }: Listed): Promise<void> {
-  return inTurn(async () => {
-    const run = await runOf(id);
+export function addLibraryScenario({ id, title, watch }: LibraryScenarioRef): Promise<void> {
+  return enqueue(async () => {
+    const run = await loadSceneSession(id);
     if (!run.ok) throw new Error(run.problems[0]?.problem);
-    const stretch = await stretchOf(id, run.value);
-    put({ title, scenario: id, notes: watch, ...stretch, key: newKey() });
+    const range = await chooseSceneRange(id, run.value);
+    appendScene({ title, scenario: id, notes: watch, ...range, key: generateRandomId() });
   });
 }
 
 /** Adds a scene from another lesson, including its text and exercise. */
 export function addScene(scene: Scene): Promise<void> {
-  return inTurn(async () => put({ ...withoutPart(scene), key: newKey() }));
+  return enqueue(async () => appendScene({ ...omitSectionTitle(scene), key: generateRandomId() }));
 }
 
 /**
  * Drops `part`, because that section title would otherwise apply to all following scenes of this
  * lesson.
  */
-function withoutPart({ part: _, ...scene }: Scene): Scene {
+function omitSectionTitle({ part: _, ...scene }: Scene): Scene {
   return scene;
 }
 
-function put(scene: DraftScene): void {
-  desk.change((draft) => ({ ...draft, scenes: [...draft.scenes, scene] }));
+function appendScene(scene: DraftScene): void {
+  draftStore.change((draft) => ({ ...draft, scenes: [...draft.scenes, scene] }));
 }
 
-async function addNow(app: App): Promise<void> {
+async function captureAndAppend(app: App): Promise<void> {
   const { session, stores, controls } = app;
   const { scenario } = session;
-  const taken = sceneNow(app);
+  const taken = captureCurrentScene(app);
   // Pause only after capturing, because the captured range depends on whether the run was playing.
   controls.pause();
-  const scene: DraftScene = { ...(await taken), key: newKey() };
-  noteOnStage(scenario, scene.key);
-  put(scene);
-  desk.openScene(scene.key);
+  const scene: DraftScene = { ...(await taken), key: generateRandomId() };
+  linkScenarioToScene(scenario, scene.key);
+  appendScene(scene);
+  draftStore.openScene(scene.key);
   stores.lesson.setState({ writing: true });
   // A lesson being played hides the editor, so confirm the addition with a notice.
-  if (stores.lesson.getState().standing === null) return;
-  const { title, scenes } = desk.store.getState().draft;
-  const values = { title: nameOf(title), count: scenes.length };
-  const way = { key: 'writing.show', go: () => leave(app) };
+  if (stores.lesson.getState().active === null) return;
+  const { title, scenes } = draftStore.store.getState().draft;
+  const values = { title: getLessonDisplayTitle(title), count: scenes.length };
+  const way = { key: 'writing.show', go: () => leaveLesson(app) };
   notify({ key: 'writing.added', values, tone: 'info', way });
 }
 
 /** Adds the run on the stage to the draft lesson. */
-export const add = (app: App): Promise<void> =>
-  inTurn(() => addNow(besideStore.getState().now?.front ?? app));
+export const addCurrentScene = (app: App): Promise<void> =>
+  enqueue(() => captureAndAppend(comparisonStore.getState().now?.combinedApp ?? app));

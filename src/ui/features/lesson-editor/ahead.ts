@@ -3,30 +3,30 @@
  * between. All of the editor's suggestions are based on this preview.
  */
 import type { Scene } from '../../../lessons';
-import { loadRun, rehearse } from '../../../lessons';
-import type { Missing } from '../../../lessons';
+import { loadSceneScenario, startSceneDryRun } from '../../../lessons';
+import type { UnreachedSceneBoundary } from '../../../lessons';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
 import { loadProperties } from '../../../properties/registry';
 import { createSession } from '../../../session/createSession';
 import type { Playhead, Session } from '../../../session/types';
-import { inSlices } from '../../lib/inSlices';
+import { runInTimeSlices } from '../../lib/inSlices';
 
 const SLICE_EVENTS = 1_000;
 /**
  * How far past the scene's start to simulate. Equals the length of a scene with no explicit end.
  */
-const LOOK_US = 10_000_000;
+const LOOKAHEAD_US = 10_000_000;
 /** Events within this time after a new leader is established count as its consequences. */
-const AFTER_US = 1_000_000;
+const SETTLE_US = 1_000_000;
 
-export interface Ahead {
+export interface ScenePreview {
   readonly scenario: Scenario;
   /** Computed to some time after the scene's start. */
   readonly run: Session;
   readonly from: Playhead;
   /** Null if the scene's end condition is never met. */
   readonly until: Playhead | null;
-  readonly missing: Missing | null;
+  readonly missing: UnreachedSceneBoundary | null;
 }
 
 /**
@@ -35,23 +35,23 @@ export interface Ahead {
  */
 function hasLeader({ facts, frontier, commands }: Session, from: Playhead | null): boolean {
   const fromUs = Math.max(from?.us ?? 0, ...commands.map(({ us }) => us));
-  const toUs = frontier.us - AFTER_US;
+  const toUs = frontier.us - SETTLE_US;
   return facts.some(({ fact, us }) => fact === 'seated' && us >= fromUs && us <= toUs);
 }
 
 /** The fields of a scene that determine its run. */
-export type Stretch = Pick<Scene, 'scenario' | 'from' | 'until'>;
+export type SceneRange = Pick<Scene, 'scenario' | 'from' | 'until'>;
 
 /**
  * Computes a run up to `us` without moving its playhead. Stops early when `isWanted` returns false.
  */
-export async function computeOn(run: Session, us: number, isWanted: () => boolean): Promise<void> {
-  await inSlices(() => run.computeTo(us, SLICE_EVENTS) || run.ended !== null, isWanted);
+export async function computeRunUntil(run: Session, us: number, isWanted: () => boolean): Promise<void> {
+  await runInTimeSlices(() => run.computeTo(us, SLICE_EVENTS) || run.ended !== null, isWanted);
 }
 
 /** Creates an unstarted session for a scene's scenario. */
-export async function runOf(given: Scene['scenario']): Promise<Result<Session>> {
-  const read = await loadRun(given, 'file');
+export async function loadSceneSession(given: Scene['scenario']): Promise<Result<Session>> {
+  const read = await loadSceneScenario(given, 'file');
   if (!read.ok) return read;
   const { scenario, algorithm } = read.value;
   await loadProperties(algorithm.id, algorithm.workload?.id);
@@ -59,11 +59,11 @@ export async function runOf(given: Scene['scenario']): Promise<Result<Session>> 
 }
 
 /** Returns the scene's preview, or the validation errors if its scenario cannot be run. */
-export async function playAhead(stretch: Stretch): Promise<Ahead | readonly Problem[]> {
-  const { scenario: given, from, until } = stretch;
-  const made = await runOf(given);
-  if (!made.ok) return made.problems;
-  const run = made.value;
+export async function computeScenePreview(range: SceneRange): Promise<ScenePreview | readonly Problem[]> {
+  const { scenario: given, from, until } = range;
+  const loaded = await loadSceneSession(given);
+  if (!loaded.ok) return loaded.problems;
+  const run = loaded.value;
   const { scenario, algorithm } = run;
   const scene: Scene = {
     title: '',
@@ -71,17 +71,17 @@ export async function playAhead(stretch: Stretch): Promise<Ahead | readonly Prob
     ...(from && { from }),
     ...(until && { until }),
   };
-  const rehearsal = rehearse({ scene, scenario, algorithm }, run);
-  await inSlices(() => rehearsal.goOn());
-  if (rehearsal.from === null) {
-    const why = rehearsal.missing?.why ?? '';
+  const dryRun = startSceneDryRun({ scene, scenario, algorithm }, run);
+  await runInTimeSlices(() => dryRun.advance());
+  if (dryRun.from === null) {
+    const why = dryRun.missing?.why ?? '';
     return [{ path: 'from', problem: why, hint: '' }];
   }
-  const lookUs = rehearsal.from.us + LOOK_US;
-  await inSlices(
+  const lookaheadEndUs = dryRun.from.us + LOOKAHEAD_US;
+  await runInTimeSlices(
     () =>
-      hasLeader(run, rehearsal.from) || run.computeTo(lookUs, SLICE_EVENTS) || run.ended !== null,
+      hasLeader(run, dryRun.from) || run.computeTo(lookaheadEndUs, SLICE_EVENTS) || run.ended !== null,
   );
-  const { from: opens, until: ends, missing } = rehearsal;
-  return { scenario, run, from: opens, until: ends, missing };
+  const { from: start, until: end, missing } = dryRun;
+  return { scenario, run, from: start, until: end, missing };
 }

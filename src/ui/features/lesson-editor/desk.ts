@@ -4,12 +4,12 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { Draft } from './draft';
-import { newKey } from '../../lib/newKey';
-import { EMPTY } from './draft';
-import type { Drawer, Kept } from './drawer';
-import { changedBy, compare, coversIn, putIn, takeOut, throwAway } from './drawer';
+import { generateRandomId } from '../../lib/newKey';
+import { EMPTY_DRAFT } from './draft';
+import type { DraftStorage, StoredDraft } from './drawer';
+import { incrementVersion, compareWithStoredVersion, listStoredDrafts, saveDraft, loadDraft, deleteDraft } from './drawer';
 
-export interface DeskState extends Kept {
+export interface DraftStoreState extends StoredDraft {
   /** Key of the expanded scene, or null if all scenes are collapsed. */
   readonly open: string | null;
   readonly past: readonly Draft[];
@@ -24,29 +24,29 @@ export interface DeskState extends Kept {
 
 const UNDO_MAX = 200;
 /** Keystrokes in one field that are less than this far apart form a single undo step. */
-const TYPING_MS = 1500;
+const TYPING_MERGE_MS = 1500;
 /** If the last draft is older than this, the editor starts a new lesson instead of resuming it. */
-const FRESH_MS = 12 * 60 * 60 * 1000;
+const RESUME_MAX_AGE_MS = 12 * 60 * 60 * 1000;
 
-export interface DeskPorts {
-  readonly drawer: Drawer;
+export interface DraftStoreDependencies {
+  readonly storage: DraftStorage;
   /** Wall-clock time in ms. */
   readonly now: () => number;
   /** Unique ID of this browser tab. */
   readonly tab: string;
   /** Returns the title for a conflicting copy of a lesson. */
-  readonly copyOf: (title: string) => string;
+  readonly formatCopyTitle: (title: string) => string;
   /** Called when a draft that could not be stored is replaced, and would otherwise be lost. */
-  readonly unkept: (draft: Draft) => void;
+  readonly onUnsavedDraft: (draft: Draft) => void;
 }
 
-export type Desk = ReturnType<typeof createDesk>;
+export type DraftStore = ReturnType<typeof createDraftStore>;
 
-const fresh = (): Kept => ({ id: newKey(), draft: EMPTY, seen: {}, hasFile: false });
+const createEmptyDraft = (): StoredDraft => ({ id: generateRandomId(), draft: EMPTY_DRAFT, seen: {}, hasFile: false });
 
-export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
-  const store = createStore<DeskState>(() => ({
-    ...fresh(),
+export function createDraftStore({ storage, now, tab, formatCopyTitle, onUnsavedDraft }: DraftStoreDependencies) {
+  const store = createStore<DraftStoreState>(() => ({
+    ...createEmptyDraft(),
     open: null,
     past: [],
     future: [],
@@ -62,19 +62,19 @@ export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
    * Saves this tab's draft. If another tab has changed it in the meantime, saves it as a separate
    * lesson.
    */
-  const keep = (draft: Draft, change: Partial<DeskState>): void => {
+  const persist = (draft: Draft, change: Partial<DraftStoreState>): void => {
     const { id, seen, revision } = get();
-    const there = compare(drawer, { id, seen });
-    const isApart = there === 'newer' || there === 'apart';
-    const mine: Kept = {
-      id: isApart ? newKey() : id,
-      draft: isApart ? { ...draft, title: copyOf(draft.title) } : draft,
-      seen: changedBy(tab, seen),
+    const storedVersion = compareWithStoredVersion(storage, { id, seen });
+    const hasConflict = storedVersion === 'newer' || storedVersion === 'apart';
+    const local: StoredDraft = {
+      id: hasConflict ? generateRandomId() : id,
+      draft: hasConflict ? { ...draft, title: formatCopyTitle(draft.title) } : draft,
+      seen: incrementVersion(tab, seen),
       hasFile: get().hasFile && draft === get().draft,
     };
-    const isSaved = putIn(drawer, mine, now());
-    const told = isApart ? 'apart' : get().told;
-    set({ ...change, ...mine, isSaved, told, revision: revision + 1 });
+    const isSaved = saveDraft(storage, local, now());
+    const told = hasConflict ? 'apart' : get().told;
+    set({ ...change, ...local, isSaved, told, revision: revision + 1 });
   };
 
   /** Consecutive quick changes to the same `field` are undone together. */
@@ -83,81 +83,81 @@ export function createDesk({ drawer, now, tab, copyOf, unkept }: DeskPorts) {
     const next = edit(draft);
     if (next === draft) return;
     const atMs = now();
-    const goesOn = field !== '' && field === typing.field && atMs - typing.atMs < TYPING_MS;
+    const continuesTyping = field !== '' && field === typing.field && atMs - typing.atMs < TYPING_MERGE_MS;
     typing = { field, atMs };
-    keep(next, { past: goesOn ? past : [...past, draft].slice(-UNDO_MAX), future: [] });
+    persist(next, { past: continuesTyping ? past : [...past, draft].slice(-UNDO_MAX), future: [] });
   };
 
-  const lay = (kept: Kept): void => {
+  const load = (stored: StoredDraft): void => {
     typing = { field: '', atMs: -Infinity };
-    set({ ...kept, open: null, past: [], future: [], isSaved: true, told: null });
+    set({ ...stored, open: null, past: [], future: [], isSaved: true, told: null });
   };
 
   /** Switches to another draft, and offers the current one back if it could not be stored. */
-  const exchange = (kept: Kept): void => {
+  const switchDraft = (stored: StoredDraft): void => {
     const { isSaved, draft } = get();
-    lay(kept);
-    if (!isSaved) unkept(draft);
+    load(stored);
+    if (!isSaved) onUnsavedDraft(draft);
   };
 
   /** Picks up changes from other tabs, and retries a failed save. */
-  const look = (): void => {
+  const syncWithStorage = (): void => {
     const { id, seen, draft, past, revision, isSaved } = get();
     set({ revision: revision + 1 });
-    const there = compare(drawer, { id, seen });
-    if (there === 'newer') {
-      const theirs = takeOut(drawer, id);
+    const storedVersion = compareWithStoredVersion(storage, { id, seen });
+    if (storedVersion === 'newer') {
+      const theirs = loadDraft(storage, id);
       if (theirs === null) return;
       set({ ...theirs, past: [...past, draft].slice(-UNDO_MAX), future: [], told: 'takenOver' });
-    } else if (there === 'apart' || there === 'older' || !isSaved) keep(draft, {});
+    } else if (storedVersion === 'apart' || storedVersion === 'older' || !isSaved) persist(draft, {});
   };
 
   return {
     store,
     change,
-    look,
+    look: syncWithStorage,
     undo(): void {
       const { draft, past, future } = get();
       const last = past.at(-1);
       if (last === undefined) return;
       typing = { field: '', atMs: -Infinity };
-      keep(last, { past: past.slice(0, -1), future: [draft, ...future] });
+      persist(last, { past: past.slice(0, -1), future: [draft, ...future] });
     },
     redo(): void {
       const { draft, past, future } = get();
       const [next, ...later] = future;
       if (next === undefined) return;
       typing = { field: '', atMs: -Infinity };
-      keep(next, { past: [...past, draft], future: later });
+      persist(next, { past: [...past, draft], future: later });
     },
     /** Opens a stored draft. Returns false if it cannot be read. */
     open(id: string): boolean {
-      const kept = takeOut(drawer, id);
-      if (kept !== null) exchange(kept);
-      return kept !== null;
+      const stored = loadDraft(storage, id);
+      if (stored !== null) switchDraft(stored);
+      return stored !== null;
     },
     /** Starts a new lesson with `draft` as its content. */
-    begin(draft: Draft = EMPTY): void {
-      exchange(fresh());
-      if (draft !== EMPTY) change(() => draft);
+    begin(draft: Draft = EMPTY_DRAFT): void {
+      switchDraft(createEmptyDraft());
+      if (draft !== EMPTY_DRAFT) change(() => draft);
     },
     /** Resumes the draft with this ID, or else the latest draft if it is recent. */
     resume(id: string | null): void {
-      const [last] = coversIn(drawer).covers;
-      const recent = last !== undefined && now() - last.atMs < FRESH_MS ? last.id : null;
-      const kept = takeOut(drawer, id ?? recent ?? '');
-      if (kept !== null) lay(kept);
+      const [last] = listStoredDrafts(storage).covers;
+      const recent = last !== undefined && now() - last.atMs < RESUME_MAX_AGE_MS ? last.id : null;
+      const stored = loadDraft(storage, id ?? recent ?? '');
+      if (stored !== null) load(stored);
     },
     /** Records that a file holds the current version. This is not an edit, so other tabs are not interrupted. */
     markSavedAsFile(): void {
       set({ hasFile: true });
-      if (compare(drawer, get()) === 'same') putIn(drawer, get(), now());
+      if (compareWithStoredVersion(storage, get()) === 'same') saveDraft(storage, get(), now());
       set({ revision: get().revision + 1 });
     },
     throwAway(id: string): void {
-      throwAway(drawer, id);
-      if (get().id === id) lay(fresh());
-      look();
+      deleteDraft(storage, id);
+      if (get().id === id) load(createEmptyDraft());
+      syncWithStorage();
     },
     openScene: (key: string | null): void => set({ open: key }),
     heard: (): void => set({ told: null }),

@@ -2,34 +2,34 @@
  * Draft storage backed by `localStorage`. Even accessing browser storage can throw, so every call
  * is guarded.
  */
-import type { Drawer } from './drawer';
+import type { DraftStorage } from './drawer';
 
-function allowed<T>(act: () => T, instead: T): T {
+function tryOr<T>(operation: () => T, fallback: T): T {
   try {
-    return act();
+    return operation();
   } catch {
-    return instead;
+    return fallback;
   }
 }
 
-export const deviceDrawer: Drawer = {
-  get: (name) => allowed(() => window.localStorage.getItem(name), null),
+export const browserDraftStorage: DraftStorage = {
+  get: (name) => tryOr(() => window.localStorage.getItem(name), null),
   set: (name, text) =>
-    allowed(() => {
+    tryOr(() => {
       window.localStorage.setItem(name, text);
       return true;
     }, false),
-  remove: (name) => allowed(() => window.localStorage.removeItem(name), undefined),
-  names: () => allowed(() => Object.keys(window.localStorage), []),
+  remove: (name) => tryOr(() => window.localStorage.removeItem(name), undefined),
+  names: () => tryOr(() => Object.keys(window.localStorage), []),
 };
 
-const DESK = 'conclave.desk';
+const OPEN_DRAFT_KEY = 'conclave.desk';
 
 /** Remembers which draft this tab is editing, so that it reopens after a reload. */
-export function noteDesk(id: string): void {
-  allowed(() => window.sessionStorage.setItem(DESK, id), undefined);
+export function saveOpenDraftId(id: string): void {
+  tryOr(() => window.sessionStorage.setItem(OPEN_DRAFT_KEY, id), undefined);
 }
 
-export function notedDesk(): string | null {
-  return allowed(() => window.sessionStorage.getItem(DESK), null);
+export function loadOpenDraftId(): string | null {
+  return tryOr(() => window.sessionStorage.getItem(OPEN_DRAFT_KEY), null);
 }

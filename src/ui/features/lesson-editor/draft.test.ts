@@ -4,19 +4,19 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Scene } from '../../../lessons';
-import { judgeOptions, readLesson, slotNames } from '../../../lessons';
-import { Stream } from '../../../lib/random';
-import { plainly } from '../../../narration/testing/plainly';
-import { findEntry } from '../../../scenario/library';
-import { writingTexts } from '../../../i18n/en/writing';
-import { playAhead, runOf } from './ahead';
-import type { Ahead } from './ahead';
+import { evaluateAnswerOptions, readLesson, getAvailablePlaceholders } from '../../../lessons';
+import { RandomStream } from '../../../lib/random';
+import { createTestTranslator } from '../../../narration/testing/plainly';
+import { findLibraryEntry } from '../../../scenario/library';
+import { lessonEditorTexts } from '../../../i18n/en/writing';
+import { computeScenePreview, loadSceneSession } from './ahead';
+import type { ScenePreview } from './ahead';
 import type { Draft, DraftScene } from './draft';
-import { draftOf, draftText, EMPTY, lessonOf, readDraft, typed, typedLine } from './draft';
-import { addExercise, moved, removeExercise, renamed, withScene } from './edits';
-import { stretchOf } from './stretch';
-import type { Say } from './ready';
-import { readyQuestions, readyTasks } from './ready';
+import { lessonToDraft, serializeDraft, EMPTY_DRAFT, draftToLesson, parseDraft, sanitizeText, sanitizeLine } from './draft';
+import { addExercise, moveScene, removeExercise, renameScene, editScene } from './edits';
+import { chooseSceneRange } from './stretch';
+import type { TranslateFn } from './ready';
+import { suggestQuestions, suggestTasks } from './ready';
 
 const NAMES = { lesson: 'A lesson', scene: (number: number) => `Scene ${number}` };
 
@@ -39,12 +39,12 @@ const TEXTS = [
 
 describe("a draft lesson", () => {
   it("exports as a valid lesson for any input", async () => {
-    const luck = new Stream('written');
-    const one = <T>(all: readonly T[]): T => all[luck.between(0, all.length - 1)] as T;
-    const text = (most: number): string => typed(one(TEXTS), most);
-    const line = (): string => typedLine(one(TEXTS), 80);
-    const run = await runOf('raft/old-leader');
-    const slots = run.ok ? slotNames(run.value) : [];
+    const random = new RandomStream('written');
+    const one = <T>(all: readonly T[]): T => all[random.between(0, all.length - 1)] as T;
+    const text = (max: number): string => sanitizeText(one(TEXTS), max);
+    const line = (): string => sanitizeLine(one(TEXTS), 80);
+    const run = await loadSceneSession('raft/old-leader');
+    const slots = run.ok ? getAvailablePlaceholders(run.value) : [];
     const option = () => ({
       text: text(2000),
       because: text(2000),
@@ -58,21 +58,21 @@ describe("a draft lesson", () => {
       part: line(),
       say: text(2000),
       notes: text(10_000),
-      ...(luck.between(0, 1) === 0 && {
-        ask: { text: text(2000), options: Array.from({ length: luck.between(2, 8) }, option) },
+      ...(random.between(0, 1) === 0 && {
+        ask: { text: text(2000), options: Array.from({ length: random.between(2, 8) }, option) },
       }),
-      ...(luck.between(0, 1) === 0 && {
+      ...(random.between(0, 1) === 0 && {
         task: { text: text(2000), hint: text(2000), goal: { when: 'crashes' } },
       }),
     });
     for (let round = 0; round < 60; round++) {
-      const keys = Array.from({ length: luck.between(1, 5) }, (_, at) => `k${at}`);
+      const keys = Array.from({ length: random.between(1, 5) }, (_, at) => `k${at}`);
       let draft: Draft = { title: line(), about: text(2000), end: text(2000), scenes: [] };
       draft = { ...draft, scenes: keys.map(scene) };
-      draft = renamed(one(keys), line())(moved(one(keys), luck.between(-2, 2))(draft));
-      draft = withScene(one(keys), { say: text(2000), ask: undefined })(draft);
-      expect(readDraft(draftText(draft)), 'it is kept as it is').toEqual(draft);
-      const lesson = lessonOf(draft, new Map(keys.map((key) => [key, slots])), NAMES);
+      draft = renameScene(one(keys), line())(moveScene(one(keys), random.between(-2, 2))(draft));
+      draft = editScene(one(keys), { say: text(2000), ask: undefined })(draft);
+      expect(parseDraft(serializeDraft(draft)), 'it is kept as it is').toEqual(draft);
+      const lesson = draftToLesson(draft, new Map(keys.map((key) => [key, slots])), NAMES);
       const read = await readLesson(lesson, 'link');
       expect(read.ok ? [] : read.problems).toEqual([]);
       expect(new Set(lesson.scenes.map(({ title }) => title)).size).toBe(keys.length);
@@ -83,27 +83,27 @@ describe("a draft lesson", () => {
     const { default: course } = await import('../../../lessons/course/1-start-here.json');
     const read = await readLesson(course, 'link');
     if (!read.ok) throw new Error('the course is refused');
-    const draft = draftOf(read.value.lesson);
+    const draft = lessonToDraft(read.value.lesson);
     const slots = new Map<string, readonly string[]>();
     for (const [at, { key }] of draft.scenes.entries()) {
-      const run = await runOf(read.value.lesson.scenes[at]!.scenario);
-      slots.set(key, run.ok ? slotNames(run.value) : []);
+      const run = await loadSceneSession(read.value.lesson.scenes[at]!.scenario);
+      slots.set(key, run.ok ? getAvailablePlaceholders(run.value) : []);
     }
-    expect(lessonOf(draft, slots, NAMES)).toEqual(read.value.lesson);
+    expect(draftToLesson(draft, slots, NAMES)).toEqual(read.value.lesson);
   });
 
   it("can be stored before it has a scene", () => {
-    const begun: Draft = { ...EMPTY, title: 'Week 3', end: 'Read chapter 4.' };
-    expect(readDraft(draftText(begun))).toEqual(begun);
+    const begun: Draft = { ...EMPTY_DRAFT, title: 'Week 3', end: 'Read chapter 4.' };
+    expect(parseDraft(serializeDraft(begun))).toEqual(begun);
   });
 });
 
-const say: Say = (key, values = {}) => plainly(writingTexts)(key, values);
+const translate: TranslateFn = (key, values = {}) => createTestTranslator(lessonEditorTexts)(key, values);
 
-async function ahead(scene: Pick<Scene, 'scenario' | 'from' | 'until'>): Promise<Ahead> {
-  const seen = await playAhead(scene);
-  if (!('run' in seen)) throw new Error(seen[0]?.problem);
-  return seen;
+async function computePreview(scene: Pick<Scene, 'scenario' | 'from' | 'until'>): Promise<ScenePreview> {
+  const preview = await computeScenePreview(scene);
+  if (!('run' in preview)) throw new Error(preview[0]?.problem);
+  return preview;
 }
 
 describe("a library scenario", () => {
@@ -120,17 +120,17 @@ describe("a library scenario", () => {
   ])(
     "%s makes a complete scene, and each suggested question has one correct answer",
     async (id, asked, right) => {
-      const entry = (await findEntry(id))!.load();
+      const entry = (await findLibraryEntry(id))!.load();
       if (!entry.ok) throw new Error(id);
-      const run = await runOf(id);
+      const run = await loadSceneSession(id);
       if (!run.ok) throw new Error(id);
-      const stretch = { scenario: id, ...(await stretchOf(id, run.value)) };
-      const seen = await ahead(stretch);
-      expect(seen.until, 'it ends').not.toBeNull();
+      const range = { scenario: id, ...(await chooseSceneRange(id, run.value)) };
+      const preview = await computePreview(range);
+      expect(preview.until, 'it ends').not.toBeNull();
       const answers = new Map<string, readonly string[]>();
-      for (const { id: name, ask, until } of readyQuestions(seen, say)) {
-        const played = until === undefined ? seen : await ahead({ ...stretch, until });
-        const met = judgeOptions(played.run, ask, played.from, played.until!);
+      for (const { id: name, ask, until } of suggestQuestions(preview, translate)) {
+        const played = until === undefined ? preview : await computePreview({ ...range, until });
+        const met = evaluateAnswerOptions(played.run, ask, played.from, played.until!);
         answers.set(
           name,
           ask.options.filter((_, at) => met[at]?.met).map(({ text }) => text),
@@ -138,7 +138,7 @@ describe("a library scenario", () => {
       }
       expect([...answers].filter(([, texts]) => texts.length !== 1)).toEqual([]);
       expect(answers.get(asked)).toEqual([right]);
-      expect(readyTasks(seen, say).length).toBeGreaterThan(0);
+      expect(suggestTasks(preview, translate).length).toBeGreaterThan(0);
     },
   );
 });
@@ -153,17 +153,17 @@ describe('a scene that starts at 0 ms with an initial leader', () => {
     const commands = [{ atMs, do: 'crash', node: 'n3' }] as const;
     const initial = { leader: 'n3' };
     const scenario = { v: 2, algorithm, nodes: 3, initial, commands } as const;
-    const seen = await ahead({ scenario });
-    const next = seen.run.reigns.find(({ leader }) => leader !== 'n3');
-    const questions = readyQuestions(seen, say);
+    const preview = await computePreview({ scenario });
+    const next = preview.run.reigns.find(({ leader }) => leader !== 'n3');
+    const questions = suggestQuestions(preview, translate);
     for (const [id, right] of [
       ['seated', next?.leader],
       ['elected', 'Yes'],
     ]) {
       const { ask, until } = questions.find((one) => one.id === id)!;
-      const played = await ahead({ scenario, until: until! });
+      const played = await computePreview({ scenario, until: until! });
       expect(played.until?.us).toBe(next?.fromUs);
-      const met = judgeOptions(played.run, ask, played.from, played.until!);
+      const met = evaluateAnswerOptions(played.run, ask, played.from, played.until!);
       expect(ask.options.filter((_, at) => met[at]?.met).map(({ text }) => text)).toEqual([right]);
     }
   });
@@ -177,8 +177,8 @@ it.each([[{ until: { atMs: 900 } }], [{}]])(
     const option = { text: 'Yes', right: { when: 'seated' }, because: '' } as const;
     const ask = { text: 'Who?', options: [option, option] };
     const asked = addExercise('k', { ask, until: { when: 'seated' } })(draft);
-    expect(lessonOf(asked, new Map(), NAMES).scenes[0]).not.toHaveProperty('previousEnd');
-    expect(removeExercise('k', 'ask')(readDraft(draftText(asked))!)).toEqual(draft);
+    expect(draftToLesson(asked, new Map(), NAMES).scenes[0]).not.toHaveProperty('previousEnd');
+    expect(removeExercise('k', 'ask')(parseDraft(serializeDraft(asked))!)).toEqual(draft);
     const task = { text: 'Crash it.', goal: { when: 'crashes' } } as const;
     const withTask = addExercise('k', { task, until: undefined })(draft);
     expect(removeExercise('k', 'task')(withTask)).toEqual(draft);

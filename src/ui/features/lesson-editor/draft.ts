@@ -2,98 +2,98 @@
  * A lesson being edited. Unlike a lesson document, its scenes have keys and its texts may be empty.
  * `draftToLesson` omits the unfinished parts on export.
  */
-import { newKey } from '../../lib/newKey';
-import type { Lesson, Moment, Question, Scene, Task } from '../../../lessons';
-import { lessonShape, withSlots } from '../../../lessons';
-import { ABOUT_POINTS_MAX, LABEL_POINTS_MAX, NOTES_POINTS_MAX } from '../../../scenario/limits';
+import { generateRandomId } from '../../lib/newKey';
+import type { Lesson, SceneBoundary, Question, Scene, Task } from '../../../lessons';
+import { parseLessonSchema, escapeUnknownPlaceholders } from '../../../lessons';
+import { MAX_ABOUT_CODE_POINTS, MAX_LABEL_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../scenario/limits';
 
 export interface DraftScene extends Scene {
   /** Stable identity of the scene across edits. */
   readonly key: string;
   /** `until` as it was before a question or task moved it; null if it was not set. */
-  readonly previousEnd?: Moment | null;
+  readonly previousEnd?: SceneBoundary | null;
 }
 
 export interface Draft extends Omit<Lesson, 'v' | 'scenes'> {
   readonly scenes: readonly DraftScene[];
 }
 
-export const EMPTY: Draft = { title: '', scenes: [] };
+export const EMPTY_DRAFT: Draft = { title: '', scenes: [] };
 
 /** Converts a lesson to an editable draft. Pass `keys` to reuse the scenes' previous keys. */
-export function draftOf({ v: _v, ...lesson }: Lesson, keys: readonly string[] = []): Draft {
+export function lessonToDraft({ v: _v, ...lesson }: Lesson, keys: readonly string[] = []): Draft {
   const fits = new Set(keys).size === lesson.scenes.length;
   const scenes = lesson.scenes.map((scene, at) => ({
     ...scene,
-    key: (fits ? keys[at] : undefined) ?? newKey(),
+    key: (fits ? keys[at] : undefined) ?? generateRandomId(),
   }));
   return { ...lesson, scenes };
 }
 
 /** Fallback titles for an untitled lesson or scene. */
-export interface Names {
+export interface DefaultTitles {
   readonly lesson: string;
   readonly scene: (number: number) => string;
 }
 
 /** Control characters and lone surrogates, which lesson documents must not contain. */
-const UNSEEN = /[^\P{Cc}\n\t]|\p{Cs}/gu;
+const INVALID_CHARACTERS = /[^\P{Cc}\n\t]|\p{Cs}/gu;
 
 /** Removes invalid characters from user input and truncates it to `max` code points. */
-export function typed(text: string, max: number): string {
-  const whole = text.replaceAll('\r\n', '\n').replace(UNSEEN, '');
-  return whole.length <= max ? whole : [...whole].slice(0, max).join('');
+export function sanitizeText(text: string, max: number): string {
+  const sanitized = text.replaceAll('\r\n', '\n').replace(INVALID_CHARACTERS, '');
+  return sanitized.length <= max ? sanitized : [...sanitized].slice(0, max).join('');
 }
 
 /** Like `sanitizeText`, but also replaces line breaks and tabs with spaces. */
-export const typedLine = (text: string, max: number): string =>
-  typed(text.replaceAll(/[\r\n\t]+/g, ' '), max);
+export const sanitizeLine = (text: string, max: number): string =>
+  sanitizeText(text.replaceAll(/[\r\n\t]+/g, ' '), max);
 
-const cleaned = (text: string, max: number): string => typed(text.trim(), max);
+const trimAndSanitize = (text: string, max: number): string => sanitizeText(text.trim(), max);
 
-const label = (text: string): string => cleaned(text.replaceAll(/\s+/g, ' '), LABEL_POINTS_MAX);
+const sanitizeLabel = (text: string): string => trimAndSanitize(text.replaceAll(/\s+/g, ' '), MAX_LABEL_CODE_POINTS);
 
-type Say = (text: string) => string;
+type TextTransform = (text: string) => string;
 
 /** Returns null unless the question has a text and at least two non-empty answers. */
-function questionOf({ text, options }: Question, say: Say): Question | null {
-  const told = options
+function finalizeQuestion({ text, options }: Question, say: TextTransform): Question | null {
+  const nonEmpty = options
     .map((option) => ({ ...option, text: say(option.text), because: say(option.because) }))
     .filter((option) => option.text !== '');
-  return say(text) === '' || told.length < 2 ? null : { text: say(text), options: told };
+  return say(text) === '' || nonEmpty.length < 2 ? null : { text: say(text), options: nonEmpty };
 }
 
-function taskOf({ text, hint, done, ...task }: Task, say: Say): Task | null {
+function finalizeTask({ text, hint, done, ...task }: Task, say: TextTransform): Task | null {
   if (say(text) === '') return null;
-  return { ...task, text: say(text), ...told({ hint, done }, say) };
+  return { ...task, text: say(text), ...nonEmpty({ hint, done }, say) };
 }
 
 /** Transforms each text and drops the empty ones. */
-function told<K extends string>(
+function nonEmpty<K extends string>(
   texts: { readonly [key in K]?: string | undefined },
-  say: Say,
+  say: TextTransform,
 ): { [key in K]?: string } {
-  const said = Object.entries(texts as { readonly [key: string]: string | undefined })
+  const entries = Object.entries(texts as { readonly [key: string]: string | undefined })
     .map(([key, text = '']) => [key, say(text)] as const)
     .filter(([, text]) => text !== '');
-  return Object.fromEntries(said) as { [key in K]?: string };
+  return Object.fromEntries(entries) as { [key in K]?: string };
 }
 
 /** Appends a number to `wanted` if that title is already taken. */
-function apart(wanted: string, others: readonly string[]): string {
+function makeUniqueTitle(wanted: string, others: readonly string[]): string {
   let name = wanted;
   for (let number = 2; others.includes(name); number++) {
     const end = ` (${number})`;
-    name = [...wanted].slice(0, LABEL_POINTS_MAX - end.length).join('') + end;
+    name = [...wanted].slice(0, MAX_LABEL_CODE_POINTS - end.length).join('') + end;
   }
   return name;
 }
 
 /** Returns the scene titles for export, with no empty or duplicate titles. */
-function titlesOf({ scenes }: Draft, names: Names): readonly string[] {
+function getUniqueSceneTitles({ scenes }: Draft, names: DefaultTitles): readonly string[] {
   const titles: string[] = [];
   for (const [at, { title }] of scenes.entries()) {
-    titles.push(apart(label(title) || names.scene(at + 1), titles));
+    titles.push(makeUniqueTitle(sanitizeLabel(title) || names.scene(at + 1), titles));
   }
   return titles;
 }
@@ -102,21 +102,21 @@ function titlesOf({ scenes }: Draft, names: Names): readonly string[] {
  * Builds a valid lesson from any draft. `slots` maps each scene key to the metrics of its run. Any
  * other name in double braces is treated as plain text.
  */
-export function lessonOf(
+export function draftToLesson(
   draft: Draft,
   slots: ReadonlyMap<string, readonly string[]>,
-  names: Names,
+  names: DefaultTitles,
 ): Lesson {
-  const titles = titlesOf(draft, names);
+  const titles = getUniqueSceneTitles(draft, names);
   const scenes = draft.scenes.map(
     ({ key, previousEnd: _, say, notes, ask, task, part, ...scene }, at): Scene => {
       const known = slots.get(key) ?? [];
-      const prose: Say = (text) => withSlots(cleaned(text, ABOUT_POINTS_MAX), known);
-      const asked = ask && questionOf(ask, prose);
-      const set = task && taskOf(task, prose);
-      const seeable = asked && {
-        ...asked,
-        options: asked.options.map(({ see, ...option }) => ({
+      const prose: TextTransform = (text) => escapeUnknownPlaceholders(trimAndSanitize(text, MAX_ABOUT_CODE_POINTS), known);
+      const question = ask && finalizeQuestion(ask, prose);
+      const finalTask = task && finalizeTask(task, prose);
+      const withValidReferences = question && {
+        ...question,
+        options: question.options.map(({ see, ...option }) => ({
           ...option,
           ...(see !== undefined && titles.includes(see) && { see }),
         })),
@@ -124,33 +124,33 @@ export function lessonOf(
       return {
         ...scene,
         title: titles[at] as string,
-        ...told({ part }, label),
-        ...told({ say }, prose),
-        ...(seeable && { ask: seeable }),
-        ...(set && { task: set }),
-        ...told({ notes }, (text) => withSlots(cleaned(text, NOTES_POINTS_MAX), known)),
+        ...nonEmpty({ part }, sanitizeLabel),
+        ...nonEmpty({ say }, prose),
+        ...(withValidReferences && { ask: withValidReferences }),
+        ...(finalTask && { task: finalTask }),
+        ...nonEmpty({ notes }, (text) => escapeUnknownPlaceholders(trimAndSanitize(text, MAX_NOTES_CODE_POINTS), known)),
       };
     },
   );
-  const plain: Say = (text) => withSlots(cleaned(text, ABOUT_POINTS_MAX), []);
+  const plain: TextTransform = (text) => escapeUnknownPlaceholders(trimAndSanitize(text, MAX_ABOUT_CODE_POINTS), []);
   const { about, end } = draft;
   return {
     v: 1,
-    title: label(draft.title) || names.lesson,
-    ...told({ about }, plain),
+    title: sanitizeLabel(draft.title) || names.lesson,
+    ...nonEmpty({ about }, plain),
     scenes,
-    ...told({ end }, plain),
+    ...nonEmpty({ end }, plain),
   };
 }
 
 /**
  * Parses a draft with no scenes, which is not yet a valid lesson. Returns null if it is corrupt.
  */
-function readEmpty(lesson: unknown): Draft | null {
+function parseEmptyDraft(lesson: unknown): Draft | null {
   const { title, about, end } = (lesson ?? {}) as { readonly [key: string]: unknown };
   if (typeof title !== 'string') return null;
   return {
-    ...EMPTY,
+    ...EMPTY_DRAFT,
     title,
     ...(typeof about === 'string' && { about }),
     ...(typeof end === 'string' && { end }),
@@ -158,7 +158,7 @@ function readEmpty(lesson: unknown): Draft | null {
 }
 
 /** Parses a stored draft. Returns null if the text is not a valid draft. */
-export function readDraft(text: string): Draft | null {
+export function parseDraft(text: string): Draft | null {
   let found: unknown;
   try {
     found = JSON.parse(text);
@@ -168,10 +168,10 @@ export function readDraft(text: string): Draft | null {
   if (typeof found !== 'object' || found === null) return null;
   const { keys, lesson, previousEnds } = found as { readonly [name: string]: unknown };
   if (!Array.isArray(keys) || !keys.every((key) => typeof key === 'string')) return null;
-  if (keys.length === 0) return readEmpty(lesson);
-  const shape = lessonShape(lesson, 'file');
+  if (keys.length === 0) return parseEmptyDraft(lesson);
+  const shape = parseLessonSchema(lesson, 'file');
   if (!shape.ok) return null;
-  const draft = draftOf(shape.value, keys);
+  const draft = lessonToDraft(shape.value, keys);
   const ends = new Map<string, unknown>(Object.entries(previousEnds ?? {}));
   return {
     ...draft,
@@ -184,13 +184,13 @@ function addPreviousEnd(scene: DraftScene, until: unknown): DraftScene {
   if (until === undefined) return scene;
   if (until === null) return { ...scene, previousEnd: null };
   const scenes = [{ title: '', scenario: scene.scenario, until }];
-  const shape = lessonShape({ v: 1, title: '', scenes }, 'file');
+  const shape = parseLessonSchema({ v: 1, title: '', scenes }, 'file');
   const previousEnd = shape.ok ? shape.value.scenes[0]?.until : undefined;
   return previousEnd === undefined ? scene : { ...scene, previousEnd };
 }
 
 /** The inverse of `parseDraft`. */
-export function draftText({ scenes, ...draft }: Draft): string {
+export function serializeDraft({ scenes, ...draft }: Draft): string {
   const keys = scenes.map(({ key }) => key);
   const lesson = {
     v: 1,

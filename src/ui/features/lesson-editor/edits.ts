@@ -9,7 +9,7 @@ export type SceneChange = {
   readonly [K in Exclude<keyof DraftScene, 'key'>]?: DraftScene[K] | undefined;
 };
 
-function changed(scene: DraftScene, change: SceneChange): DraftScene {
+function applySceneChange(scene: DraftScene, change: SceneChange): DraftScene {
   const entries = Object.entries({ ...scene, ...change });
   return Object.fromEntries(
     entries.filter(([, value]) => value !== undefined),
@@ -20,12 +20,12 @@ function updateScene(key: string, getChange: (scene: DraftScene) => SceneChange)
   return (draft: Draft): Draft => ({
     ...draft,
     scenes: draft.scenes.map((scene) =>
-      scene.key === key ? changed(scene, getChange(scene)) : scene,
+      scene.key === key ? applySceneChange(scene, getChange(scene)) : scene,
     ),
   });
 }
 
-export const withScene = (key: string, change: SceneChange) => updateScene(key, () => change);
+export const editScene = (key: string, change: SceneChange) => updateScene(key, () => change);
 
 /** Adds a question or a task. If that moves the end of the scene, the previous end is remembered. */
 export const addExercise = (key: string, change: SceneChange) =>
@@ -41,7 +41,7 @@ export const removeExercise = (key: string, kind: 'ask' | 'task') =>
   }));
 
 /** Renames a scene and updates the answers that refer to it. */
-export function renamed(key: string, title: string) {
+export function renameScene(key: string, title: string) {
   return (draft: Draft): Draft => {
     const old = draft.scenes.find((scene) => scene.key === key)?.title;
     const scenes = draft.scenes.map((scene): DraftScene => {
@@ -56,7 +56,7 @@ export function renamed(key: string, title: string) {
 }
 
 /** Moves a scene `by` positions in the list. */
-export function moved(key: string, by: number) {
+export function moveScene(key: string, by: number) {
   return (draft: Draft): Draft => {
     const at = draft.scenes.findIndex((scene) => scene.key === key);
     const scene = draft.scenes[at];

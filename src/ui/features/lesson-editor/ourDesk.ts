@@ -2,38 +2,38 @@
 import i18next from 'i18next';
 import type { Scene } from '../../../lessons';
 import { notify } from '../../state/stores/noticeStore';
-import { createDesk } from './desk';
-import { deviceDrawer, noteDesk, notedDesk } from './deviceDrawer';
+import { createDraftStore } from './desk';
+import { browserDraftStorage, saveOpenDraftId, loadOpenDraftId } from './deviceDrawer';
 import type { Draft } from './draft';
-import { newKey } from '../../lib/newKey';
-import { idOf } from './drawer';
+import { generateRandomId } from '../../lib/newKey';
+import { storageKeyToDraftId } from './drawer';
 import type { SceneChange } from './edits';
-import { withScene } from './edits';
+import { editScene } from './edits';
 
-export const desk = createDesk({
-  drawer: deviceDrawer,
+export const draftStore = createDraftStore({
+  storage: browserDraftStorage,
   now: () => Date.now(),
-  tab: newKey(),
-  copyOf: (title) => i18next.t('writing.second', { title: nameOf(title) }),
-  unkept: (draft) => offerBack('writing.unkept', draft, 'alert'),
+  tab: generateRandomId(),
+  formatCopyTitle: (title) => i18next.t('writing.second', { title: getLessonDisplayTitle(title) }),
+  onUnsavedDraft: (draft) => offerToRestoreDraft('writing.unkept', draft, 'alert'),
 });
 
-export const nameOf = (title: string): string => title || i18next.t('writing.noTitle');
+export const getLessonDisplayTitle = (title: string): string => title || i18next.t('writing.noTitle');
 
 /**
  * Reports that a draft was deleted or lost, with an action to restore it. An `alert` stays until it
  * is dismissed.
  */
-export function offerBack(key: string, draft: Draft, tone: 'info' | 'alert' = 'info'): void {
-  const way = { key: 'writing.bringBack', go: () => desk.begin(draft) };
-  notify({ key, values: { title: nameOf(draft.title) }, tone, way });
+export function offerToRestoreDraft(key: string, draft: Draft, tone: 'info' | 'alert' = 'info'): void {
+  const way = { key: 'writing.bringBack', go: () => draftStore.begin(draft) };
+  notify({ key, values: { title: getLessonDisplayTitle(draft.title) }, tone, way });
 }
 
-desk.resume(notedDesk());
-desk.store.subscribe(({ id }) => noteDesk(id));
+draftStore.resume(loadOpenDraftId());
+draftStore.store.subscribe(({ id }) => saveOpenDraftId(id));
 
 // Asked once, and only after the author has written something, because Firefox shows a prompt.
-const stopWaitingForEdit = desk.store.subscribe(({ past }) => {
+const stopWaitingForEdit = draftStore.store.subscribe(({ past }) => {
   if (past.length === 0) return;
   stopWaitingForEdit();
   // Plain HTTP has no storage manager. A refusal needs no message: the editor suggests saving a file in any case.
@@ -43,19 +43,19 @@ const stopWaitingForEdit = desk.store.subscribe(({ past }) => {
 // Other tabs' writes trigger a sync immediately. A suspended tab syncs when it becomes visible
 // again.
 window.addEventListener('storage', ({ key }) => {
-  if (key === null || idOf(key) !== null) desk.look();
+  if (key === null || storageKeyToDraftId(key) !== null) draftStore.look();
 });
 document.addEventListener('visibilitychange', () => {
-  if (document.visibilityState === 'visible') desk.look();
+  if (document.visibilityState === 'visible') draftStore.look();
 });
 window.addEventListener('beforeunload', (event) => {
-  if (!desk.store.getState().isSaved) event.preventDefault();
+  if (!draftStore.store.getState().isSaved) event.preventDefault();
 });
 
 /** Updates one scene. Pass `field` for typed input, so that keystrokes merge into one undo step. */
 export function changeScene(key: string, change: SceneChange, field?: keyof Scene): void {
-  desk.change(withScene(key, change), field === undefined ? '' : `${key} ${field}`);
+  draftStore.change(editScene(key, change), field === undefined ? '' : `${key} ${field}`);
 }
 
 /** The ID under which lesson progress is stored while the draft is previewed. */
-export const deskLesson = (): string => `file ${desk.store.getState().id}`;
+export const getDraftProgressId = (): string => `file ${draftStore.store.getState().id}`;

@@ -8,19 +8,19 @@ import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
 import { openLesson } from '../lesson/conductor';
-import { keepFree } from '../../state/stores/lessonStore';
-import { desk, deskLesson } from './ourDesk';
-import { finished } from './finished';
+import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
+import { draftStore, getDraftProgressId } from './ourDesk';
+import { buildPlayableLesson } from './finished';
 
 async function playFrom(app: App, at: number): Promise<void> {
-  const lesson = await finished(desk.store.getState().draft);
-  if (lesson.ok) openLesson(app, lesson.value, deskLesson(), at);
-  else pageStore.setState({ trouble: { from: 'file', problems: lesson.problems } });
+  const lesson = await buildPlayableLesson(draftStore.store.getState().draft);
+  if (lesson.ok) openLesson(app, lesson.value, getDraftProgressId(), at);
+  else pageStore.setState({ loadError: { from: 'file', problems: lesson.problems } });
 }
 
 /** Starts at the expanded scene, or at the first scene if none is expanded. */
-export function tryOut(app: App): Promise<void> {
-  const { draft, open } = desk.store.getState();
+export function playDraft(app: App): Promise<void> {
+  const { draft, open } = draftStore.store.getState();
   return playFrom(
     app,
     Math.max(
@@ -34,18 +34,18 @@ export function tryOut(app: App): Promise<void> {
  * The audience must never see teacher notes. In presentation mode the editor is replaced by the
  * lesson from its first scene, or by the stage if the draft is empty.
  */
-export function usePresented(): void {
+export function useHideEditorWhilePresenting(): void {
   const app = useApp();
   const present = useStore(pageStore, (state) => state.present);
   useLayoutEffect(() => {
     if (!present) return;
     const { lesson } = app.stores;
-    const isEmpty = desk.store.getState().draft.scenes.length === 0;
-    if (!isEmpty) void keepFree(lesson, playFrom(app, 0));
+    const isEmpty = draftStore.store.getState().draft.scenes.length === 0;
+    if (!isEmpty) void reservePanelWhileLoading(lesson, playFrom(app, 0));
     lesson.setState({ writing: false });
-    const forget = pageStore.subscribe((now) => {
+    const unsubscribe = pageStore.subscribe((now) => {
       if (now.present) return;
-      forget();
+      unsubscribe();
       lesson.setState({ writing: true });
     });
   }, [present, app]);

@@ -2,64 +2,64 @@
  * Chooses a scene's time range: from just before the first command to the scenario's highlight, or
  * else until the run settles.
  */
-import type { Moment, Scene } from '../../../lessons';
+import type { SceneBoundary, Scene } from '../../../lessons';
 import type { Fact } from '../../../engine/protocol';
-import { firstMet } from '../../../session/conditions';
+import { findFirstMatch } from '../../../session/conditions';
 import type { RunView } from '../../../session/types';
-import type { Ahead, Stretch } from './ahead';
-import { playAhead } from './ahead';
+import type { ScenePreview, SceneRange } from './ahead';
+import { computeScenePreview } from './ahead';
 
 /** An event within this time of the previous one belongs to the same episode. */
-const TOGETHER_US = 2_000_000;
+const RELATED_EVENT_GAP_US = 2_000_000;
 /** How long the scene continues after the last notable event. */
-const AFTER_US = 100_000;
+const LEAD_OUT_US = 100_000;
 /** How long before the first fault the scene starts, to show the prior state. */
-const BEFORE_US = 100_000;
+const LEAD_IN_US = 100_000;
 /** Length of a scene in which nothing notable happens. */
-const CALM_US = 1_000_000;
+const IDLE_DURATION_US = 1_000_000;
 
-const STORY: ReadonlySet<Fact['fact']> = new Set<Fact['fact']>([
+const NOTABLE_FACTS: ReadonlySet<Fact['fact']> = new Set<Fact['fact']>([
   ...(['command', 'seated', 'unseated', 'crashed', 'up', 'paused', 'resumed', 'links'] as const),
 ]);
 
 /** Skips the wait before the first fault. Null means the start of the run. */
-function openingOf({ commands }: Pick<RunView, 'commands'>): Moment | null {
+function chooseStart({ commands }: Pick<RunView, 'commands'>): SceneBoundary | null {
   const firstUs = Math.min(...commands.map(({ us }) => us));
-  const beforeUs = firstUs - BEFORE_US;
+  const beforeUs = firstUs - LEAD_IN_US;
   return Number.isFinite(firstUs) && beforeUs > 0 ? { atMs: Math.floor(beforeUs / 1000) } : null;
 }
 
 /** Chooses the range for a run that is captured in full. `run` must not have started. */
-export async function stretchOf(
+export async function chooseSceneRange(
   scenario: Scene['scenario'],
   run: Pick<RunView, 'commands' | 'scenario'>,
 ): Promise<Pick<Scene, 'from' | 'until'>> {
-  const from = openingOf(run);
+  const from = chooseStart(run);
   const { point } = run.scenario;
-  if (point === undefined) return withEnd({ scenario, ...(from && { from }) });
+  if (point === undefined) return chooseSceneRangeFromStart({ scenario, ...(from && { from }) });
   const { say: _say, ...condition } = point;
   if (from === null) return { until: condition };
   if (condition.nth === undefined) return { from, until: condition };
   // `nth` would select a different event when counted from a later start, so use an absolute time.
-  const ahead = await playAhead({ scenario, until: condition });
-  return 'run' in ahead && ahead.until
-    ? { from, until: { atMs: ahead.until.us / 1000 } }
+  const preview = await computeScenePreview({ scenario, until: condition });
+  return 'run' in preview && preview.until
+    ? { from, until: { atMs: preview.until.us / 1000 } }
     : { from };
 }
 
 /** Keeps the given start and picks a suitable end. */
-export async function withEnd({ scenario, from }: Stretch): Promise<Pick<Scene, 'from' | 'until'>> {
-  const ahead = await playAhead({ scenario, ...(from && { from }) });
-  const until = 'run' in ahead ? endingOf(ahead) : null;
+export async function chooseSceneRangeFromStart({ scenario, from }: SceneRange): Promise<Pick<Scene, 'from' | 'until'>> {
+  const preview = await computeScenePreview({ scenario, ...(from && { from }) });
+  const until = 'run' in preview ? chooseEnd(preview) : null;
   return { ...(from && { from }), ...(until && { until }) };
 }
 
 /** Null means the end of the run, or the scene's default time limit. */
-function endingOf({ scenario, run, from }: Ahead): Moment | null {
+function chooseEnd({ scenario, run, from }: ScenePreview): SceneBoundary | null {
   const { point, untilMs } = scenario;
   if (point !== undefined) {
     const { say: _say, ...condition } = point;
-    const met = firstMet(run, [condition], from.event, run.trace.length);
+    const met = findFirstMatch(run, [condition], from.event, run.trace.length);
     if (met !== null) {
       // `nth` would select a different event when counted from a later start, so use an absolute
       // time then.
@@ -70,9 +70,9 @@ function endingOf({ scenario, run, from }: Ahead): Moment | null {
   if (untilMs !== undefined && untilMs * 1000 <= run.frontier.us) return null;
   let lastUs = from.us;
   for (const { fact, event, us } of run.facts) {
-    if (event < from.event || !STORY.has(fact)) continue;
-    if (fact === 'command' || us - lastUs <= TOGETHER_US) lastUs = us;
+    if (event < from.event || !NOTABLE_FACTS.has(fact)) continue;
+    if (fact === 'command' || us - lastUs <= RELATED_EVENT_GAP_US) lastUs = us;
   }
-  const endUs = lastUs + (lastUs === from.us ? CALM_US : AFTER_US);
+  const endUs = lastUs + (lastUs === from.us ? IDLE_DURATION_US : LEAD_OUT_US);
   return { atMs: Math.ceil(Math.min(endUs, run.frontier.us) / 1000) };
 }

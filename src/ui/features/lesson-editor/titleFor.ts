@@ -3,30 +3,30 @@
  * run.
  */
 import i18next from 'i18next';
-import { say } from '../../../narration/words';
-import { LABEL_POINTS_MAX } from '../../../scenario/limits';
+import { formatPhrase } from '../../../narration/words';
+import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import type { RunView } from '../../../session/types';
 import type { App } from '../../state/context/app';
-import { moments } from '../../../scene/leader-bar/moments';
-import { translator } from '../../lib/story';
+import { getKeyEventMarkers } from '../../../scene/leader-bar/moments';
+import { createPhraseTranslator } from '../../lib/story';
 
 /**
  * Returns the latest key event's caption without its period. Empty if there is none or it is too
  * long.
  */
-function happened(run: RunView): string {
-  const last = moments(run).findLast(({ event }) => event <= run.playhead.event);
+function describeLastKeyEvent(run: RunView): string {
+  const last = getKeyEventMarkers(run).findLast(({ event }) => event <= run.playhead.event);
   if (last === undefined) return '';
-  const text = say(last.phrase, translator(i18next, run.algorithm)).replace(/\.$/, '');
-  return [...text].length <= LABEL_POINTS_MAX ? text : '';
+  const text = formatPhrase(last.phrase, createPhraseTranslator(i18next, run.algorithm)).replace(/\.$/, '');
+  return [...text].length <= MAX_LABEL_CODE_POINTS ? text : '';
 }
 
 /** `taken` lists the titles of the other scenes. */
-export function titleFor({ session, algorithms }: App, taken: readonly string[]): string {
+export function suggestSceneTitle({ session, algorithms }: App, taken: readonly string[]): string {
   const { scenario, commands } = session;
   const isChanged = commands.some(({ origin }) => origin === 'hand');
-  const runs = algorithms.find(({ id }) => id === scenario.algorithm)?.name ?? '';
-  const name = scenario.name ?? runs;
-  const all = isChanged ? [happened(session), name] : [name, happened(session)];
-  return all.find((title) => title !== '' && !taken.includes(title)) ?? name;
+  const algorithmName = algorithms.find(({ id }) => id === scenario.algorithm)?.name ?? '';
+  const name = scenario.name ?? algorithmName;
+  const candidates = isChanged ? [describeLastKeyEvent(session), name] : [name, describeLastKeyEvent(session)];
+  return candidates.find((title) => title !== '' && !taken.includes(title)) ?? name;
 }

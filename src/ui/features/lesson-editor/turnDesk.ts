@@ -1,31 +1,31 @@
 /** Opens and closes the lesson editor panel. */
-import { finishInvitation } from '../../state/stores/guideStore';
+import { markSuggestionDone } from '../../state/stores/guideStore';
 import { notify } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
-import { leave } from '../lesson/conductor';
-import type { Standing } from '../../state/stores/lessonStore';
-import { isWritten } from '../../state/stores/lessonStore';
-import { draftOf } from './draft';
-import { desk, deskLesson } from './ourDesk';
+import { leaveLesson } from '../lesson/conductor';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { isEditingLesson } from '../../state/stores/lessonStore';
+import { lessonToDraft } from './draft';
+import { draftStore, getDraftProgressId } from './ourDesk';
 
 /** Also closes the lesson being played, if any. */
-export function turnDesk(app: App): void {
+export function toggleLessonEditor(app: App): void {
   const { lesson, view } = app.stores;
-  const isOpen = isWritten(lesson.getState()) && view.getState().panel === null;
-  finishInvitation('lesson');
+  const isOpen = isEditingLesson(lesson.getState()) && view.getState().panel === null;
+  markSuggestionDone('lesson');
   view.setState({ panel: null });
-  const { standing } = lesson.getState();
-  if (standing !== null) {
-    leave(app);
-    offerCopy(standing);
+  const { active } = lesson.getState();
+  if (active !== null) {
+    leaveLesson(app);
+    offerCopy(active);
   }
   lesson.setState({ writing: !isOpen });
 }
 
 /** A user who opens the editor from a lesson may want to edit a copy of that lesson. */
-function offerCopy({ id, loaded }: Standing): void {
-  if (id === deskLesson()) return;
+function offerCopy({ id, loaded }: ActiveLesson): void {
+  if (id === getDraftProgressId()) return;
   const { title } = loaded.lesson;
-  const way = { key: 'writing.copyIt', go: () => desk.begin(draftOf(loaded.lesson)) };
+  const way = { key: 'writing.copyIt', go: () => draftStore.begin(lessonToDraft(loaded.lesson)) };
   notify({ key: 'writing.left', values: { title }, tone: 'info', way });
 }

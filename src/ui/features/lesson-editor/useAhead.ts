@@ -3,36 +3,36 @@
  */
 import { useEffect, useMemo, useState } from 'react';
 import type { Question, Scene } from '../../../lessons';
-import { judgeOptions } from '../../../lessons';
+import { evaluateAnswerOptions } from '../../../lessons';
 import type { Problem } from '../../../scenario/types';
-import type { Ahead } from './ahead';
-import { playAhead } from './ahead';
+import type { ScenePreview } from './ahead';
+import { computeScenePreview } from './ahead';
 
-export type Seen = Ahead | readonly Problem[];
+export type ScenePreviewResult = ScenePreview | readonly Problem[];
 
 /** Returns null until the first preview has been computed. */
-export function useAhead({ scenario, from, until }: Scene): Seen | null {
-  const [seen, setSeen] = useState<Seen | null>(null);
+export function useScenePreview({ scenario, from, until }: Scene): ScenePreviewResult | null {
+  const [preview, setPreview] = useState<ScenePreviewResult | null>(null);
   useEffect(() => {
     let isWanted = true;
-    const stretch = { scenario, ...(from && { from }), ...(until && { until }) };
-    void playAhead(stretch).then((ahead) => isWanted && setSeen(ahead));
+    const range = { scenario, ...(from && { from }), ...(until && { until }) };
+    void computeScenePreview(range).then((result) => isWanted && setPreview(result));
     return () => {
       isWanted = false;
     };
   }, [scenario, from, until]);
-  return seen;
+  return preview;
 }
 
-export const isPlayed = (seen: Seen | null): seen is Ahead => seen !== null && 'run' in seen;
+export const isPreviewReady = (preview: ScenePreviewResult | null): preview is ScenePreview => preview !== null && 'run' in preview;
 
 /** Returns whether each option is correct in the simulated run, or null if that is not known. */
-export function useRight(seen: Seen | null, ask: Question): readonly boolean[] | null {
+export function useCorrectOptions(preview: ScenePreviewResult | null, ask: Question): readonly boolean[] | null {
   const conditions = JSON.stringify(ask.options.map(({ right }) => right));
   return useMemo(() => {
-    if (!isPlayed(seen) || seen.until === null) return null;
-    return judgeOptions(seen.run, ask, seen.from, seen.until).map(({ met }) => met);
+    if (!isPreviewReady(preview) || preview.until === null) return null;
+    return evaluateAnswerOptions(preview.run, ask, preview.from, preview.until).map(({ met }) => met);
     // Editing an option's text must not trigger another evaluation.
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- `conditions` stands for `ask`
-  }, [seen, conditions]);
+  }, [preview, conditions]);
 }

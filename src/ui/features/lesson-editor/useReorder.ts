@@ -1,19 +1,19 @@
 /** Reorders scenes by dragging their handle, or with the arrow keys while the handle has focus. */
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
 import { useState } from 'react';
-import { desk } from './ourDesk';
-import { moved } from './edits';
+import { draftStore } from './ourDesk';
+import { moveScene } from './edits';
 
 const STEPS: { readonly [key: string]: number } = { ArrowUp: -1, ArrowDown: 1 };
 
 /** The dragged scene, and how many positions it would move if dropped now. */
-interface Dragged {
+interface DraggedScene {
   readonly key: string;
   readonly steps: number;
 }
 
-export interface Reorder {
-  readonly dragged: Dragged | null;
+export interface SceneReorder {
+  readonly dragged: DraggedScene | null;
   /** Key of the scene last moved by keyboard. Its new position is announced to screen readers. */
   readonly moved: string | null;
   readonly grip: (key: string) => {
@@ -26,15 +26,15 @@ export interface Reorder {
 }
 
 /** Returns how many positions the scene moves if it is dropped at `y`. */
-function stepsTo(list: HTMLElement | null, key: string, y: number): number {
+function getDragOffset(list: HTMLElement | null, key: string, y: number): number {
   const items = [...(list?.children ?? [])] as HTMLElement[];
   const at = items.findIndex((item) => item.dataset['key'] === key);
   const over = items.findIndex((item) => y < item.getBoundingClientRect().bottom);
   return (over < 0 ? items.length - 1 : over) - at;
 }
 
-export function useReorder(list: RefObject<HTMLElement | null>): Reorder {
-  const [dragged, setDragged] = useState<Dragged | null>(null);
+export function useSceneReorder(list: RefObject<HTMLElement | null>): SceneReorder {
+  const [dragged, setDragged] = useState<DraggedScene | null>(null);
   const [movedKey, setMoved] = useState<string | null>(null);
   return {
     dragged,
@@ -44,16 +44,16 @@ export function useReorder(list: RefObject<HTMLElement | null>): Reorder {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
         // Collapse the open scene, which is too tall to drag among the others.
-        desk.openScene(null);
+        draftStore.openScene(null);
         setDragged({ key, steps: 0 });
       },
       onPointerMove: ({ clientY }) => {
         if (dragged?.key !== key) return;
-        const steps = stepsTo(list.current, key, clientY);
+        const steps = getDragOffset(list.current, key, clientY);
         if (steps !== dragged.steps) setDragged({ key, steps });
       },
       onPointerUp: () => {
-        if (dragged !== null) desk.change(moved(key, dragged.steps));
+        if (dragged !== null) draftStore.change(moveScene(key, dragged.steps));
         setDragged(null);
       },
       onPointerCancel: () => setDragged(null),
@@ -62,7 +62,7 @@ export function useReorder(list: RefObject<HTMLElement | null>): Reorder {
         if (step === undefined) return;
         event.preventDefault();
         const { target } = event;
-        desk.change(moved(key, step), `${key} place`);
+        draftStore.change(moveScene(key, step), `${key} place`);
         setMoved(key);
         // Moving the element in the DOM may have removed its focus.
         requestAnimationFrame(() => (target as HTMLElement).focus());
@@ -72,8 +72,8 @@ export function useReorder(list: RefObject<HTMLElement | null>): Reorder {
 }
 
 /** Returns the side of the scene at `index` that shows the drop indicator, or null for neither. */
-export function dropAt(
-  { dragged }: Reorder,
+export function getDropIndicatorSide(
+  { dragged }: SceneReorder,
   keys: readonly string[],
   index: number,
 ): 'before' | 'after' | null {

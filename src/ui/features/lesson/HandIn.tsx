@@ -7,14 +7,14 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LinkContent, Result } from '../../../scenario/types';
-import { useApp, useTick } from '../../state/context/app';
-import { addressOf, copyFrom } from '../../lib/copying';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/copying';
 import { loadLinkCodec } from '../../state/persistence/opening';
-import { Press } from '../../components/Press';
+import { Button } from '../../components/Press';
 import { answerTexts } from '../../../i18n/en/answers';
 import { addPageTexts } from '../../../i18n/words';
-import { recall, remember } from '../../lib/storage';
-import { isSolvedRun } from './conductor';
+import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
+import { isTaskSolvedByRun } from './conductor';
 
 addPageTexts(answerTexts);
 
@@ -30,14 +30,14 @@ type Encode = (content: LinkContent) => Result<string>;
 function useEncoder(): Encode | null {
   const [encode, setEncode] = useState<Encode | null>(null);
   useEffect(() => {
-    let isHere = true;
+    let isMounted = true;
     loadLinkCodec().then(
-      ({ encodeLink }) => isHere && setEncode(() => encodeLink),
+      ({ encodeLink }) => isMounted && setEncode(() => encodeLink),
       // On failure the button stays disabled, and the next scene retries.
       () => null,
     );
     return () => {
-      isHere = false;
+      isMounted = false;
     };
   }, []);
   return encode;
@@ -49,35 +49,35 @@ interface Props {
   readonly lesson: string;
 }
 
-export function HandIn({ task, lesson }: Props): ReactNode {
+export function TaskSubmission({ task, lesson }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const id = useId();
-  useTick();
+  useSessionTick();
   const field = useRef<HTMLInputElement>(null);
   const encode = useEncoder();
-  const [name, setName] = useState(() => recall('name') ?? '');
+  const [name, setName] = useState(() => readLocalStorage('name') ?? '');
   /** Result of the last copy attempt, shown only while the answer is unchanged. */
   const [last, setLast] = useState({ of: '', did: '' });
   const { revision, playhead } = app.session;
   const now = `${revision} ${playhead.event} ${name}`;
   const did = last.of === now ? last.did : '';
   const copy = async (): Promise<void> => {
-    const { scenario, ...content } = app.ways.content();
+    const { scenario, ...content } = app.runAccess.content();
     const { view: _, ...run } = scenario;
     const by = name.trim();
     const answer = { task, lesson, ...(by !== '' && { by }) };
     const link = encode?.({ ...content, scenario: run, answer });
     if (link === undefined || field.current === null) return;
     if (link.ok) {
-      field.current.value = addressOf(link.value);
-      setLast({ of: now, did: (await copyFrom(field.current)) ? 'copied' : 'refused' });
+      field.current.value = getUrlWithFragment(link.value);
+      setLast({ of: now, did: (await copyFieldToClipboard(field.current)) ? 'copied' : 'refused' });
     } else {
       const [problem] = link.problems;
       setLast({ of: now, did: `${problem?.problem} ${problem?.hint}` });
     }
   };
-  const isRefused = did === 'refused';
+  const isCopyBlocked = did === 'refused';
   return (
     <section className="lesson__answer" aria-label={t('answer.copy')}>
       <label htmlFor={id}>{t('answer.name')}</label>
@@ -92,33 +92,33 @@ export function HandIn({ task, lesson }: Props): ReactNode {
           onChange={({ target }) => {
             const typed = target.value.replace(/\p{Cc}/gu, ' ');
             setName(typed);
-            remember('name', typed);
+            writeLocalStorage('name', typed);
           }}
         />
-        <Press
+        <Button
           className="button--outlined"
           label={t('answer.copy')}
           icon={did === 'copied' ? Check : Copy}
           iconSize={18}
-          reason={encode === null ? t('panel.loading') : null}
+          disabledReason={encode === null ? t('panel.loading') : null}
           onPress={() => void copy()}
         >
           {t(did === 'copied' ? 'answer.copied' : 'answer.copy')}
-        </Press>
+        </Button>
       </div>
       <p className="lesson__quiet" role="status">
-        {isRefused
+        {isCopyBlocked
           ? t('answer.byHand')
           : did !== '' && did !== 'copied'
             ? did
-            : t(isSolvedRun(app) ? 'answer.solved' : 'answer.unsolved')}
+            : t(isTaskSolvedByRun(app) ? 'answer.solved' : 'answer.unsolved')}
       </p>
       <input
         ref={field}
-        className={isRefused ? 'field' : 'visually-hidden'}
+        className={isCopyBlocked ? 'field' : 'visually-hidden'}
         aria-label={t('answer.link')}
-        tabIndex={isRefused ? 0 : -1}
-        aria-hidden={!isRefused}
+        tabIndex={isCopyBlocked ? 0 : -1}
+        aria-hidden={!isCopyBlocked}
         readOnly
         defaultValue=""
       />

@@ -8,49 +8,49 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
-import { useApp, useTick } from '../../state/context/app';
-import { ActButton } from '../actions/ActButton';
-import { Press } from '../../components/Press';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { ActionButton } from '../actions/ActButton';
+import { Button } from '../../components/Press';
 import { lessonTexts } from '../../../i18n/en/lesson';
 import { addPageTexts } from '../../../i18n/words';
-import { RoomLesson } from './RoomLesson';
-import { answer, leave, look, makeRoom, toScene } from './conductor';
+import { PresentedLesson } from './RoomLesson';
+import { answerQuestion, leaveLesson, updateLessonProgress, closeLessonIfRunReplaced, goToScene } from './conductor';
 import { LessonEnd } from './LessonEnd';
-import type { Standing } from '../../state/stores/lessonStore';
-import { partAt, partsOf } from './partsOf';
-import { Prose } from './Prose';
-import { PlayOn } from './PlayOn';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { getSectionTitleAt, getLessonSections } from './partsOf';
+import { LessonText } from './Prose';
+import { PlaySceneButton } from './PlayOn';
 import { SceneQuestion } from './SceneQuestion';
 import { SceneTask } from './SceneTask';
 import './lesson.css';
 
-export { openAddressed } from './addressed';
-export { LessonShelf } from './LessonShelf';
-export { goOnLearning, openFromShelf, openLessonText } from './shelfWays';
+export { openLessonFromUrl } from './addressed';
+export { LessonCatalog } from './LessonShelf';
+export { resumeLatestLesson, openCatalogLesson, openLessonText } from './shelfWays';
 
 addPageTexts(lessonTexts);
 
 export function LessonDock(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
-  const standing = useStore(stores.lesson, (state) => state.standing);
+  const standing = useStore(stores.lesson, (state) => state.active);
   const present = useStore(pageStore, (state) => state.present);
-  useConductor();
+  useLessonProgress();
   if (standing === null) return <p className="panel__loading">{t('panel.loading')}</p>;
-  return present ? <RoomLesson standing={standing} /> : <Lesson standing={standing} />;
+  return present ? <PresentedLesson standing={standing} /> : <LessonView standing={standing} />;
 }
 
 /** Notifies the lesson controller of every change to the run. */
-function useConductor(): void {
+function useLessonProgress(): void {
   const app = useApp();
-  const tick = useTick();
+  const tick = useSessionTick();
   const playing = useStore(app.stores.player, (state) => state.playing);
   const opened = useStore(app.stores.player, (state) => state.opened);
-  useEffect(() => makeRoom(app), [app, opened]);
-  useEffect(() => look(app), [app, tick, playing]);
+  useEffect(() => closeLessonIfRunReplaced(app), [app, opened]);
+  useEffect(() => updateLessonProgress(app), [app, tick, playing]);
 }
 
-function Lesson({ standing }: { readonly standing: Standing }): ReactNode {
+function LessonView({ standing }: { readonly standing: ActiveLesson }): ReactNode {
   const app = useApp();
   const root = useFocusOnNext(standing);
   const { loaded, at } = standing;
@@ -65,9 +65,9 @@ function Lesson({ standing }: { readonly standing: Standing }): ReactNode {
       data-terms
       data-end={scene === undefined}
       data-asks={scene?.ask === undefined ? undefined : standing.phase}
-      onKeyDown={(event) => press(app, event)}
+      onKeyDown={(event) => handleKeyDown(app, event)}
     >
-      <Head standing={standing} />
+      <LessonHeader standing={standing} />
       {scene === undefined ? (
         <LessonEnd standing={standing} />
       ) : (
@@ -75,7 +75,7 @@ function Lesson({ standing }: { readonly standing: Standing }): ReactNode {
           <div key={at} className="lesson__body" data-scrolls>
             <SceneBody standing={standing} />
           </div>
-          <Ways standing={standing} />
+          <LessonNavigation standing={standing} />
         </>
       )}
     </div>
@@ -83,56 +83,56 @@ function Lesson({ standing }: { readonly standing: Standing }): ReactNode {
 }
 
 /** While the lesson has focus, digit keys choose an answer and arrow keys move between answers. */
-function press(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTMLElement>): void {
-  const { standing } = app.stores.lesson.getState();
+function handleKeyDown(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTMLElement>): void {
+  const { active } = app.stores.lesson.getState();
   if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   const options = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-option]')];
-  if (standing?.phase !== 'stands' || options.length === 0) return;
+  if (active?.phase !== 'stands' || options.length === 0) return;
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   const chosen = Number(event.key) - 1;
   if (step !== undefined) {
     const now = options.findIndex((option) => option === document.activeElement);
     options[(now + step + options.length) % options.length]?.focus();
-  } else if (options[chosen] !== undefined) void answer(app, chosen);
+  } else if (options[chosen] !== undefined) void answerQuestion(app, chosen);
   else return;
   event.preventDefault();
 }
 
 /** Focuses the next control to use, unless the user is working outside the lesson. */
-function useFocusOnNext({ at, phase }: Standing) {
+function useFocusOnNext({ at, phase }: ActiveLesson) {
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (phase === 'seen') showFeedback(root.current);
+    if (phase === 'seen') scrollToFeedback(root.current);
     const { activeElement } = document;
-    const isFree =
+    const canTakeFocus =
       activeElement === null ||
       activeElement === document.body ||
       activeElement.matches('.caption') ||
       root.current?.contains(activeElement) === true;
-    if (!isFree || phase === 'opens') return;
+    if (!canTakeFocus || phase === 'opens') return;
     const next = root.current?.querySelector<HTMLElement>('[data-option], .button--strong');
     (next ?? root.current)?.focus({ preventScroll: true });
   }, [at, phase]);
   return root;
 }
 
-const AIR_PX = 8;
+const SCROLL_MARGIN_PX = 8;
 
 /** If the panel is too short, scrolls the question away to reveal the feedback. */
-function showFeedback(root: HTMLElement | null): void {
+function scrollToFeedback(root: HTMLElement | null): void {
   const body = root?.querySelector('.lesson__body');
   const feedback = body?.querySelector('[role=status]');
   if (body === null || body === undefined || !feedback) return;
-  const [place, said] = [body.getBoundingClientRect(), feedback.getBoundingClientRect()];
-  if (said.bottom > place.bottom) body.scrollTop += said.top - place.top - AIR_PX;
+  const [bodyRect, feedbackRect] = [body.getBoundingClientRect(), feedback.getBoundingClientRect()];
+  if (feedbackRect.bottom > bodyRect.bottom) body.scrollTop += feedbackRect.top - bodyRect.top - SCROLL_MARGIN_PX;
 }
 
 /** Shows the current section and scene, and the close button. */
-function Head({ standing: { loaded, at } }: { readonly standing: Standing }): ReactNode {
+function LessonHeader({ standing: { loaded, at } }: { readonly standing: ActiveLesson }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { scenes, title } = loaded.lesson;
-  const part = partAt(scenes, at);
+  const part = getSectionTitleAt(scenes, at);
   return (
     <header className="lesson__head">
       <p dir="auto" className="lesson__part">
@@ -141,13 +141,13 @@ function Head({ standing: { loaded, at } }: { readonly standing: Standing }): Re
       {at < scenes.length && (
         <p className="lesson__place">{t('lesson.place', { at: at + 1, of: scenes.length })}</p>
       )}
-      <ActButton act="present" iconSize={18} />
-      <Press label={t('lesson.close')} icon={X} iconSize={18} onPress={() => leave(app)} />
+      <ActionButton action="present" iconSize={18} />
+      <Button label={t('lesson.close')} icon={X} iconSize={18} onPress={() => leaveLesson(app)} />
       <h2 dir="auto" className="lesson__title" id="lesson-title">
         {scenes[at]?.title ?? t('lesson.end')}
       </h2>
       <div className="lesson__way" aria-hidden>
-        {partsOf(scenes, at).map((one, index) => (
+        {getLessonSections(scenes, at).map((one, index) => (
           <span key={index} style={{ flexGrow: one.scenes }}>
             <span style={{ width: `${(100 * one.gone) / one.scenes}%` }} />
           </span>
@@ -157,7 +157,7 @@ function Head({ standing: { loaded, at } }: { readonly standing: Standing }): Re
   );
 }
 
-function SceneBody({ standing }: { readonly standing: Standing }): ReactNode {
+function SceneBody({ standing }: { readonly standing: ActiveLesson }): ReactNode {
   const { t } = useTranslation();
   const { phase, run } = standing;
   if (phase === 'failed') {
@@ -175,68 +175,68 @@ function SceneBody({ standing }: { readonly standing: Standing }): ReactNode {
     <>
       {say !== undefined && (
         <p dir="auto" id="lesson-say">
-          <Prose text={run.fill(say)} />
+          <LessonText text={run.fill(say)} />
         </p>
       )}
       {ask !== undefined && <SceneQuestion standing={standing} run={run} ask={ask} />}
       {task !== undefined && <SceneTask standing={standing} run={run} task={task} />}
-      {ask === undefined && task === undefined && <Watch standing={standing} />}
+      {ask === undefined && task === undefined && <WatchPrompt standing={standing} />}
     </>
   );
 }
 
 /** The play button of a scene that has no question or task. */
-function Watch({ standing: { phase } }: { readonly standing: Standing }): ReactNode {
+function WatchPrompt({ standing: { phase } }: { readonly standing: ActiveLesson }): ReactNode {
   const { t } = useTranslation();
   if (phase === 'seen') return null;
-  return <PlayOn label={t(phase === 'stands' ? 'lesson.play' : 'lesson.goOn')} />;
+  return <PlaySceneButton label={t(phase === 'stands' ? 'lesson.play' : 'lesson.goOn')} />;
 }
 
 /** The Back, Replay and Next buttons, which are always visible. */
-function Ways({ standing }: { readonly standing: Standing }): ReactNode {
+function LessonNavigation({ standing }: { readonly standing: ActiveLesson }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const { at, phase, asker, loaded } = standing;
+  const { at, phase, questionIndex, loaded } = standing;
   const isLast = at === loaded.scenes.length - 1;
   const { ask, task } = loaded.lesson.scenes[at] ?? {};
   const isWatched = phase === 'plays' && ask === undefined && task === undefined;
-  const isThrough = phase === 'seen' || isWatched;
-  const on = isThrough ? (isLast ? 'lesson.finish' : 'lesson.next') : 'lesson.skip';
+  const isFinished = phase === 'seen' || isWatched;
+  const nextLabelKey = isFinished ? (isLast ? 'lesson.finish' : 'lesson.next') : 'lesson.skip';
   // The learner came here either from a question or from the recap after the last scene.
-  const wayBack = asker === loaded.scenes.length ? 'lesson.toEnd' : 'lesson.toQuestion';
+  const backLabelKey = questionIndex === loaded.scenes.length ? 'lesson.toEnd' : 'lesson.toQuestion';
   return (
     <footer className="lesson__ways">
-      {at > 0 && asker === null && (
-        <Press
+      {at > 0 && questionIndex === null && (
+        <Button
           label={t('lesson.back')}
           icon={ArrowLeft}
           iconSize={18}
-          onPress={() => toScene(app, at - 1)}
+          onPress={() => goToScene(app, at - 1)}
         >
           {t('lesson.back')}
-        </Press>
+        </Button>
       )}
-      <Press
+      <Button
         label={t('lesson.again')}
         icon={RotateCcw}
         iconSize={18}
-        onPress={() => toScene(app, at, asker)}
+        onPress={() => goToScene(app, at, questionIndex)}
       >
         {t('lesson.againShort')}
-      </Press>
+      </Button>
       <span className="lesson__on">
-        {asker === null ? (
-          <Press
+        {questionIndex === null ? (
+          <Button
             className={phase === 'seen' ? 'button--strong' : 'button--outlined'}
-            label={t(on)}
-            onPress={() => toScene(app, at + 1)}
+            label={t(nextLabelKey)}
+            onPress={() => goToScene(app, at + 1)}
           >
-            {t(on)}
-          </Press>
+            {t(nextLabelKey)}
+          </Button>
         ) : (
-          <Press className="button--strong" label={t(wayBack)} onPress={() => toScene(app, asker)}>
-            {t(wayBack)}
-          </Press>
+          <Button className="button--strong" label={t(backLabelKey)} onPress={() => goToScene(app, questionIndex)}>
+            {t(backLabelKey)}
+          </Button>
         )}
       </span>
     </footer>

@@ -8,23 +8,23 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { leave, startAgain, toScene } from './conductor';
-import type { Standing } from '../../state/stores/lessonStore';
-import { Prose } from './Prose';
-import { begin, openFromShelf, useShelf } from './shelfWays';
+import { Button } from '../../components/Press';
+import { leaveLesson, restartLesson, goToScene } from './conductor';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { LessonText } from './Prose';
+import { markLessonStarted, openCatalogLesson, useLessonCatalog } from './shelfWays';
 
-export function LessonEnd({ standing }: { readonly standing: Standing }): ReactNode {
+export function LessonEnd({ standing }: { readonly standing: ActiveLesson }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { id, at } = standing;
-  const shelf = useShelf();
-  const all = Array.isArray(shelf) ? shelf : [];
-  const place = all.findIndex((one) => one.id === id);
-  const next = place < 0 ? undefined : all[place + 1];
+  const catalog = useLessonCatalog();
+  const all = Array.isArray(catalog) ? catalog : [];
+  const position = all.findIndex((one) => one.id === id);
+  const next = position < 0 ? undefined : all[position + 1];
   useEffect(() => {
     // Mark the next lesson as started, so that a returning learner continues the course.
-    if (next?.algorithm === null) void begin(next);
+    if (next?.algorithm === null) void markLessonStarted(next);
   }, [next]);
   return (
     <>
@@ -35,62 +35,62 @@ export function LessonEnd({ standing }: { readonly standing: Standing }): ReactN
             <p>
               {t('lesson.following')}: <strong>{next.title}</strong>
             </p>
-            <Press
+            <Button
               className="button--strong"
               label={t('lesson.following')}
-              onPress={() => void openFromShelf(app, next)}
+              onPress={() => void openCatalogLesson(app, next)}
             >
               {t('lesson.following')}
-            </Press>
+            </Button>
           </>
         )}
-        <Press
+        <Button
           className={next === undefined ? 'button--strong' : 'button--outlined'}
           label={t('lesson.home')}
-          onPress={() => leave(app)}
+          onPress={() => leaveLesson(app)}
         >
           {t('lesson.home')}
-        </Press>
-        <Press
+        </Button>
+        <Button
           className="button--outlined"
           label={t('lesson.more')}
           onPress={() => pageStore.setState({ dialog: 'scenarios' })}
         >
           {t('lesson.more')}
-        </Press>
+        </Button>
         {standing.loaded.lesson.scenes.some(({ task }) => task !== undefined) && (
-          <Press
+          <Button
             className="button--outlined"
             label={t('key.answers')}
             onPress={() => pageStore.setState({ dialog: 'answers' })}
           >
             {t('key.answers')}
-          </Press>
+          </Button>
         )}
-        <Press
+        <Button
           className="button--outlined"
           label={t('lesson.restart')}
-          onPress={() => startAgain(app)}
+          onPress={() => restartLesson(app)}
         >
           {t('lesson.restart')}
-        </Press>
+        </Button>
       </div>
       <footer className="lesson__ways">
-        <Press
+        <Button
           label={t('lesson.back')}
           icon={ArrowLeft}
           iconSize={18}
-          onPress={() => toScene(app, at - 1)}
+          onPress={() => goToScene(app, at - 1)}
         >
           {t('lesson.back')}
-        </Press>
+        </Button>
       </footer>
     </>
   );
 }
 
 /** The lesson's closing text and the learner's score. */
-function Recap({ standing: { loaded, tried } }: { readonly standing: Standing }): ReactNode {
+function Recap({ standing: { loaded, tried } }: { readonly standing: ActiveLesson }): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { title, end, scenes } = loaded.lesson;
@@ -103,7 +103,7 @@ function Recap({ standing: { loaded, tried } }: { readonly standing: Standing })
     <>
       {paragraphs.map((text, index) => (
         <p dir="auto" key={index}>
-          <Prose text={text} />
+          <LessonText text={text} />
         </p>
       ))}
       {asked.length > 0 && (
@@ -117,13 +117,13 @@ function Recap({ standing: { loaded, tried } }: { readonly standing: Standing })
           <ul aria-labelledby="lesson-missed">
             {missed.map(({ name, at }) => (
               <li dir="auto" key={at}>
-                <Press
+                <Button
                   className="lesson__see"
                   label={name}
-                  onPress={() => toScene(app, at, scenes.length)}
+                  onPress={() => goToScene(app, at, scenes.length)}
                 >
                   {name}
-                </Press>
+                </Button>
               </li>
             ))}
           </ul>

@@ -4,25 +4,25 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
-import { leaveSheet } from '../../state/actions/leaveSheet';
-import { Press } from '../../components/Press';
-import { keepFree } from '../../state/stores/lessonStore';
-import { placeStore } from '../../state/stores/places';
-import { openFromShelf, useShelf } from './shelfWays';
+import { closeDialogAndFocusCaption } from '../../state/actions/leaveSheet';
+import { Button } from '../../components/Press';
+import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
+import { lessonProgressStore } from '../../state/stores/places';
+import { openCatalogLesson, useLessonCatalog } from './shelfWays';
 
 /** Number of lessons shown before the list is expanded. */
-const FEW = 6;
+const INITIAL_LESSON_COUNT = 6;
 
-export function LessonShelf(): ReactNode {
+export function LessonCatalog(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const id = useId();
-  const lessons = useShelf();
-  const [all, setAll] = useState(false);
-  const places = useStore(placeStore, (state) => state.places);
+  const lessons = useLessonCatalog();
+  const [showAll, setShowAll] = useState(false);
+  const places = useStore(lessonProgressStore, (state) => state.places);
   if (lessons === 'failed') return <p role="alert">{t('lesson.loadFailed')}</p>;
   if (lessons === null || lessons.length === 0) return null;
-  const progress = (lesson: string): string => {
+  const formatProgress = (lesson: string): string => {
     const place = places.find((one) => one.id === lesson);
     if (place === undefined) return '';
     return place.at >= place.of
@@ -33,33 +33,33 @@ export function LessonShelf(): ReactNode {
     <section aria-labelledby={id}>
       <h3 id={id}>{t('lesson.shelf')}</h3>
       <ul className="library__cards">
-        {(all ? lessons : lessons.slice(0, FEW)).map((lesson) => (
+        {(showAll ? lessons : lessons.slice(0, INITIAL_LESSON_COUNT)).map((lesson) => (
           <li key={lesson.id}>
             <button
               type="button"
               className="entry"
               onClick={() => {
-                leaveSheet();
-                void keepFree(app.stores.lesson, openFromShelf(app, lesson));
+                closeDialogAndFocusCaption();
+                void reservePanelWhileLoading(app.stores.lesson, openCatalogLesson(app, lesson));
               }}
             >
               <span className="entry__title">{lesson.title}</span>{' '}
               <span className="entry__of">
-                {[lesson.about, progress(lesson.id)].filter(Boolean).join(' · ')}
+                {[lesson.about, formatProgress(lesson.id)].filter(Boolean).join(' · ')}
               </span>
             </button>
           </li>
         ))}
       </ul>
-      {lessons.length > FEW && (
-        <Press
+      {lessons.length > INITIAL_LESSON_COUNT && (
+        <Button
           className="library__more"
-          label={t(all ? 'lesson.fewer' : 'lesson.moreLessons', { count: lessons.length - FEW })}
-          expanded={all}
-          onPress={() => setAll(!all)}
+          label={t(showAll ? 'lesson.fewer' : 'lesson.moreLessons', { count: lessons.length - INITIAL_LESSON_COUNT })}
+          expanded={showAll}
+          onPress={() => setShowAll(!showAll)}
         >
-          {t(all ? 'lesson.fewer' : 'lesson.moreLessons', { count: lessons.length - FEW })}
-        </Press>
+          {t(showAll ? 'lesson.fewer' : 'lesson.moreLessons', { count: lessons.length - INITIAL_LESSON_COUNT })}
+        </Button>
       )}
     </section>
   );

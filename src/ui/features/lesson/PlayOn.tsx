@@ -6,15 +6,15 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
+import { Button } from '../../components/Press';
 
-export function PlayOn({ label }: { readonly label: string }): ReactNode {
+export function PlaySceneButton({ label }: { readonly label: string }): ReactNode {
   const { stores, controls } = useApp();
   const { t } = useTranslation();
   const playing = useStore(stores.player, (state) => state.playing);
   if (playing) return <p className="lesson__quiet">{t('lesson.watch')}</p>;
   return (
-    <Press
+    <Button
       className="button--strong"
       icon={Play}
       iconSize={18}
@@ -22,6 +22,6 @@ export function PlayOn({ label }: { readonly label: string }): ReactNode {
       onPress={() => controls.play()}
     >
       {label}
-    </Press>
+    </Button>
   );
 }

@@ -5,28 +5,28 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Question, Rehearsal } from '../../../lessons';
-import { useApp, useTick } from '../../state/context/app';
-import type { Standing } from '../../state/stores/lessonStore';
-import { partAt } from './partsOf';
-import { Prose } from './Prose';
-import { useLargest } from './useLargest';
+import type { Question, SceneDryRun } from '../../../lessons';
+import { useApp, useSessionTick } from '../../state/context/app';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { getSectionTitleAt } from './partsOf';
+import { LessonText } from './Prose';
+import { useFitFontSize } from './useLargest';
 import './roomLesson.css';
 
 /** A summary with more characters than this does not fit beside the cluster view on a small projector. */
 const MAX_SIDE_SUMMARY_LENGTH = 500;
 
 interface Props {
-  readonly standing: Standing;
+  readonly standing: ActiveLesson;
 }
 
-export function RoomLesson({ standing }: Props): ReactNode {
+export function PresentedLesson({ standing }: Props): ReactNode {
   const { t } = useTranslation();
   const { loaded, at, phase, revealed } = standing;
   const { scenes, title, end = '' } = loaded.lesson;
   const scene = scenes[at];
-  const text = useLargest(`${at} ${phase} ${revealed}`);
-  const part = partAt(scenes, at);
+  const text = useFitFontSize(`${at} ${phase} ${revealed}`);
+  const part = getSectionTitleAt(scenes, at);
   const isWide = scene === undefined && end.length > MAX_SIDE_SUMMARY_LENGTH;
   return (
     <section className="room" data-wide={isWide} aria-labelledby="room-title">
@@ -38,13 +38,13 @@ export function RoomLesson({ standing }: Props): ReactNode {
         <h2 dir="auto" id="room-title">
           {scene?.title ?? t('lesson.end')}
         </h2>
-        {scene === undefined ? <End standing={standing} /> : <SceneText standing={standing} />}
+        {scene === undefined ? <LessonSummary standing={standing} /> : <SceneText standing={standing} />}
       </div>
     </section>
   );
 }
 
-function End({ standing }: Props): ReactNode {
+function LessonSummary({ standing }: Props): ReactNode {
   const { t } = useTranslation();
   const { title, end = t('lesson.endSaid', { title }) } = standing.loaded.lesson;
   const lines = end.split('\n').filter((one) => one.trim());
@@ -52,7 +52,7 @@ function End({ standing }: Props): ReactNode {
     <div className="room__summary">
       {lines.map((one, index) => (
         <p dir="auto" key={index}>
-          <Prose still text={one} />
+          <LessonText noGlossary text={one} />
         </p>
       ))}
     </div>
@@ -70,21 +70,21 @@ function SceneText({ standing }: Props): ReactNode {
       {/* The audience has read the text by the time the answer is revealed, and the answer needs the space. */}
       {say !== undefined && !revealed && (
         <p dir="auto">
-          <Prose still text={run.fill(say)} />
+          <LessonText noGlossary text={run.fill(say)} />
         </p>
       )}
-      {ask !== undefined && <Asked run={run} ask={ask} revealed={revealed} />}
+      {ask !== undefined && <PresentedQuestion run={run} ask={ask} revealed={revealed} />}
       {task !== undefined && (
         <>
           <p dir="auto" className="room__ask">
-            <Prose still text={run.fill(task.text)} />
+            <LessonText noGlossary text={run.fill(task.text)} />
           </p>
           <div role="status">
             {phase === 'seen' && (
               <p className="room__right">
                 <Check aria-hidden />
                 <span dir="auto">
-                  {solved === null ? t('lesson.done') : <Prose still text={solved} />}
+                  {solved === null ? t('lesson.done') : <LessonText noGlossary text={solved} />}
                 </span>
               </p>
             )}
@@ -95,8 +95,8 @@ function SceneText({ standing }: Props): ReactNode {
   );
 }
 
-interface AskedProps {
-  readonly run: Rehearsal;
+interface PresentedQuestionProps {
+  readonly run: SceneDryRun;
   readonly ask: Question;
   readonly revealed: boolean;
 }
@@ -104,42 +104,42 @@ interface AskedProps {
 /**
  * Shows the question. The correct answer and its explanation appear only when `revealed` is set.
  */
-function Asked({ run, ask: { text, options }, revealed }: AskedProps): ReactNode {
+function PresentedQuestion({ run, ask: { text, options }, revealed }: PresentedQuestionProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  useTick();
+  useSessionTick();
   const isChanged = session.commands.some(({ origin }) => origin === 'hand');
-  const right = revealed ? run.options.findIndex(({ met }) => met) : -1;
-  const truth = options[right];
+  const correctIndex = revealed ? run.options.findIndex(({ met }) => met) : -1;
+  const correctOption = options[correctIndex];
   return (
     <>
       <p dir="auto" className="room__ask" id="room-ask">
-        <Prose still text={run.fill(text)} />
+        <LessonText noGlossary text={run.fill(text)} />
       </p>
       <ol className="room__options" aria-labelledby="room-ask">
         {options.map((option, index) => (
-          <li key={index} data-right={revealed ? index === right : undefined}>
+          <li key={index} data-right={revealed ? index === correctIndex : undefined}>
             <span className="room__number" aria-hidden>
-              {index === right ? <Check /> : index + 1}
+              {index === correctIndex ? <Check /> : index + 1}
             </span>
             <span dir="auto">
-              {index === right && (
+              {index === correctIndex && (
                 <span className="visually-hidden" dir="ltr">
                   {t('lesson.right')}{' '}
                 </span>
               )}
-              <Prose still text={run.fill(option.text)} />
+              <LessonText noGlossary text={run.fill(option.text)} />
             </span>
           </li>
         ))}
       </ol>
       <div role="status">
-        {truth !== undefined && (
+        {correctOption !== undefined && (
           <p dir="auto">
-            <Prose still text={run.fill(truth.because)} />
+            <LessonText noGlossary text={run.fill(correctOption.because)} />
           </p>
         )}
-        {truth !== undefined && isChanged && <p>{t('lesson.changed')}</p>}
+        {correctOption !== undefined && isChanged && <p>{t('lesson.changed')}</p>}
       </div>
     </>
   );

@@ -5,17 +5,17 @@
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Option, Question, Rehearsal } from '../../../lessons';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { answer, reveal, toScene } from './conductor';
-import type { Standing } from '../../state/stores/lessonStore';
-import { PlayOn } from './PlayOn';
-import { Prose } from './Prose';
+import type { AnswerOption, Question, SceneDryRun } from '../../../lessons';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
+import { answerQuestion, setAnswerRevealed, goToScene } from './conductor';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { PlaySceneButton } from './PlayOn';
+import { LessonText } from './Prose';
 
 interface Props {
-  readonly standing: Standing;
-  readonly run: Rehearsal;
+  readonly standing: ActiveLesson;
+  readonly run: SceneDryRun;
   readonly ask: Question;
 }
 
@@ -26,27 +26,27 @@ export function SceneQuestion({ standing, run, ask }: Props): ReactNode {
   return (
     <>
       <p dir="auto" className="lesson__ask" id="lesson-ask">
-        <Prose text={run.fill(ask.text)} />
+        <LessonText text={run.fill(ask.text)} />
       </p>
       {phase === 'stands' && <Options run={run} options={ask.options} />}
       {phase === 'plays' && (
         <>
           {chosen !== null && (
             <p dir="auto" className="lesson__chosen">
-              <Prose text={run.fill(ask.options[chosen]?.text ?? '')} />
+              <LessonText text={run.fill(ask.options[chosen]?.text ?? '')} />
             </p>
           )}
-          <PlayOn label={t('lesson.goOn')} />
+          <PlaySceneButton label={t('lesson.goOn')} />
         </>
       )}
       {phase === 'seen' && !revealed && (
-        <Press
+        <Button
           className="button--strong"
           label={t('lesson.reveal')}
-          onPress={() => reveal(app, true)}
+          onPress={() => setAnswerRevealed(app, true)}
         >
           {t('lesson.reveal')}
-        </Press>
+        </Button>
       )}
       <div role="status">
         {phase === 'seen' && revealed && <Feedback standing={standing} run={run} ask={ask} />}
@@ -69,13 +69,13 @@ function Options({ run, options }: Pick<Props, 'run'> & Pick<Question, 'options'
               className="lesson__option"
               data-option
               aria-keyshortcuts={String(index + 1)}
-              onClick={() => void answer(app, index)}
+              onClick={() => void answerQuestion(app, index)}
             >
               <span className="lesson__number" aria-hidden>
                 {index + 1}
               </span>
               <span>
-                <Prose still text={run.fill(text)} />
+                <LessonText noGlossary text={run.fill(text)} />
               </span>
             </button>
           </li>
@@ -89,12 +89,12 @@ function Options({ run, options }: Pick<Props, 'run'> & Pick<Question, 'options'
 function Feedback({ standing: { at, chosen }, run, ask }: Props): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  useTick();
-  const right = run.options.findIndex(({ met }) => met);
-  const isRight = chosen === right;
+  useSessionTick();
+  const correctIndex = run.options.findIndex(({ met }) => met);
+  const isRight = chosen === correctIndex;
   const isChanged = session.commands.some(({ origin }) => origin === 'hand');
   const answered = chosen === null ? undefined : ask.options[chosen];
-  const truth = ask.options[right];
+  const correctOption = ask.options[correctIndex];
   return (
     <>
       {chosen !== null && (
@@ -103,46 +103,46 @@ function Feedback({ standing: { at, chosen }, run, ask }: Props): ReactNode {
           {t(isRight ? 'lesson.right' : 'lesson.wrong')}
         </p>
       )}
-      {truth !== undefined && <Because run={run} option={truth} at={at} />}
+      {correctOption !== undefined && <Explanation run={run} option={correctOption} at={at} />}
       {!isRight && answered !== undefined && (
-        <Because run={run} option={answered} at={at} isChosen />
+        <Explanation run={run} option={answered} at={at} isChosen />
       )}
       {isChanged && <p className="lesson__quiet">{t('lesson.changed')}</p>}
     </>
   );
 }
 
-interface BecauseProps {
-  readonly run: Rehearsal;
-  readonly option: Option;
+interface ExplanationProps {
+  readonly run: SceneDryRun;
+  readonly option: AnswerOption;
   readonly at: number;
   readonly isChosen?: boolean;
 }
 
 /** Explains why an option is right or wrong, with a link to the scene that covers it. */
-function Because({ run, option, at, isChosen = false }: BecauseProps): ReactNode {
+function Explanation({ run, option, at, isChosen = false }: ExplanationProps): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { text, because, see } = option;
-  const scenes = app.stores.lesson.getState().standing?.loaded.lesson.scenes ?? [];
-  const explains = see === undefined ? -1 : scenes.findIndex(({ title }) => title === see);
-  const words = run.fill(text);
+  const scenes = app.stores.lesson.getState().active?.loaded.lesson.scenes ?? [];
+  const explainingScene = see === undefined ? -1 : scenes.findIndex(({ title }) => title === see);
+  const optionText = run.fill(text);
   return (
     <div className="lesson__because" data-chosen={isChosen}>
       <p dir="auto">
-        <strong>{isChosen ? t('lesson.chosen', { option: words }) : words}</strong>
+        <strong>{isChosen ? t('lesson.chosen', { option: optionText }) : optionText}</strong>
       </p>
       <p dir="auto">
-        <Prose text={run.fill(because)} />
+        <LessonText text={run.fill(because)} />
       </p>
-      {explains >= 0 && explains !== at && (
-        <Press
+      {explainingScene >= 0 && explainingScene !== at && (
+        <Button
           className="lesson__see"
           label={t('lesson.see', { title: see })}
-          onPress={() => toScene(app, explains, at)}
+          onPress={() => goToScene(app, explainingScene, at)}
         >
           {t('lesson.see', { title: see })}
-        </Press>
+        </Button>
       )}
     </div>
   );

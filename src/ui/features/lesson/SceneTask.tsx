@@ -7,19 +7,19 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Rehearsal, Task } from '../../../lessons';
+import type { SceneDryRun, Task } from '../../../lessons';
 import { pageStore } from '../../state/stores/pageStore';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { atEnd } from '../../state/player/end';
-import { overText, taskState } from './conductor';
-import { HandIn } from './HandIn';
-import type { Standing } from '../../state/stores/lessonStore';
-import { Prose } from './Prose';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
+import { isAtRunEnd } from '../../state/player/end';
+import { getTaskEndMessageKey, getTaskState } from './conductor';
+import { TaskSubmission } from './HandIn';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { LessonText } from './Prose';
 
 interface Props {
-  readonly standing: Standing;
-  readonly run: Rehearsal;
+  readonly standing: ActiveLesson;
+  readonly run: SceneDryRun;
   readonly task: Task;
 }
 
@@ -27,18 +27,18 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const [isHinted, setHinted] = useState(false);
-  const [isHandingIn, setHandingIn] = useState(false);
-  useTick();
-  const { acts: count = 0, met = false } = taskState(app) ?? {};
+  const [isSubmitting, setSubmitting] = useState(false);
+  useSessionTick();
+  const { acts: count = 0, met = false } = getTaskState(app) ?? {};
   const { phase, solved, loaded } = standing;
   const { hint, atMost: most } = task;
   const isDone = phase === 'seen';
-  const isOver = atEnd(app.session);
-  const isBegun = app.session.commands.some(({ origin }) => origin === 'hand');
+  const isOver = isAtRunEnd(app.session);
+  const hasStarted = app.session.commands.some(({ origin }) => origin === 'hand');
   return (
     <>
       <p dir="auto" className="lesson__ask" id="lesson-ask" data-task>
-        <Prose text={run.fill(task.text)} />
+        <LessonText text={run.fill(task.text)} />
       </p>
       {(most !== undefined || count > 0) && (
         <p className="lesson__quiet">
@@ -54,16 +54,16 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
         )}
         {isDone && solved !== null && (
           <p dir="auto">
-            <Prose text={solved} />
+            <LessonText text={solved} />
           </p>
         )}
         {!isDone && met && <p>{t('lesson.tooMany')}</p>}
         {!isDone && !met && isOver && (
-          <p>{t(overText(app.session.ended, most === undefined || count < most))}</p>
+          <p>{t(getTaskEndMessageKey(app.session.ended, most === undefined || count < most))}</p>
         )}
         {isHinted && hint !== undefined && (
           <p dir="auto">
-            <Prose text={run.fill(hint)} />
+            <LessonText text={run.fill(hint)} />
           </p>
         )}
       </div>
@@ -71,35 +71,35 @@ export function SceneTask({ standing, run, task }: Props): ReactNode {
         <div className="lesson__row">
           {!isOver && <PlayOrPause />}
           {hint !== undefined && !isHinted && (
-            <Press
+            <Button
               className="button--outlined"
               label={t('lesson.hint')}
               onPress={() => setHinted(true)}
             >
               {t('lesson.hint')}
-            </Press>
+            </Button>
           )}
-          {isBegun && !isHandingIn && (
-            <Press
+          {hasStarted && !isSubmitting && (
+            <Button
               className="button--outlined"
               label={t('answer.unfinished')}
-              onPress={() => setHandingIn(true)}
+              onPress={() => setSubmitting(true)}
             >
               {t('answer.unfinished')}
-            </Press>
+            </Button>
           )}
         </div>
       )}
-      {(isHandingIn || isDone) && (
-        <HandIn task={run.scene.scene.title} lesson={loaded.lesson.title} />
+      {(isSubmitting || isDone) && (
+        <TaskSubmission task={run.scene.scene.title} lesson={loaded.lesson.title} />
       )}
-      <Press
+      <Button
         className="lesson__see lesson__teachers"
         label={t('lesson.answers')}
         onPress={() => pageStore.setState({ dialog: 'answers' })}
       >
         {t('lesson.answers')}
-      </Press>
+      </Button>
     </>
   );
 }
@@ -111,7 +111,7 @@ function PlayOrPause(): ReactNode {
   const playing = useStore(stores.player, (state) => state.playing);
   const label = t(playing ? 'lesson.pause' : 'lesson.play');
   return (
-    <Press
+    <Button
       className="button--outlined"
       icon={playing ? Pause : Play}
       iconSize={18}
@@ -119,6 +119,6 @@ function PlayOrPause(): ReactNode {
       onPress={() => controls.toggle()}
     >
       {label}
-    </Press>
+    </Button>
   );
 }

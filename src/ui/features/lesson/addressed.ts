@@ -4,53 +4,53 @@
  */
 import type { LoadedLesson } from '../../../lessons';
 import { readLessonLink, readLessonText } from '../../../lessons';
-import { refuseAt } from '../../../scenario/problems';
+import { failWithProblem } from '../../../scenario/problems';
 import type { Result } from '../../../scenario/types';
 import type { App } from '../../state/context/app';
 import { fetchHostedFile } from '../offline/fetchHostedFile';
 import { isMissing } from '../offline/hostedFiles';
-import { openRead } from './shelfWays';
+import { openParsedLesson } from './shelfWays';
 
-const WHERE = 'address';
+const ERROR_PATH = 'address';
 
 /**
  * Resolves a relative path against the page. Returns null if the path is absolute or leads to
  * another origin.
  */
-function besideUs(path: string): URL | null {
+function resolveSameOriginUrl(path: string): URL | null {
   const isRelative = !/^(?:[a-z][a-z\d+.-]*:|[\\/])/i.test(path) && path !== '';
   const url = isRelative ? new URL(path, document.baseURI) : null;
   return url?.origin === window.location.origin ? url : null;
 }
 
-async function readBeside(path: string): Promise<Result<LoadedLesson>> {
-  const url = besideUs(path);
+async function fetchHostedLesson(path: string): Promise<Result<LoadedLesson>> {
+  const url = resolveSameOriginUrl(path);
   if (url === null) {
     const hint = 'Use a path relative to this page, such as ?lesson=folder/file.json.';
-    return refuseAt(WHERE, 'The lesson must be hosted on the same site as this page.', hint);
+    return failWithProblem(ERROR_PATH, 'The lesson must be hosted on the same site as this page.', hint);
   }
-  const answer = await fetchHostedFile(url).catch(() => null);
-  if (answer === null) {
+  const response = await fetchHostedFile(url).catch(() => null);
+  if (response === null) {
     const problem = `The lesson ${path} could not be loaded.`;
-    return refuseAt(WHERE, problem, 'Check your connection and try again.');
+    return failWithProblem(ERROR_PATH, problem, 'Check your connection and try again.');
   }
-  if (!answer.ok && !isMissing(answer)) {
-    const problem = `The lesson ${path} could not be loaded: the server returned HTTP ${answer.status}.`;
-    return refuseAt(WHERE, problem, 'Try again later, or contact the person who hosts the lesson.');
+  if (!response.ok && !isMissing(response)) {
+    const problem = `The lesson ${path} could not be loaded: the server returned HTTP ${response.status}.`;
+    return failWithProblem(ERROR_PATH, problem, 'Try again later, or contact the person who hosts the lesson.');
   }
-  const text = answer.ok ? await answer.text() : '';
+  const text = response.ok ? await response.text() : '';
   // Many servers return an HTML page instead of a 404 for a missing file.
-  if (answer.ok && !/^\s*</.test(text)) return readLessonText(text);
-  return refuseAt(WHERE, `No lesson was found at ${path}.`, 'Check the path to the file.');
+  if (response.ok && !/^\s*</.test(text)) return readLessonText(text);
+  return failWithProblem(ERROR_PATH, `No lesson was found at ${path}.`, 'Check the path to the file.');
 }
 
 /**
  * Resumes the lesson in this URL at its saved position. The URL stays unchanged while the lesson is
  * open.
  */
-export async function openAddressed(app: App, { hash, search }: Location): Promise<void> {
+export async function openLessonFromUrl(app: App, { hash, search }: Location): Promise<void> {
   const path = new URLSearchParams(search).get('lesson') ?? '';
-  const read = hash.length > 1 ? await readLessonLink(hash) : await readBeside(path);
-  if (read.ok) app.stores.lesson.setState({ addressed: read.value });
-  openRead(app, read, 'link');
+  const read = hash.length > 1 ? await readLessonLink(hash) : await fetchHostedLesson(path);
+  if (read.ok) app.stores.lesson.setState({ lessonInUrl: read.value });
+  openParsedLesson(app, read, 'link');
 }

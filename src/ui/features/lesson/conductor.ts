@@ -2,22 +2,22 @@
  * Plays a lesson on the stage: opens each scene's run at its start, stops it at its end, and
  * restores the previous run afterward. Independent of React. Its state lives in the lesson store.
  */
-import type { LoadedLesson, Rehearsal, TaskState } from '../../../lessons';
-import { fillText, overAt, rehearse, standAt, taskNow } from '../../../lessons';
+import type { LoadedLesson, SceneDryRun, TaskState } from '../../../lessons';
+import { fillPlaceholders, findSceneEnd, startSceneDryRun, seekToPosition, evaluateTask } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import type { Playhead, RunEnd } from '../../../session/types';
-import { finishInvitation } from '../../state/stores/guideStore';
+import { markSuggestionDone } from '../../state/stores/guideStore';
 import { notify } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
-import { besideStore } from '../../state/context/beside';
-import { standBeside } from '../compare/comparing';
-import { inSlices } from '../../lib/inSlices';
-import { atEnd } from '../../state/player/end';
-import type { Standing } from '../../state/stores/lessonStore';
-import { isAsked } from '../../state/stores/lessonStore';
-import type { Tried } from '../../state/stores/places';
-import { keepPlace } from '../../state/stores/places';
+import { comparisonStore } from '../../state/context/beside';
+import { launchComparison } from '../compare/comparing';
+import { runInTimeSlices } from '../../lib/inSlices';
+import { isAtRunEnd } from '../../state/player/end';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { isAwaitingAnswer } from '../../state/stores/lessonStore';
+import type { FirstTryResults } from '../../state/stores/places';
+import { saveLessonProgress } from '../../state/stores/places';
 
 /**
  * Opens a lesson at scene `at`, and remembers the current run so that leaving the lesson restores
@@ -28,52 +28,52 @@ export function openLesson(
   loaded: LoadedLesson,
   id: string,
   at: number,
-  tried: Tried = {},
+  tried: FirstTryResults = {},
 ): void {
-  const { session, stores, ways } = app;
-  const isFirst = stores.lesson.getState().standing === null;
+  const { session, stores, runAccess } = app;
+  const isFirst = stores.lesson.getState().active === null;
   if (isFirst) {
     const { scenario, playhead: place } = session;
-    const beside = besideStore.getState().now?.sides.slice(1) ?? [];
+    const beside = comparisonStore.getState().now?.sides.slice(1) ?? [];
     const others = beside.map(({ app: { session: other } }) => ({
       scenario: other.toScenario(),
       algorithm: other.algorithm,
     }));
-    const whole = ways.content().scenario;
-    stores.lesson.setState({ before: { scenario, whole, place, beside: others } });
+    const whole = runAccess.content().scenario;
+    stores.lesson.setState({ before: { scenario, withCommands: whole, place, beside: others } });
   }
   stores.view.setState({ panel: null, timeline: false });
-  pageStore.setState({ dialog: null, trouble: null });
+  pageStore.setState({ dialog: null, loadError: null });
   void openScene(app, { loaded, id, tried }, at, { entry: isFirst ? 'push' : 'keep' });
 }
 
 /**
- * Opens or restarts a scene of the current lesson. `asker` is the index of the question scene to
+ * Opens or restarts a scene of the current lesson. `questionIndex` is the index of the question scene to
  * return to.
  */
-export function toScene(app: App, at: number, asker: number | null = null): void {
-  const { standing } = app.stores.lesson.getState();
-  if (standing !== null) void openScene(app, standing, at, { asker });
+export function goToScene(app: App, at: number, questionIndex: number | null = null): void {
+  const { active } = app.stores.lesson.getState();
+  if (active !== null) void openScene(app, active, at, { questionIndex });
 }
 
 /**
  * Opens a scene at its end with the answer revealed. A task scene opens at its start, since it is
  * still unsolved.
  */
-export function toSceneSeen(app: App, at: number): void {
-  const { standing } = app.stores.lesson.getState();
-  if (standing !== null) void openScene(app, standing, at, { seen: true });
+export function goToSceneEnd(app: App, at: number): void {
+  const { active } = app.stores.lesson.getState();
+  if (active !== null) void openScene(app, active, at, { seen: true });
 }
 
 /** Restarts the lesson from its first scene and clears all answers. */
-export function startAgain(app: App): void {
-  const { standing } = app.stores.lesson.getState();
-  if (standing !== null) void openScene(app, { ...standing, tried: {} }, 0);
+export function restartLesson(app: App): void {
+  const { active } = app.stores.lesson.getState();
+  if (active !== null) void openScene(app, { ...active, tried: {} }, 0);
 }
 
-interface Opening {
+interface OpenSceneOptions {
   /** Index of the question scene that this scene is opened to explain. */
-  readonly asker?: number | null;
+  readonly questionIndex?: number | null;
   readonly entry?: 'push' | 'keep';
   /** Open at the scene's end, with the answer revealed. */
   readonly seen?: boolean;
@@ -81,43 +81,43 @@ interface Opening {
 
 async function openScene(
   app: App,
-  { loaded, id, tried }: Pick<Standing, 'loaded' | 'id' | 'tried'>,
+  { loaded, id, tried }: Pick<ActiveLesson, 'loaded' | 'id' | 'tried'>,
   at: number,
-  { asker = null, entry = 'keep', seen = false }: Opening = {},
+  { questionIndex = null, entry = 'keep', seen = false }: OpenSceneOptions = {},
 ): Promise<void> {
   const { lesson } = app.stores;
   const scene = loaded.scenes[at];
   const of = loaded.scenes.length;
-  if (asker === null) keepPlace({ id, at, of, tried });
+  if (questionIndex === null) saveLessonProgress({ id, at, of, tried });
   app.controls.pause();
   const phase = scene === undefined ? 'seen' : 'opens';
   const fresh = { run: null, onStage: null, chosen: null, end: null, solved: null } as const;
-  const opened = { ...fresh, revealed: false, loaded, id, at, phase, asker, tried } as const;
-  lesson.setState(({ standing }) => ({
+  const opened = { ...fresh, revealed: false, loaded, id, at, phase, questionIndex, tried } as const;
+  lesson.setState(({ active }) => ({
     // The previous scene's run stays on the stage until the next one is ready.
-    standing: { ...opened, onStage: standing?.onStage ?? null },
+    active: { ...opened, onStage: active?.onStage ?? null },
   }));
   if (scene === undefined) {
-    finishInvitation('lesson');
+    markSuggestionDone('lesson');
     return;
   }
-  const mine = lesson.getState().standing;
-  const isMine = (): boolean => lesson.getState().standing === mine;
-  const run = rehearse(scene);
-  if (!(await inSlices(() => run.goOn() || isKnown(run), isMine))) return;
+  const initial = lesson.getState().active;
+  const isCurrent = (): boolean => lesson.getState().active === initial;
+  const run = startSceneDryRun(scene);
+  if (!(await runInTimeSlices(() => run.advance() || canSkipDryRun(run), isCurrent))) return;
   if (run.from === null || (run.until === null && scene.scene.ask !== undefined)) {
-    lesson.setState({ standing: { ...opened, phase: 'failed', run } });
+    lesson.setState({ active: { ...opened, phase: 'failed', run } });
     return;
   }
   const last = seen && scene.scene.task === undefined ? run.until : null;
   // Do not play past the question until it is answered.
   const end = scene.scene.ask === undefined || last !== null ? run.until : run.from;
-  const isThere = await stage(app, { ...opened, run }, last ?? run.from, end, entry);
-  const { standing } = lesson.getState();
-  if (standing?.run !== run) return;
+  const didOpen = await loadSceneRun(app, { ...opened, run }, last ?? run.from, end, entry);
+  const { active } = lesson.getState();
+  if (active?.run !== run) return;
   const now = last === null ? 'stands' : 'seen';
   lesson.setState({
-    standing: { ...standing, phase: isThere ? now : 'failed', revealed: last !== null, end: last },
+    active: { ...active, phase: didOpen ? now : 'failed', revealed: last !== null, end: last },
   });
 }
 
@@ -125,31 +125,31 @@ async function openScene(
  * A task whose scenario has an explicit end only needs its start computed, because the learner
  * determines the rest.
  */
-function isKnown({ from, scene: { scene, scenario } }: Rehearsal): boolean {
+function canSkipDryRun({ from, scene: { scene, scenario } }: SceneDryRun): boolean {
   const isOpen = scene.ask === undefined && scene.until === undefined;
   return from !== null && scene.task !== undefined && isOpen && scenario.untilMs !== undefined;
 }
 
 /** Opens the scene's run on the stage, paused at `place` and limited to `end`. */
-function stage(
-  { stores, ways }: App,
-  standing: Standing & { readonly run: Rehearsal },
+function loadSceneRun(
+  { stores, runAccess }: App,
+  standing: ActiveLesson & { readonly run: SceneDryRun },
   place: Playhead,
   end: Playhead | null,
   entry: 'push' | 'keep',
 ): Promise<boolean> {
   const { scene, scenario, beside } = standing.run.scene;
-  const onStage = sceneScenario(scenario, scene.show, end);
-  stores.lesson.setState({ standing: { ...standing, onStage } });
+  const onStage = buildSceneScenario(scenario, scene.show, end);
+  stores.lesson.setState({ active: { ...standing, onStage } });
   stores.view.setState({ messages: 'focus' });
-  return ways.openPlace(onStage, place, entry, beside);
+  return runAccess.openAtPosition(onStage, place, entry, beside);
 }
 
 /**
  * Strips the scenario's descriptive fields, applies the scene's view settings and ends the run at
  * `end`.
  */
-export function sceneScenario(
+export function buildSceneScenario(
   scenario: Scenario,
   { select, messages, pace }: NonNullable<LoadedLesson['lesson']['scenes'][number]['show']> = {},
   end: Playhead | null,
@@ -167,128 +167,128 @@ export function sceneScenario(
  * Records an answer and plays the scene from the question, discarding any changes made to the run
  * in the meantime.
  */
-export async function answer(app: App, chosen: number): Promise<void> {
-  const { standing } = app.stores.lesson.getState();
-  const { run = null } = standing ?? {};
-  if (standing === null || run === null || run.from === null) return;
-  if (standing.phase !== 'stands') return;
+export async function answerQuestion(app: App, chosen: number): Promise<void> {
+  const { active } = app.stores.lesson.getState();
+  const { run = null } = active ?? {};
+  if (active === null || run === null || run.from === null) return;
+  if (active.phase !== 'stands') return;
   // Only the first answer counts toward the score.
-  const tried = { [standing.at]: run.options[chosen]?.met === true, ...standing.tried };
-  const { loaded, id, at, asker } = standing;
-  keepPlace({ id, at: asker ?? at, of: loaded.scenes.length, tried });
-  const answered = { ...standing, run, chosen, tried, revealed: true, phase: 'plays' } as const;
-  if (await stage(app, answered, run.from, run.until, 'keep')) app.controls.play();
+  const tried = { [active.at]: run.options[chosen]?.met === true, ...active.tried };
+  const { loaded, id, at, questionIndex } = active;
+  saveLessonProgress({ id, at: questionIndex ?? at, of: loaded.scenes.length, tried });
+  const answered = { ...active, run, chosen, tried, revealed: true, phase: 'plays' } as const;
+  if (await loadSceneRun(app, answered, run.from, run.until, 'keep')) app.controls.play();
 }
 
 /**
  * Unlocks a question's outcome for an audience without choosing an answer. Returns false if there
  * is no open question or no run.
  */
-export async function showUnanswered(app: App): Promise<boolean> {
-  const { standing } = app.stores.lesson.getState();
-  if (standing === null || !isAsked(standing)) return false;
-  const { run } = standing;
+export async function playWithoutAnswer(app: App): Promise<boolean> {
+  const { active } = app.stores.lesson.getState();
+  if (active === null || !isAwaitingAnswer(active)) return false;
+  const { run } = active;
   if (run === null || run.from === null) return false;
-  return stage(app, { ...standing, run, phase: 'plays' }, run.from, run.until, 'keep');
+  return loadSceneRun(app, { ...active, run, phase: 'plays' }, run.from, run.until, 'keep');
 }
 
-export function reveal({ stores }: App, revealed: boolean): void {
-  const { standing } = stores.lesson.getState();
-  if (standing !== null) stores.lesson.setState({ standing: { ...standing, revealed } });
+export function setAnswerRevealed({ stores }: App, revealed: boolean): void {
+  const { active } = stores.lesson.getState();
+  if (active !== null) stores.lesson.setState({ active: { ...active, revealed } });
 }
 
 /** Evaluates the scene's task at the playhead. Returns null if the scene has no task. */
-export function taskState({ session, stores }: App): TaskState | null {
-  const { standing } = stores.lesson.getState();
-  const { run = null } = standing ?? {};
+export function getTaskState({ session, stores }: App): TaskState | null {
+  const { active } = stores.lesson.getState();
+  const { run = null } = active ?? {};
   const task = run?.scene.scene.task;
   if (run === null || run.from === null || task === undefined) return null;
-  return taskNow(session, task, run.from, atEnd(session));
+  return evaluateTask(session, task, run.from, isAtRunEnd(session));
 }
 
 /**
  * Picks the message for a run that ended with the goal unmet. The task is only reported as failed
  * if nothing more can be done. `mayAct` is true if the task allows another change.
  */
-export function overText(ended: RunEnd | null, mayAct: boolean): string {
-  const isStill = ended?.reason === 'quiet' || ended?.reason === 'held';
-  return isStill && mayAct ? 'lesson.still' : 'lesson.over';
+export function getTaskEndMessageKey(ended: RunEnd | null, mayAct: boolean): string {
+  const isIdle = ended?.reason === 'quiet' || ended?.reason === 'held';
+  return isIdle && mayAct ? 'lesson.still' : 'lesson.over';
 }
 
 /** True if the computed run solves the task, regardless of the playhead position. */
-export function isSolvedRun({ session, stores }: App): boolean {
-  const { run = null } = stores.lesson.getState().standing ?? {};
+export function isTaskSolvedByRun({ session, stores }: App): boolean {
+  const { run = null } = stores.lesson.getState().active ?? {};
   const task = run?.scene.scene.task;
   if (run === null || run.from === null || task === undefined) return false;
-  return taskNow(session, task, run.from, session.ended !== null, session.frontier).solved;
+  return evaluateTask(session, task, run.from, session.ended !== null, session.frontier).solved;
 }
 
 /** Marks the scene as finished when the run reaches its end or the task is solved. */
-export function look(app: App): void {
+export function updateLessonProgress(app: App): void {
   const { session, stores } = app;
-  const { standing } = stores.lesson.getState();
-  const { run = null } = standing ?? {};
-  if (standing === null || run === null || run.from === null) return;
-  if (standing.phase === 'opens' || standing.phase === 'failed') return;
-  if (session.scenario !== standing.onStage) return;
-  if (run.scene.scene.task !== undefined) lookAtTask(app, standing, run, run.from);
-  else lookAtScene(app, standing, run, run.from);
+  const { active } = stores.lesson.getState();
+  const { run = null } = active ?? {};
+  if (active === null || run === null || run.from === null) return;
+  if (active.phase === 'opens' || active.phase === 'failed') return;
+  if (session.scenario !== active.onStage) return;
+  if (run.scene.scene.task !== undefined) updateTaskProgress(app, active, run, run.from);
+  else updateSceneProgress(app, active, run, run.from);
 }
 
-function lookAtScene(
+function updateSceneProgress(
   app: App,
-  standing: Standing,
-  { scene: { scene } }: Rehearsal,
+  standing: ActiveLesson,
+  { scene: { scene } }: SceneDryRun,
   from: Playhead,
 ): void {
   const { session, stores } = app;
   const { phase } = standing;
   // Until the question is answered, the run ends at the question.
-  if (isAsked(standing)) return;
-  if (phase === 'seen' || atEnd(session)) {
+  if (isAwaitingAnswer(standing)) return;
+  if (phase === 'seen' || isAtRunEnd(session)) {
     // A scene ends at one specific event. Later events with the same timestamp are neither shown
     // nor described.
-    const end = overAt(session, scene, from);
+    const end = findSceneEnd(session, scene, from);
     if (phase !== 'seen' || end?.event !== standing.end?.event)
-      stores.lesson.setState({ standing: { ...standing, phase: 'seen', end } });
-    if (end !== null && end.event < session.playhead.event) stopAt(app, end);
+      stores.lesson.setState({ active: { ...standing, phase: 'seen', end } });
+    if (end !== null && end.event < session.playhead.event) seekAndPause(app, end);
   } else if (phase === 'stands' && stores.player.getState().playing) {
-    stores.lesson.setState({ standing: { ...standing, phase: 'plays' } });
+    stores.lesson.setState({ active: { ...standing, phase: 'plays' } });
   }
 }
 
 /** Pauses at the point where the task was solved and shows the explanation. */
-function lookAtTask(app: App, standing: Standing, run: Rehearsal, from: Playhead): void {
+function updateTaskProgress(app: App, standing: ActiveLesson, run: SceneDryRun, from: Playhead): void {
   const { session, stores } = app;
   const { phase } = standing;
   if (phase !== 'stands' && phase !== 'plays') return;
-  const state = taskState(app);
+  const state = getTaskState(app);
   if (state?.solved === true) {
     const place = state.at ?? session.playhead;
     const { done } = run.scene.scene.task ?? {};
-    const solved = done === undefined ? null : fillText(done, session, from, place);
-    stores.lesson.setState({ standing: { ...standing, phase: 'seen', solved } });
-    stopAt(app, place);
+    const solved = done === undefined ? null : fillPlaceholders(done, session, from, place);
+    stores.lesson.setState({ active: { ...standing, phase: 'seen', solved } });
+    seekAndPause(app, place);
   } else if (phase === 'stands' && stores.player.getState().playing) {
-    stores.lesson.setState({ standing: { ...standing, phase: 'plays' } });
+    stores.lesson.setState({ active: { ...standing, phase: 'plays' } });
   }
 }
 
-export function stopAt({ session, controls }: App, place: Playhead): void {
-  standAt(session, place);
+export function seekAndPause({ session, controls }: App, place: Playhead): void {
+  seekToPosition(session, place);
   controls.pause();
 }
 
 /** Closes the lesson when another run is opened on this stage, and offers a way to resume it. */
-export function makeRoom(app: App): void {
+export function closeLessonIfRunReplaced(app: App): void {
   const { session, stores } = app;
-  const { standing } = stores.lesson.getState();
-  const { onStage = null } = standing ?? {};
-  if (standing === null || onStage === null || session.scenario === onStage) return;
+  const { active } = stores.lesson.getState();
+  const { onStage = null } = active ?? {};
+  if (active === null || onStage === null || session.scenario === onStage) return;
   // The scene's own run is still loading.
-  if (standing.phase === 'opens') return;
-  stores.lesson.setState({ standing: null, before: null });
-  const { loaded, id, at, tried } = standing;
+  if (active.phase === 'opens') return;
+  stores.lesson.setState({ active: null, before: null });
+  const { loaded, id, at, tried } = active;
   const way = { key: 'lesson.return', go: () => openLesson(app, loaded, id, at, tried) };
   notify({ key: 'lesson.madeRoom', values: {}, tone: 'info', way });
 }
@@ -297,16 +297,16 @@ export function makeRoom(app: App): void {
  * Closes the lesson and restores the previous run, including its undo history and any side-by-side
  * comparison.
  */
-export function leave(app: App): void {
-  const own = besideStore.getState().now?.own ?? app;
-  const { stores, session, controls, ways } = own;
-  besideStore.setState({ now: null });
+export function leaveLesson(app: App): void {
+  const own = comparisonStore.getState().now?.own ?? app;
+  const { stores, session, controls, runAccess } = own;
+  comparisonStore.setState({ now: null });
   const { before } = stores.lesson.getState();
-  stores.lesson.setState({ standing: null, before: null });
+  stores.lesson.setState({ active: null, before: null });
   if (before === null) return;
-  const { scenario, whole, place, beside } = before;
+  const { scenario, withCommands, place, beside } = before;
   while (session.scenario !== scenario && controls.canUndo()) controls.undo();
   // The undo history no longer reaches back to that run, so reopen it from the saved copy.
-  if (session.scenario !== scenario) void ways.openPlace(whole, place, 'keep', beside);
-  else if (beside.length > 0) void standBeside(own, beside, true);
+  if (session.scenario !== scenario) void runAccess.openAtPosition(withCommands, place, 'keep', beside);
+  else if (beside.length > 0) void launchComparison(own, beside, true);
 }

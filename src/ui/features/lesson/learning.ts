@@ -1,39 +1,39 @@
 /** Opens lessons. The lesson player loads on first use. */
-import type { ShelfLesson } from '../../../lessons';
+import type { CatalogLesson } from '../../../lessons';
 import { notify } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
-import { keepFree } from '../../state/stores/lessonStore';
+import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
 
-export const loadLessons = () => import('./LessonDock');
+export const loadLessonPlayer = () => import('./LessonDock');
 
-const sayFailed = (): void =>
+const notifyLoadFailed = (): void =>
   notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
 
-function opening(app: App, going: Promise<void>): void {
-  keepFree(app.stores.lesson, going).catch(sayFailed);
+function trackOpening(app: App, pending: Promise<void>): void {
+  reservePanelWhileLoading(app.stores.lesson, pending).catch(notifyLoadFailed);
 }
 
 /** Resumes the most recent lesson, or opens the first one. */
-export function learn(app: App): void {
-  opening(
+export function launchLessons(app: App): void {
+  trackOpening(
     app,
-    loadLessons().then(({ goOnLearning }) => goOnLearning(app)),
+    loadLessonPlayer().then(({ resumeLatestLesson }) => resumeLatestLesson(app)),
   );
 }
 
 /** Opens a built-in lesson at its saved position. */
-export function learnOne(app: App, lesson: ShelfLesson): void {
-  opening(
+export function launchLesson(app: App, lesson: CatalogLesson): void {
+  trackOpening(
     app,
-    loadLessons().then(({ openFromShelf }) => openFromShelf(app, lesson)),
+    loadLessonPlayer().then(({ openCatalogLesson }) => openCatalogLesson(app, lesson)),
   );
 }
 
 /** True if the URL names a lesson. If the URL also contains a run, the run takes precedence. */
-export const isOfLesson = ({ hash, search }: Location): boolean =>
+export const isLessonUrl = ({ hash, search }: Location): boolean =>
   hash.startsWith('#l=') || (hash.length <= 1 && /[?&]lesson=/.test(search));
 
-export async function learnAddressed(app: App): Promise<void> {
-  const opened = loadLessons().then((part) => part.openAddressed(app, window.location));
-  await keepFree(app.stores.lesson, opened).catch(sayFailed);
+export async function launchLessonFromUrl(app: App): Promise<void> {
+  const opened = loadLessonPlayer().then((part) => part.openLessonFromUrl(app, window.location));
+  await reservePanelWhileLoading(app.stores.lesson, opened).catch(notifyLoadFailed);
 }

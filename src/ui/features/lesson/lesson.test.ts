@@ -4,15 +4,15 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isLessonText } from '../../state/persistence/uploads';
-import { overText, sceneScenario } from './conductor';
-import { createLesson, playsOnAfter } from '../../state/stores/lessonStore';
-import type { Standing } from '../../state/stores/lessonStore';
-import { partAt, partsOf } from './partsOf';
-import { keepPlace, placeStore, readPlaces, unfinished } from '../../state/stores/places';
-import { strongParts } from './strongParts';
+import { getTaskEndMessageKey, buildSceneScenario } from './conductor';
+import { createLessonStore, shouldPlayAfterCommand } from '../../state/stores/lessonStore';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { getSectionTitleAt, getLessonSections } from './partsOf';
+import { saveLessonProgress, lessonProgressStore, parseLessonProgress, findUnfinishedLesson } from '../../state/stores/places';
+import { splitBoldText } from './strongParts';
 
 const strong = (text: string): readonly string[] =>
-  strongParts(text).map((part) => (part.strong ? `<${part.text}>` : part.text));
+  splitBoldText(text).map((part) => (part.strong ? `<${part.text}>` : part.text));
 
 describe("lesson text", () => {
   it("is bold between pairs of double asterisks and otherwise unchanged", () => {
@@ -32,12 +32,12 @@ describe("lesson sections", () => {
   const scenes = [{}, { part: 'One' }, {}, { part: 'Two' }];
 
   it("start at each scene that names one, and track progress", () => {
-    expect(partsOf(scenes, 2)).toEqual([
+    expect(getLessonSections(scenes, 2)).toEqual([
       { title: '', scenes: 1, gone: 1 },
       { title: 'One', scenes: 2, gone: 2 },
       { title: 'Two', scenes: 1, gone: 0 },
     ]);
-    expect([0, 1, 2, 3].map((at) => partAt(scenes, at))).toEqual(['', 'One', 'One', 'Two']);
+    expect([0, 1, 2, 3].map((at) => getSectionTitleAt(scenes, at))).toEqual(['', 'One', 'One', 'Two']);
   });
 });
 
@@ -46,30 +46,30 @@ describe("saved lesson progress", () => {
     const good = { id: 'a', at: 1, of: 3 };
     const tried = { ...good, tried: { 0: true } };
     const bad = [{ id: 'b', at: 4, of: 3 }, { id: 1 }, { ...good, tried: { 0: 1 } }, null, 'x'];
-    expect(readPlaces(JSON.stringify([good, tried, ...bad]))).toEqual([good, tried]);
-    for (const text of [null, '', '{"a"', '{}', '7']) expect(readPlaces(text)).toEqual([]);
+    expect(parseLessonProgress(JSON.stringify([good, tried, ...bad]))).toEqual([good, tried]);
+    for (const text of [null, '', '{"a"', '{}', '7']) expect(parseLessonProgress(text)).toEqual([]);
   });
 
   it("resumes the latest lesson, skipping finished lessons and files", () => {
-    expect(unfinished([])).toBeNull();
+    expect(findUnfinishedLesson([])).toBeNull();
     const file = { id: 'file Mine', at: 1, of: 3 };
-    const through = { id: 'b', at: 3, of: 3 };
+    const finished = { id: 'b', at: 3, of: 3 };
     const left = { id: 'a', at: 1, of: 3 };
-    expect(unfinished([left, through, file])).toBe(left);
-    expect(unfinished([through, file])).toBeNull();
+    expect(findUnfinishedLesson([left, finished, file])).toBe(left);
+    expect(findUnfinishedLesson([finished, file])).toBeNull();
   });
 
   it("stays in memory when storage is unavailable", () => {
-    const before = placeStore.getState();
-    placeStore.setState({ places: [] });
-    keepPlace({ id: 'a', at: 1, of: 3 });
-    keepPlace({ id: 'b', at: 0, of: 2 });
-    keepPlace({ id: 'a', at: 2, of: 3 });
-    expect(placeStore.getState().places).toEqual([
+    const before = lessonProgressStore.getState();
+    lessonProgressStore.setState({ places: [] });
+    saveLessonProgress({ id: 'a', at: 1, of: 3 });
+    saveLessonProgress({ id: 'b', at: 0, of: 2 });
+    saveLessonProgress({ id: 'a', at: 2, of: 3 });
+    expect(lessonProgressStore.getState().places).toEqual([
       { id: 'b', at: 0, of: 2 },
       { id: 'a', at: 2, of: 3 },
     ]);
-    placeStore.setState(before);
+    lessonProgressStore.setState(before);
   });
 });
 
@@ -77,21 +77,21 @@ describe("a scene's scenario", () => {
   it("ends with the scene, drops descriptive fields and uses the scene's view", () => {
     const plain = { v: 2, algorithm: 'raft', nodes: 3 } as const;
     const scenario = { ...plain, name: 'Told elsewhere', about: 'So is this.', untilMs: 9000 };
-    expect(sceneScenario(scenario, { select: 'n3' }, { event: 7, us: 350_500 })).toEqual({
+    expect(buildSceneScenario(scenario, { select: 'n3' }, { event: 7, us: 350_500 })).toEqual({
       ...plain,
       untilMs: 350.5,
       view: { select: 'n3' },
     });
-    expect(sceneScenario(scenario, {}, null).untilMs).toBe(9000);
+    expect(buildSceneScenario(scenario, {}, null).untilMs).toBe(9000);
   });
 });
 
 it("does not fail a task while the run is only waiting for the user", () => {
   const end = (reason: 'quiet' | 'held' | 'until') => ({ reason, us: 1, detail: '' });
-  expect(overText(end('quiet'), true)).toBe('lesson.still');
-  expect(overText(end('held'), true)).toBe('lesson.still');
-  expect(overText(end('quiet'), false)).toBe('lesson.over');
-  expect(overText(end('until'), true)).toBe('lesson.over');
+  expect(getTaskEndMessageKey(end('quiet'), true)).toBe('lesson.still');
+  expect(getTaskEndMessageKey(end('held'), true)).toBe('lesson.still');
+  expect(getTaskEndMessageKey(end('quiet'), false)).toBe('lesson.over');
+  expect(getTaskEndMessageKey(end('until'), true)).toBe('lesson.over');
 });
 
 describe("after a command", () => {
@@ -101,14 +101,14 @@ describe("after a command", () => {
     { title: 'One', scenario },
     { title: 'Two', scenario, task },
   ];
-  const standing = (at: number, phase: Standing['phase']): Standing => ({
+  const createActiveLesson = (at: number, phase: ActiveLesson['phase']): ActiveLesson => ({
     id: 'a',
     at,
     phase,
     run: null,
     onStage: null,
     chosen: null,
-    asker: null,
+    questionIndex: null,
 
     end: null,
     solved: null,
@@ -116,18 +116,18 @@ describe("after a command", () => {
     tried: {},
     loaded: { lesson: { v: 1, title: 'x', scenes }, scenes: [] },
   });
-  const plays = (one: Standing | null, deed: 'crash' | 'hold'): boolean =>
-    playsOnAfter(
-      { ...createLesson().getState(), standing: one },
-      deed === 'hold' ? { do: 'hold' } : { do: 'crash', node: 'n1' },
+  const plays = (one: ActiveLesson | null, command: 'crash' | 'hold'): boolean =>
+    shouldPlayAfterCommand(
+      { ...createLessonStore().getState(), active: one },
+      command === 'hold' ? { do: 'hold' } : { do: 'crash', node: 'n1' },
     );
 
   it("playback continues in an unsolved task, unless the command is a hold", () => {
-    expect(plays(standing(1, 'stands'), 'crash')).toBe(true);
-    expect(plays(standing(1, 'plays'), 'crash')).toBe(true);
-    expect(plays(standing(1, 'stands'), 'hold')).toBe(false);
-    expect(plays(standing(1, 'seen'), 'crash')).toBe(false);
-    expect(plays(standing(0, 'stands'), 'crash')).toBe(false);
+    expect(plays(createActiveLesson(1, 'stands'), 'crash')).toBe(true);
+    expect(plays(createActiveLesson(1, 'plays'), 'crash')).toBe(true);
+    expect(plays(createActiveLesson(1, 'stands'), 'hold')).toBe(false);
+    expect(plays(createActiveLesson(1, 'seen'), 'crash')).toBe(false);
+    expect(plays(createActiveLesson(0, 'stands'), 'crash')).toBe(false);
     expect(plays(null, 'crash')).toBe(false);
   });
 });

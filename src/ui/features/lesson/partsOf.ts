@@ -1,7 +1,7 @@
 /** Groups a lesson's scenes into sections, and tracks the progress through each. */
 import type { Scene } from '../../../lessons';
 
-export interface Part {
+export interface LessonSectionProgress {
   /** Empty for the scenes before the first named section. */
   readonly title: string;
   readonly scenes: number;
@@ -10,18 +10,18 @@ export interface Part {
 }
 
 /** `at` is the index of the current scene. */
-export function partsOf(scenes: readonly Pick<Scene, 'part'>[], at: number): readonly Part[] {
-  const parts: Part[] = [];
+export function getLessonSections(scenes: readonly Pick<Scene, 'part'>[], at: number): readonly LessonSectionProgress[] {
+  const sections: LessonSectionProgress[] = [];
   scenes.forEach(({ part }, index) => {
     const gone = index <= at ? 1 : 0;
-    const last = parts.at(-1);
+    const last = sections.at(-1);
     if (last === undefined || part !== undefined)
-      parts.push({ title: part ?? '', scenes: 1, gone });
-    else parts[parts.length - 1] = { ...last, scenes: last.scenes + 1, gone: last.gone + gone };
+      sections.push({ title: part ?? '', scenes: 1, gone });
+    else sections[sections.length - 1] = { ...last, scenes: last.scenes + 1, gone: last.gone + gone };
   });
-  return parts;
+  return sections;
 }
 
-export function partAt(scenes: readonly Pick<Scene, 'part'>[], at: number): string {
+export function getSectionTitleAt(scenes: readonly Pick<Scene, 'part'>[], at: number): string {
   return scenes.slice(0, at + 1).findLast(({ part }) => part !== undefined)?.part ?? '';
 }

@@ -6,28 +6,28 @@ import type { RefObject } from 'react';
 import { useLayoutEffect, useRef } from 'react';
 
 /** Text below the minimum size is unreadable from a distance, so longer text scrolls instead. */
-const MOST = 2;
-const LEAST = 1.125;
-const STEP = 0.0625;
+const MAX_REM = 2;
+const MIN_REM = 1.125;
+const STEP_REM = 0.0625;
 
 /**
  * Attach the returned ref to a scrollable element. Change `contentKey` whenever its text changes.
  */
-export function useLargest(what: string): RefObject<HTMLDivElement | null> {
+export function useFitFontSize(contentKey: string): RefObject<HTMLDivElement | null> {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = ref.current;
     if (element === null) return;
     const fit = (): void => {
-      for (let size = MOST; size >= LEAST; size -= STEP) {
+      for (let size = MAX_REM; size >= MIN_REM; size -= STEP_REM) {
         element.style.fontSize = `${size}rem`;
         if (element.scrollHeight <= element.clientHeight) return;
       }
     };
     fit();
-    const watch = new ResizeObserver(fit);
-    watch.observe(element);
-    return () => watch.disconnect();
-  }, [what]);
+    const observer = new ResizeObserver(fit);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [contentKey]);
   return ref;
 }

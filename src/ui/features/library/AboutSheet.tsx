@@ -2,14 +2,14 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
-import { leaveSheet } from '../../state/actions/leaveSheet';
-import { Press } from '../../components/Press';
+import { closeDialogAndFocusCaption } from '../../state/actions/leaveSheet';
+import { Button } from '../../components/Press';
 
-export function AboutSheet(): ReactNode {
+export function AboutScenarioDialog(): ReactNode {
   const { t } = useTranslation();
   const { session, controls } = useApp();
   const { name, about, watch = [], notes } = session.scenario;
-  const isSilent = about === undefined && notes === undefined && watch.length === 0;
+  const hasNoDescription = about === undefined && notes === undefined && watch.length === 0;
   return (
     <div className="about">
       <h3 dir="auto">{name}</h3>
@@ -18,23 +18,23 @@ export function AboutSheet(): ReactNode {
           {about}
         </p>
       )}
-      {isSilent && <p>{t('about.silent')}</p>}
+      {hasNoDescription && <p>{t('about.silent')}</p>}
       {watch.length > 0 && (
         <section>
           <h4>{t('about.watch')}</h4>
           <ul className="about__watch">
             {watch.map(({ beat, say }, index) => (
               <li key={index}>
-                <Press
+                <Button
                   className="button--outlined"
                   label={t('about.beat', { beat })}
                   onPress={() => {
-                    leaveSheet();
+                    closeDialogAndFocusCaption();
                     controls.toBeat(beat);
                   }}
                 >
                   {t('about.beat', { beat })}
-                </Press>
+                </Button>
                 <span dir="auto">{say}</span>
               </li>
             ))}

@@ -4,18 +4,18 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { notify } from '../../state/stores/noticeStore';
-import { Press } from '../../components/Press';
-import type { Offer } from './offers';
+import { Button } from '../../components/Press';
+import type { LibraryItem } from './offers';
 
 interface Props {
-  readonly offer: Offer;
+  readonly offer: LibraryItem;
   readonly onAdded: () => void;
 }
 
-export function AddButton({ offer: { title, add }, onAdded }: Props): ReactNode {
+export function AddToLessonButton({ offer: { title, add }, onAdded }: Props): ReactNode {
   const { t } = useTranslation();
   const [isAdded, setAdded] = useState(false);
-  const press = async (): Promise<void> => {
+  const handlePress = async (): Promise<void> => {
     try {
       await add();
       setAdded(true);
@@ -25,12 +25,12 @@ export function AddButton({ offer: { title, add }, onAdded }: Props): ReactNode 
     }
   };
   return (
-    <Press
+    <Button
       className="button--outlined"
       label={t(isAdded ? 'library.added' : 'library.add', { title })}
       icon={isAdded ? Check : Plus}
       iconSize={18}
-      onPress={() => void press()}
+      onPress={() => void handlePress()}
     />
   );
 }

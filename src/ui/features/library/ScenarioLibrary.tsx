@@ -5,40 +5,40 @@
 import type { ReactNode } from 'react';
 import { Suspense, useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LEVELS, QUESTIONS } from '../../../scenario/questions';
-import type { Level } from '../../../scenario/questions';
+import { DIFFICULTY_LEVELS, SCENARIO_TOPICS } from '../../../scenario/questions';
+import type { DifficultyLevel } from '../../../scenario/questions';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
-import { lazyPart } from '../../components/lazyPart';
-import { loadLessons } from '../lesson/learning';
-import { loadWriting } from '../lesson-editor/openEditor';
-import { Press } from '../../components/Press';
-import type { Example } from './examples';
-import { AddButton } from './AddButton';
-import { useExamples } from './examples';
-import type { Offer } from './offers';
-import { useSceneOffers, useScenarioOffers } from './offers';
-import { librarySearch } from './search';
+import { createLazyComponent } from '../../components/lazyPart';
+import { loadLessonPlayer } from '../lesson/learning';
+import { loadLessonEditor } from '../lesson-editor/openEditor';
+import { Button } from '../../components/Press';
+import type { ExampleScenario } from './examples';
+import { AddToLessonButton } from './AddButton';
+import { useExampleScenarios } from './examples';
+import type { LibraryItem } from './offers';
+import { useLessonSceneItems, useScenarioItems } from './offers';
+import { createLibrarySearch } from './search';
 import './library.css';
 
-const LessonShelf = lazyPart(async () => (await loadLessons()).LessonShelf);
-const YourLessons = lazyPart(async () => (await loadWriting()).YourLessons);
+const LessonCatalog = createLazyComponent(async () => (await loadLessonPlayer()).LessonCatalog);
+const YourLessons = createLazyComponent(async () => (await loadLessonEditor()).YourLessons);
 
 /** Number of cards shown per question before the group is expanded. */
-const FEW = 4;
-const MOST = 30;
+const INITIAL_CARD_COUNT = 4;
+const MAX_SEARCH_RESULTS = 30;
 
 export function ScenarioLibrary(): ReactNode {
   const { t } = useTranslation();
-  const found = useExamples();
+  const found = useExampleScenarios();
   if (found === 'failed') return <p role="alert">{t('scenarios.failed')}</p>;
   if (found === null) return <p>{t('scenarios.loading')}</p>;
-  return <Shelves all={found} />;
+  return <LibraryBrowser all={found} />;
 }
 
 /** After a search result is added, select the query so that typing starts a new search. */
-function findNext(): void {
+function selectSearchText(): void {
   const field = document.querySelector<HTMLInputElement>('.library__search');
   if (field === null || field.value === '') return;
   field.focus();
@@ -49,13 +49,13 @@ function findNext(): void {
  * Sorts scenarios for the current algorithm or workload first, then by level, then in registry
  * order.
  */
-function useBestFirst(all: readonly Example[]): readonly Example[] {
+function useRankedExamples(all: readonly ExampleScenario[]): readonly ExampleScenario[] {
   const { session } = useApp();
   const { algorithm, workload } = session.scenario;
   const own = workload?.kind ?? algorithm;
   return useMemo(() => {
-    const rank = ({ shelf, level }: Example): number =>
-      (shelf.id === own ? 0 : LEVELS.length) + LEVELS.indexOf(level);
+    const rank = ({ shelf, level }: ExampleScenario): number =>
+      (shelf.id === own ? 0 : DIFFICULTY_LEVELS.length) + DIFFICULTY_LEVELS.indexOf(level);
     return [...all].sort((a, b) => rank(a) - rank(b));
   }, [all, own]);
 }
@@ -64,12 +64,12 @@ function useBestFirst(all: readonly Example[]): readonly Example[] {
  * Returns the scenarios and, while a lesson is being edited, the built-in lessons' scenes.
  * `isShort` is true if those scenes failed to load.
  */
-function useOffers(all: readonly Example[]) {
+function useLibraryItems(all: readonly ExampleScenario[]) {
   const { stores } = useApp();
   const isWritten = useStore(stores.lesson, ({ writing }) => writing);
   const names = useMemo(() => new Map(all.map(({ shelf: { id, name } }) => [id, name])), [all]);
-  const scenarios = useScenarioOffers(useBestFirst(all));
-  const scenes = useSceneOffers(names);
+  const scenarios = useScenarioItems(useRankedExamples(all));
+  const scenes = useLessonSceneItems(names);
   return useMemo(
     () => ({
       names,
@@ -81,12 +81,12 @@ function useOffers(all: readonly Example[]) {
   );
 }
 
-function Shelves({ all }: { readonly all: readonly Example[] }): ReactNode {
+function LibraryBrowser({ all }: { readonly all: readonly ExampleScenario[] }): ReactNode {
   const { t } = useTranslation();
-  const [typed, setTyped] = useState('');
+  const [query, setQuery] = useState('');
   const [shelf, setShelf] = useState('');
-  const [level, setLevel] = useState<Level | ''>('');
-  const { names, isWritten, isShort, offers } = useOffers(all);
+  const [level, setLevel] = useState<DifficultyLevel | ''>('');
+  const { names, isWritten, isShort, offers } = useLibraryItems(all);
   const shown = useMemo(
     () =>
       offers.filter(
@@ -95,8 +95,8 @@ function Shelves({ all }: { readonly all: readonly Example[] }): ReactNode {
       ),
     [offers, shelf, level],
   );
-  const find = useMemo(() => librarySearch(shown, (one) => one), [shown]);
-  const found = typed.trim() === '' ? null : find(typed).slice(0, MOST);
+  const find = useMemo(() => createLibrarySearch(shown, (one) => one), [shown]);
+  const found = query.trim() === '' ? null : find(query).slice(0, MAX_SEARCH_RESULTS);
   return (
     <div className="library">
       <p className="dialog__intro">{t(isWritten ? 'library.addIntro' : 'scenarios.intro')}</p>
@@ -109,8 +109,8 @@ function Shelves({ all }: { readonly all: readonly Example[] }): ReactNode {
           autoFocus
           autoComplete="off"
           spellCheck={false}
-          value={typed}
-          onChange={(event) => setTyped(event.target.value)}
+          value={query}
+          onChange={(event) => setQuery(event.target.value)}
         />
         <select
           className="field"
@@ -127,10 +127,10 @@ function Shelves({ all }: { readonly all: readonly Example[] }): ReactNode {
           className="field"
           aria-label={t('library.level')}
           value={level}
-          onChange={(event) => setLevel(event.target.value as Level | '')}
+          onChange={(event) => setLevel(event.target.value as DifficultyLevel | '')}
         >
           <option value="">{t('library.anyLevel')}</option>
-          {LEVELS.map((one) => (
+          {DIFFICULTY_LEVELS.map((one) => (
             <option key={one} value={one}>
               {t(`library.level.${one}`)}
             </option>
@@ -144,16 +144,16 @@ function Shelves({ all }: { readonly all: readonly Example[] }): ReactNode {
       {found !== null && found.length > 0 && <Cards offers={found} adds={isWritten} />}
       {found?.length === 0 && <p className="library__none">{t('library.none')}</p>}
       {found === null && shelf === '' && level === '' && !isWritten && (
-        <ErrorBoundary instead={() => <p role="alert">{t('notice.loadFailed')}</p>}>
+        <ErrorBoundary fallback={() => <p role="alert">{t('notice.loadFailed')}</p>}>
           <Suspense fallback={null}>
-            <LessonShelf />
+            <LessonCatalog />
             <YourLessons />
           </Suspense>
         </ErrorBoundary>
       )}
       {found === null &&
-        [null, ...QUESTIONS].map((question) => (
-          <Answers
+        [null, ...SCENARIO_TOPICS].map((question) => (
+          <QuestionGroup
             key={question}
             title={t(`library.question.${question ?? 'ready'}`)}
             offers={shown.filter((one) => one.question === question)}
@@ -165,31 +165,31 @@ function Shelves({ all }: { readonly all: readonly Example[] }): ReactNode {
 }
 
 interface CardsProps {
-  readonly offers: readonly Offer[];
+  readonly offers: readonly LibraryItem[];
   /** Shows an "add to lesson" button on each card. */
   readonly adds: boolean;
 }
 
 /** The cards for one question. Only the first few are shown until the group is expanded. */
-function Answers({ title, offers, adds }: CardsProps & { readonly title: string }): ReactNode {
+function QuestionGroup({ title, offers, adds }: CardsProps & { readonly title: string }): ReactNode {
   const { t } = useTranslation();
   const id = useId();
   const [all, setAll] = useState(false);
   if (offers.length === 0) return null;
-  const rest = offers.length - FEW;
+  const rest = offers.length - INITIAL_CARD_COUNT;
   return (
     <section aria-labelledby={id}>
       <h3 id={id}>{title}</h3>
-      <Cards offers={all ? offers : offers.slice(0, FEW)} adds={adds} />
+      <Cards offers={all ? offers : offers.slice(0, INITIAL_CARD_COUNT)} adds={adds} />
       {rest > 0 && (
-        <Press
+        <Button
           className="library__more"
           label={t(all ? 'library.fewer' : 'library.more', { count: rest, question: title })}
           expanded={all}
           onPress={() => setAll(!all)}
         >
           {t(all ? 'library.fewer' : 'library.more', { count: rest })}
-        </Press>
+        </Button>
       )}
     </section>
   );
@@ -202,9 +202,9 @@ function Cards({ offers, adds }: CardsProps): ReactNode {
         <li key={offer.id} data-adds={adds}>
           <button type="button" className="entry" onClick={offer.open}>
             <span className="entry__title">{offer.title}</span>{' '}
-            <span className="entry__of">{offer.of}</span>
+            <span className="entry__of">{offer.subtitle}</span>
           </button>
-          {adds && <AddButton offer={offer} onAdded={findNext} />}
+          {adds && <AddToLessonButton offer={offer} onAdded={selectSearchText} />}
         </li>
       ))}
     </ul>

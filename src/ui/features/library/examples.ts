@@ -1,14 +1,14 @@
 /** Loads the built-in scenarios and their descriptions for the library and the command palette. */
 import { useEffect, useState } from 'react';
-import { registry } from '../../../algorithms/registry';
+import { algorithmRegistry } from '../../../algorithms/registry';
 import type { LibraryEntry } from '../../../scenario/library';
-import { libraryOf, workloadShelves } from '../../../scenario/library';
+import { getAlgorithmLibraryEntries, loadWorkloadCatalogs } from '../../../scenario/library';
 import type { Scenario } from '../../../scenario/types';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
-import { leaveSheet } from '../../state/actions/leaveSheet';
+import { closeDialogAndFocusCaption } from '../../state/actions/leaveSheet';
 
-export interface Example extends Pick<
+export interface ExampleScenario extends Pick<
   LibraryEntry,
   'id' | 'question' | 'level' | 'load' | 'point' | 'title' | 'watch'
 > {
@@ -16,43 +16,43 @@ export interface Example extends Pick<
   readonly shelf: { readonly id: string; readonly name: string };
 }
 
-async function loadExamples(): Promise<readonly Example[]> {
-  const [algorithms, above] = await Promise.all([
-    Promise.all(registry.map(({ load }) => load())),
-    workloadShelves(),
+async function loadExamples(): Promise<readonly ExampleScenario[]> {
+  const [algorithms, workloads] = await Promise.all([
+    Promise.all(algorithmRegistry.map(({ load }) => load())),
+    loadWorkloadCatalogs(),
   ]);
-  const shelves = [
+  const catalogs = [
     ...algorithms.map(({ algorithm }, index) => {
-      const { id, name } = registry[index]!;
-      return { id, name, entries: libraryOf(algorithm) };
+      const { id, name } = algorithmRegistry[index]!;
+      return { id, name, entries: getAlgorithmLibraryEntries(algorithm) };
     }),
-    ...above.map(({ kind, ...shelf }) => ({ ...shelf, id: kind })),
+    ...workloads.map(({ kind, ...shelf }) => ({ ...shelf, id: kind })),
   ];
-  return shelves.flatMap(({ id, name, entries }) =>
+  return catalogs.flatMap(({ id, name, entries }) =>
     entries.map((entry) => ({ ...entry, shelf: { id, name } })),
   );
 }
 
-let loading: Promise<readonly Example[]> | null = null;
+let loading: Promise<readonly ExampleScenario[]> | null = null;
 
 /**
  * Returns all built-in scenarios, or null while they load. They are loaded once, with a retry after
  * a failure.
  */
-export function useExamples(): readonly Example[] | 'failed' | null {
-  const [found, setFound] = useState<readonly Example[] | 'failed' | null>(null);
+export function useExampleScenarios(): readonly ExampleScenario[] | 'failed' | null {
+  const [found, setFound] = useState<readonly ExampleScenario[] | 'failed' | null>(null);
   useEffect(() => {
-    let isHere = true;
+    let isMounted = true;
     loading ??= loadExamples();
     loading.then(
-      (all) => isHere && setFound(all),
+      (all) => isMounted && setFound(all),
       () => {
         loading = null;
-        if (isHere) setFound('failed');
+        if (isMounted) setFound('failed');
       },
     );
     return () => {
-      isHere = false;
+      isMounted = false;
     };
   }, []);
   return found;
@@ -62,13 +62,13 @@ export function useExamples(): readonly Example[] | 'failed' | null {
  * Opens a built-in scenario with its title and description embedded, so that share links include
  * them.
  */
-export function openExample({ ways }: App, { load, title, watch }: Example): void {
+export function openExampleScenario({ runAccess }: App, { load, title, watch }: ExampleScenario): void {
   const loaded = load();
-  leaveSheet();
+  closeDialogAndFocusCaption();
   if (loaded.ok) {
     const { scenario } = loaded.value;
     const about = [watch, scenario.about].filter(Boolean).join('\n\n');
-    const told: Scenario = { ...scenario, name: scenario.name ?? title, about };
-    void ways.openScenario(told, 'start');
-  } else pageStore.setState({ trouble: { from: 'file', problems: loaded.problems } });
+    const described: Scenario = { ...scenario, name: scenario.name ?? title, about };
+    void runAccess.openScenario(described, 'start');
+  } else pageStore.setState({ loadError: { from: 'file', problems: loaded.problems } });
 }

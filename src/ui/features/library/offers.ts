@@ -5,24 +5,24 @@
 import type { TFunction } from 'i18next';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ShelfLesson } from '../../../lessons';
-import type { Level, Question } from '../../../scenario/questions';
+import type { CatalogLesson } from '../../../lessons';
+import type { DifficultyLevel, ScenarioTopic } from '../../../scenario/questions';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
-import { leaveSheet } from '../../state/actions/leaveSheet';
-import { loadWriting } from '../lesson-editor/openEditor';
-import { openFromShelf, useShelf } from '../lesson/shelfWays';
-import type { Example } from './examples';
-import { openExample } from './examples';
-import type { Findable } from './search';
+import { closeDialogAndFocusCaption } from '../../state/actions/leaveSheet';
+import { loadLessonEditor } from '../lesson-editor/openEditor';
+import { openCatalogLesson, useLessonCatalog } from '../lesson/shelfWays';
+import type { ExampleScenario } from './examples';
+import { openExampleScenario } from './examples';
+import type { SearchableItem } from './search';
 
-export interface Offer extends Findable {
+export interface LibraryItem extends SearchableItem {
   readonly id: string;
   /** The item's algorithm or workload, followed by its level or exercise. */
-  readonly of: string;
+  readonly subtitle: string;
   /** Null for lesson scenes, which are listed in their own group. */
-  readonly question: Question | null;
-  readonly level: Level | null;
+  readonly question: ScenarioTopic | null;
+  readonly level: DifficultyLevel | null;
   readonly open: () => void;
   /** Adds the item to the draft lesson. */
   readonly add: () => Promise<void>;
@@ -32,28 +32,28 @@ export interface Offer extends Findable {
  * The title ranks higher in search than the description. `synonyms` are extra keywords for the
  * scenario's question.
  */
-export function findable(
-  { title, watch, point, shelf }: Pick<Example, 'title' | 'watch' | 'point' | 'shelf'>,
-  also: string,
-): Findable {
-  return { title, more: `${shelf.name} ${watch} ${point} ${also}`, shelves: [shelf.name] };
+export function toSearchableScenario(
+  { title, watch, point, shelf }: Pick<ExampleScenario, 'title' | 'watch' | 'point' | 'shelf'>,
+  synonyms: string,
+): SearchableItem {
+  return { title, more: `${shelf.name} ${watch} ${point} ${synonyms}`, shelves: [shelf.name] };
 }
 
-export function useScenarioOffers(examples: readonly Example[]): readonly Offer[] {
+export function useScenarioItems(examples: readonly ExampleScenario[]): readonly LibraryItem[] {
   const app = useApp();
   const { t } = useTranslation();
   return useMemo(
     () =>
-      examples.map((example): Offer => {
+      examples.map((example): LibraryItem => {
         const { id, shelf, level, question } = example;
         return {
-          ...findable(example, t(`library.also.${question}`)),
+          ...toSearchableScenario(example, t(`library.also.${question}`)),
           id,
           level,
           question,
-          of: t('library.of', { shelf: shelf.name, level: t(`library.level.${level}`) }),
-          open: () => openExample(app, example),
-          add: async () => (await loadWriting()).addListed(example),
+          subtitle: t('library.of', { shelf: shelf.name, level: t(`library.level.${level}`) }),
+          open: () => openExampleScenario(app, example),
+          add: async () => (await loadLessonEditor()).addLibraryScenario(example),
         };
       }),
     [app, examples, t],
@@ -64,14 +64,14 @@ export function useScenarioOffers(examples: readonly Example[]): readonly Offer[
  * `shelves` maps algorithm and workload IDs to names. Scenes without an exercise are skipped,
  * because they depend on their neighbors.
  */
-function sceneOffers(
+function createSceneItems(
   app: App,
-  lesson: ShelfLesson,
+  lesson: CatalogLesson,
   shelves: ReadonlyMap<string, string>,
   t: TFunction,
-): readonly Offer[] {
+): readonly LibraryItem[] {
   let part = '';
-  return lesson.scenes.flatMap((scene, at): readonly Offer[] => {
+  return lesson.scenes.flatMap((scene, at): readonly LibraryItem[] => {
     const { title, scenario, say = '', ask, task } = scene;
     part = scene.part ?? part;
     const text = ask?.text ?? task?.text;
@@ -81,30 +81,30 @@ function sceneOffers(
         ? [scenario.split('/')[0]]
         : [scenario.algorithm, scenario.workload?.kind];
     const names = owners.flatMap((id) => shelves.get(id ?? '') ?? []);
-    const offer: Offer = {
+    const item: LibraryItem = {
       id: `${lesson.id} ${at}`,
       title,
       question: null,
       level: null,
       more: `${lesson.title} ${part} ${say} ${text}`,
       shelves: names,
-      of: t(task ? 'library.task' : 'library.asks', { shelf: names.at(-1), text }),
+      subtitle: t(task ? 'library.task' : 'library.asks', { shelf: names.at(-1), text }),
       open: () => {
-        leaveSheet();
-        void openFromShelf(app, lesson, at);
+        closeDialogAndFocusCaption();
+        void openCatalogLesson(app, lesson, at);
       },
-      add: async () => (await loadWriting()).addScene(scene),
+      add: async () => (await loadLessonEditor()).addScene(scene),
     };
-    return [offer];
+    return [item];
   });
 }
 
-export function useSceneOffers(shelves: ReadonlyMap<string, string>): readonly Offer[] | 'failed' {
+export function useLessonSceneItems(shelves: ReadonlyMap<string, string>): readonly LibraryItem[] | 'failed' {
   const app = useApp();
   const { t } = useTranslation();
-  const lessons = useShelf();
+  const lessons = useLessonCatalog();
   return useMemo(() => {
     if (lessons === 'failed') return lessons;
-    return (lessons ?? []).flatMap((lesson) => sceneOffers(app, lesson, shelves, t));
+    return (lessons ?? []).flatMap((lesson) => createSceneItems(app, lesson, shelves, t));
   }, [app, lessons, shelves, t]);
 }

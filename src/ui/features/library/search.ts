@@ -2,9 +2,9 @@
  * Keyword search for the library. Naming an algorithm or workload restricts the results to its
  * scenarios.
  */
-import { finder } from '../../lib/find';
+import { createFuzzySearch } from '../../lib/find';
 
-export interface Findable {
+export interface SearchableItem {
   readonly title: string;
   /** Additional searchable text. */
   readonly more: string;
@@ -13,27 +13,27 @@ export interface Findable {
 }
 
 /** Lets `Kubernetes` match `Kubernetes Lease`, and `payment` match `Payments`. */
-const nameOf = (word: string): string => (word.split(' ')[0] ?? '').toLowerCase().replace(/s$/, '');
+const normalizeName = (word: string): string => (word.split(' ')[0] ?? '').toLowerCase().replace(/s$/, '');
 
 /** Returns a search function that lists the best matches first. */
-export function librarySearch<T>(
-  lines: readonly T[],
-  read: (line: T) => Findable,
-): (typed: string) => readonly T[] {
-  const find = finder(lines, read, false);
-  const shelvesOf = new Map(lines.map((line) => [line, read(line).shelves.map(nameOf)]));
-  const names = new Set([...shelvesOf.values()].flat());
-  return (typed) => {
+export function createLibrarySearch<T>(
+  items: readonly T[],
+  read: (item: T) => SearchableItem,
+): (query: string) => readonly T[] {
+  const find = createFuzzySearch(items, read, false);
+  const namesByItem = new Map(items.map((item) => [item, read(item).shelves.map(normalizeName)]));
+  const names = new Set([...namesByItem.values()].flat());
+  return (query) => {
     // A single letter would match everything.
-    const words = typed.split(/\s+/).filter((word) => word.length > 1);
-    const named = words.map(nameOf).filter((word) => names.has(word));
+    const words = query.split(/\s+/).filter((word) => word.length > 1);
+    const named = words.map(normalizeName).filter((word) => names.has(word));
     if (named.length === 0) return find(words.join(' '));
-    const chosen = lines.filter((line) =>
-      shelvesOf.get(line)?.some((shelf) => named.includes(shelf)),
+    const chosen = items.filter((item) =>
+      namesByItem.get(item)?.some((shelf) => named.includes(shelf)),
     );
-    const rest = words.filter((word) => !named.includes(nameOf(word)));
+    const rest = words.filter((word) => !named.includes(normalizeName(word)));
     return [
-      ...new Set([...find(rest.join(' ')).filter((line) => chosen.includes(line)), ...chosen]),
+      ...new Set([...find(rest.join(' ')).filter((item) => chosen.includes(item)), ...chosen]),
     ];
   };
 }

@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { noticeStore } from '../../state/stores/noticeStore';
-import { TEXT_CUT } from './lengthLimit';
+import { TEXT_TRUNCATED_NOTICE } from './lengthLimit';
 import { EXPORT_FAILED } from '../../state/actions/tryExport';
 
-const KEYS = [TEXT_CUT, EXPORT_FAILED, 'export.longDiagram'];
+const KEYS = [TEXT_TRUNCATED_NOTICE, EXPORT_FAILED, 'export.longDiagram'];
 
 export function ExportNotices(): ReactNode {
   const { t } = useTranslation();

@@ -9,15 +9,15 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Notice } from '../../state/stores/noticeStore';
 import { closeNotice, noticeStore } from '../../state/stores/noticeStore';
-import { pageWidth } from '../../lib/pageWidth';
-import { useDocked } from '../../state/context/docked';
-import { Press } from '../../components/Press';
+import { getPageWidth } from '../../lib/pageWidth';
+import { useIsPanelOpen } from '../../state/context/docked';
+import { Button } from '../../components/Press';
 
 /** Wall-clock time after which a notice that needs no response is dismissed automatically. */
 const DONE_MS = 5000;
 const INFO_MS = 12_000;
 /** On narrower pages a notice covers the caption, so only alerts persist. */
-const NO_ROOM_PX = 640;
+const NARROW_PAGE_PX = 640;
 
 export function Notices(): ReactNode {
   const { t } = useTranslation();
@@ -25,31 +25,31 @@ export function Notices(): ReactNode {
   return (
     <div className="notices" role="log" aria-label={t('notice.region')}>
       {notices.map((notice) => (
-        <Card key={notice.id} notice={notice} />
+        <NoticeCard key={notice.id} notice={notice} />
       ))}
     </div>
   );
 }
 
-function Card({ notice }: { readonly notice: Notice }): ReactNode {
+function NoticeCard({ notice }: { readonly notice: Notice }): ReactNode {
   const { t } = useTranslation();
   const { id, key, values, tone, way } = notice;
   useEffect(() => {
-    const stays = tone === 'alert' || (tone === 'watch' && pageWidth() >= NO_ROOM_PX);
-    if (stays) return;
+    const isPersistent = tone === 'alert' || (tone === 'watch' && getPageWidth() >= NARROW_PAGE_PX);
+    if (isPersistent) return;
     const timer = window.setTimeout(closeNotice, tone === 'done' ? DONE_MS : INFO_MS, id);
     return () => window.clearTimeout(timer);
   }, [id, tone]);
   // Close a "what to watch" notice when a panel opens, because the panel needs the space.
-  const crowded = useDocked() && tone === 'watch';
+  const isInPanelsWay = useIsPanelOpen() && tone === 'watch';
   useEffect(() => {
-    if (crowded) closeNotice(id);
-  }, [crowded, id]);
+    if (isInPanelsWay) closeNotice(id);
+  }, [isInPanelsWay, id]);
   return (
     <div className={`notice notice--${tone}`} {...(tone === 'alert' && { role: 'alert' })}>
       <p dir="auto">{t(key, values)}</p>
       {way !== null && (
-        <Press
+        <Button
           className="button--outlined"
           label={t(way.key)}
           onPress={() => {
@@ -58,9 +58,9 @@ function Card({ notice }: { readonly notice: Notice }): ReactNode {
           }}
         >
           {t(way.key)}
-        </Press>
+        </Button>
       )}
-      <Press label={t('notice.close')} icon={X} iconSize={16} onPress={() => closeNotice(id)} />
+      <Button label={t('notice.close')} icon={X} iconSize={16} onPress={() => closeNotice(id)} />
     </div>
   );
 }

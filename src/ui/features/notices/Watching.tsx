@@ -3,19 +3,19 @@
  * Renders nothing.
  */
 import { useEffect } from 'react';
-import { beatsOf } from '../../../narration/beats';
+import { getKeyEvents } from '../../../narration/beats';
 import { notify } from '../../state/stores/noticeStore';
-import { useApp, useTick } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/app';
 
-export function Watching(): null {
+export function WatchHintNotifier(): null {
   const { session } = useApp();
-  useTick();
+  useSessionTick();
   const { event } = session.playhead;
-  const beat = beatsOf(session).all.filter(({ until }) => until <= event).length;
-  const say = session.scenario.watch?.findLast((one) => one.beat <= beat)?.say ?? null;
+  const keyEventCount = getKeyEvents(session).all.filter(({ until }) => until <= event).length;
+  const hint = session.scenario.watch?.findLast((one) => one.beat <= keyEventCount)?.say ?? null;
   useEffect(() => {
-    if (say === null) return;
-    notify({ key: 'notice.watch', values: { watch: say }, tone: 'watch', way: null });
-  }, [say]);
+    if (hint === null) return;
+    notify({ key: 'notice.watch', values: { watch: hint }, tone: 'watch', way: null });
+  }, [hint]);
   return null;
 }

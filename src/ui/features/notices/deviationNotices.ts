@@ -2,16 +2,16 @@
 import type { Session } from '../../../session/types';
 import { notify } from '../../state/stores/noticeStore';
 import type { FrameLoop } from '../../lib/frame';
-import type { Stores } from '../../state/stores/stores';
+import type { RunStores } from '../../state/stores/stores';
 
-export function watchDeviations(frames: FrameLoop, session: Session, stores: Stores): void {
+export function watchDeviations(frames: FrameLoop, session: Session, stores: RunStores): void {
   const shown = new Set<string>();
   stores.player.subscribe((now, before) => {
     if (now.opened !== before.opened) shown.clear();
   });
   frames.on('after', () => {
     // In a lesson the notice could give away an answer.
-    if (stores.lesson.getState().standing !== null) return;
+    if (stores.lesson.getState().active !== null) return;
     for (const { key, text, event, isRoutine } of session.deviations) {
       if (isRoutine || event >= session.playhead.event || shown.has(key)) continue;
       shown.add(key);

@@ -1,19 +1,19 @@
 /** Warns when input exceeds a field's `maxLength`, because browsers truncate it silently. */
 import { notify } from '../../state/stores/noticeStore';
 
-export const TEXT_CUT = 'notice.textCut';
+export const TEXT_TRUNCATED_NOTICE = 'notice.textCut';
 const EXCERPT_LENGTH = 40;
 
 function reportOverflow(field: EventTarget | null, inserted: string): void {
   if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) return;
   const { maxLength, value, selectionStart, selectionEnd } = field;
   if (maxLength < 0) return;
-  const room = maxLength - value.length + (selectionEnd ?? 0) - (selectionStart ?? 0);
-  const lost = inserted.replaceAll('\r\n', '\n').slice(Math.max(0, room));
+  const remaining = maxLength - value.length + (selectionEnd ?? 0) - (selectionStart ?? 0);
+  const lost = inserted.replaceAll('\r\n', '\n').slice(Math.max(0, remaining));
   if (lost === '') return;
   const excerpt = lost.length > EXCERPT_LENGTH ? `${lost.slice(0, EXCERPT_LENGTH)}…` : lost;
   notify({
-    key: TEXT_CUT,
+    key: TEXT_TRUNCATED_NOTICE,
     values: { limit: maxLength, count: lost.length, excerpt },
     tone: 'alert',
     way: null,

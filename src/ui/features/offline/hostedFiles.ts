@@ -1,8 +1,8 @@
 /** Network-first caching of files that the host serves next to the app, such as the lesson named by `?lesson=`. */
-import { storeOf } from './storeNames';
+import { getCacheName } from './storeNames';
 
 /** The name of the cache for the app in `folder`. */
-export const getHostedFilesCache = (folder: string): string => storeOf(folder, 'lessons');
+export const getHostedFilesCache = (folder: string): string => getCacheName(folder, 'lessons');
 
 /** True if the host says that the file does not exist. Any other error may be temporary. */
 export const isMissing = ({ status }: Response): boolean => status === 404 || status === 410;

@@ -6,11 +6,11 @@ import { notify } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { offlineTexts } from '../../../i18n/en/offline';
 import { addPageTexts } from '../../../i18n/words';
-import { trusted } from '../../lib/workers/trusted';
+import { getTrustedScriptUrl } from '../../lib/workers/trusted';
 import { isMissing } from './hostedFiles';
-import { storeOf } from './storeNames';
+import { getCacheName } from './storeNames';
 import { getAppFolder, getServiceWorkers } from './support';
-import type { Heard, Said } from './worker';
+import type { ServiceWorkerReply, ServiceWorkerRequest } from './worker';
 
 addPageTexts(offlineTexts);
 
@@ -23,7 +23,7 @@ const isMovedOrMissing = (response: Response | null): boolean =>
   response !== null && (response.type === 'opaqueredirect' || isMissing(response));
 
 /** True if the host no longer serves the app here. An outage does not count. */
-async function isGone(): Promise<boolean> {
+async function isAppGoneFromHost(): Promise<boolean> {
   const script = await probe('./sw.js');
   // Some hosts answer every unknown path with their own home page.
   const isHtml =
@@ -34,43 +34,43 @@ async function isGone(): Promise<boolean> {
 }
 
 /** Deletes the offline copy, which would otherwise hide what the host serves at this URL now. */
-async function forget(serviceWorker: ServiceWorkerContainer): Promise<void> {
+async function deleteOfflineCopy(serviceWorker: ServiceWorkerContainer): Promise<void> {
   const folder = getAppFolder();
   const registration = await serviceWorker.getRegistration();
   const wasCached = registration?.scope === folder && (await registration.unregister());
-  const names = (await caches.keys()).filter((name) => name.startsWith(storeOf(folder, '')));
+  const names = (await caches.keys()).filter((name) => name.startsWith(getCacheName(folder, '')));
   await Promise.all(names.map((name) => caches.delete(name)));
   if (!wasCached || pageStore.getState().present) return;
   const way = { key: 'offline.reload', go: () => window.location.reload() };
   notify({ key: 'offline.gone', values: {}, tone: 'info', way });
 }
 
-export async function keepOnDevice(): Promise<void> {
+export async function enableOfflineCaching(): Promise<void> {
   const serviceWorker = getServiceWorkers();
   if (serviceWorker === null) return;
-  if (await isGone()) return forget(serviceWorker);
+  if (await isAppGoneFromHost()) return deleteOfflineCopy(serviceWorker);
   let registration: ServiceWorkerRegistration | undefined;
   // Chromium can leave an installed worker waiting for minutes despite `skipWaiting`, so address the newest one.
-  const say = (said: Said): void =>
-    (registration?.waiting ?? serviceWorker.controller)?.postMessage(said);
-  serviceWorker.addEventListener('message', ({ data }: MessageEvent<Heard>) => {
+  const postToWorker = (message: ServiceWorkerRequest): void =>
+    (registration?.waiting ?? serviceWorker.controller)?.postMessage(message);
+  serviceWorker.addEventListener('message', ({ data }: MessageEvent<ServiceWorkerReply>) => {
     if (data === 'taken') window.location.reload();
     // Do not interrupt a presentation. The update is offered again on the next page load.
     else if (!pageStore.getState().present) {
-      const way = { key: 'offline.take', go: () => say('take') };
+      const way = { key: 'offline.take', go: () => postToWorker('take') };
       notify({ key: 'offline.newer', values: {}, tone: 'info', way });
     }
   });
-  const script = trusted('offline');
+  const script = getTrustedScriptUrl('offline');
   try {
     registration = await serviceWorker.register(script);
     const askWhenInstalled = (): void =>
-      registration?.installing?.addEventListener('statechange', () => say('isThereNewer'), {
+      registration?.installing?.addEventListener('statechange', () => postToWorker('isThereNewer'), {
         once: true,
       });
     registration.addEventListener('updatefound', askWhenInstalled);
     askWhenInstalled();
-    say('isThereNewer');
+    postToWorker('isThereNewer');
     await registration.update();
   } catch {
     // Either the browser blocks storage, as in private mode, or there is no network to check for

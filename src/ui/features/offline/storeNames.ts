@@ -1,2 +1,2 @@
 /** Cache names include the app's folder, because one origin may host several copies of the app. */
-export const storeOf = (folder: string, name: string): string => `conclave ${folder} ${name}`;
+export const getCacheName = (folder: string, name: string): string => `conclave ${folder} ${name}`;

@@ -1,5 +1,5 @@
 /** Whether and where the app is cached for offline use. */
-import { isOneFile, isOwnMachine } from '../../lib/host';
+import { isSingleFileBuild, isLocalhost } from '../../lib/host';
 
 /** The URL of the folder that contains the app, which is the service worker's scope. */
 export const getAppFolder = (): string => new URL('./', window.location.href).href;
@@ -7,7 +7,7 @@ export const getAppFolder = (): string => new URL('./', window.location.href).hr
 /** Null if this page is not cached. */
 export function getServiceWorkers(): ServiceWorkerContainer | null {
   // Only the hosted build has `sw.js`. On localhost a cached copy would hide whatever is served on that port next.
-  if (!import.meta.env.PROD || isOneFile || isOwnMachine()) return null;
+  if (!import.meta.env.PROD || isSingleFileBuild || isLocalhost()) return null;
   try {
     // Undefined outside a secure context.
     return (navigator as Partial<Navigator>).serviceWorker ?? null;

@@ -5,10 +5,10 @@
  */
 
 import { fetchWithCache, getHostedFilesCache } from './hostedFiles';
-import { storeOf } from './storeNames';
+import { getCacheName } from './storeNames';
 
 /** Injected by the build. */
-interface Version {
+interface BuildManifest {
   readonly name: string;
   /** The entry script that this version's HTML references. */
   readonly script: string;
@@ -17,113 +17,113 @@ interface Version {
 }
 
 /** Messages from a page to the service worker. The replies are listed below. */
-export type Said = 'isThereNewer' | 'take';
-export type Heard = 'newer' | 'taken';
+export type ServiceWorkerRequest = 'isThereNewer' | 'take';
+export type ServiceWorkerReply = 'newer' | 'taken';
 
 /** Minimal service worker types, which the DOM type library does not include. */
-interface Lasting extends Event {
+interface ExtendableEventLike extends Event {
   waitUntil(until: Promise<unknown>): void;
 }
-interface Asking extends Lasting {
+interface FetchEventLike extends ExtendableEventLike {
   readonly request: Request;
-  respondWith(answer: Promise<Response>): void;
+  respondWith(response: Promise<Response>): void;
 }
-interface Teller {
-  postMessage(heard: Heard): void;
+interface ClientLike {
+  postMessage(heard: ServiceWorkerReply): void;
 }
-interface Telling extends Lasting {
-  readonly data: Said;
-  readonly source: Teller | null;
+interface MessageEventLike extends ExtendableEventLike {
+  readonly data: ServiceWorkerRequest;
+  readonly source: ClientLike | null;
 }
-interface Worker {
-  readonly VERSION: Version;
+interface ServiceWorkerScope {
+  readonly VERSION: BuildManifest;
   readonly registration: { readonly scope: string };
-  readonly clients: { claim(): Promise<void>; matchAll(): Promise<readonly Teller[]> };
+  readonly clients: { claim(): Promise<void>; matchAll(): Promise<readonly ClientLike[]> };
   skipWaiting(): Promise<void>;
-  addEventListener(name: 'install' | 'activate', heard: (event: Lasting) => void): void;
-  addEventListener(name: 'fetch', heard: (event: Asking) => void): void;
-  addEventListener(name: 'message', heard: (event: Telling) => void): void;
+  addEventListener(name: 'install' | 'activate', heard: (event: ExtendableEventLike) => void): void;
+  addEventListener(name: 'fetch', heard: (event: FetchEventLike) => void): void;
+  addEventListener(name: 'message', heard: (event: MessageEventLike) => void): void;
 }
 
-const worker = globalThis as unknown as Worker;
+const worker = globalThis as unknown as ServiceWorkerScope;
 const { VERSION } = worker;
 /** The URL of the app's folder. */
 const { scope } = worker.registration;
-const PAGE = `${scope}index.html`;
+const PAGE_URL = `${scope}index.html`;
 /** One cache records the active version. The other holds hosted lesson files. */
-const CHOICE = storeOf(scope, 'choice');
-const LESSONS = getHostedFilesCache(scope);
+const ACTIVE_VERSION_CACHE = getCacheName(scope, 'choice');
+const HOSTED_FILES_CACHE = getHostedFilesCache(scope);
 
 /** Returns the name of the version to serve, or null before the first installation. */
-async function chosen(): Promise<string | null> {
-  const choice = await caches.open(CHOICE);
-  return (await choice.match(scope))?.text() ?? null;
+async function getActiveVersion(): Promise<string | null> {
+  const cache = await caches.open(ACTIVE_VERSION_CACHE);
+  return (await cache.match(scope))?.text() ?? null;
 }
 
-async function choose(name: string): Promise<void> {
-  const choice = await caches.open(CHOICE);
-  await choice.put(scope, new Response(name));
+async function setActiveVersion(name: string): Promise<void> {
+  const cache = await caches.open(ACTIVE_VERSION_CACHE);
+  await cache.put(scope, new Response(name));
 }
 
-const isNewer = async (): Promise<boolean> => (await chosen()) !== VERSION.name;
+const isNewer = async (): Promise<boolean> => (await getActiveVersion()) !== VERSION.name;
 
 /**
  * Fetches this version's HTML. Throws if the host now serves another version or is being
  * redeployed.
  */
 async function fetchPage(): Promise<Response> {
-  const answer = await fetch(PAGE, { cache: 'no-cache' });
-  const text = await answer.text();
-  if (!answer.ok || !text.includes(VERSION.script))
+  const response = await fetch(PAGE_URL, { cache: 'no-cache' });
+  const text = await response.text();
+  if (!response.ok || !text.includes(VERSION.script))
     throw new Error('the page belongs to a different version');
   // Copy the response, because browsers reject a redirected response for a navigation.
-  return new Response(text, { headers: answer.headers });
+  return new Response(text, { headers: response.headers });
 }
 
-async function keep(): Promise<void> {
-  const store = await caches.open(storeOf(scope, VERSION.name));
-  await store.put(PAGE, await fetchPage());
-  const keepFile = async (file: string): Promise<void> => {
+async function precache(): Promise<void> {
+  const cache = await caches.open(getCacheName(scope, VERSION.name));
+  await cache.put(PAGE_URL, await fetchPage());
+  const cacheFile = async (file: string): Promise<void> => {
     const url = scope + file;
     // Most assets are unchanged between versions, so reuse the cached copies.
-    const known = file.startsWith('assets/') ? await caches.match(url) : undefined;
-    if (known === undefined) await store.add(url);
-    else await store.put(url, known);
+    const cached = file.startsWith('assets/') ? await caches.match(url) : undefined;
+    if (cached === undefined) await cache.add(url);
+    else await cache.put(url, cached);
   };
-  await Promise.all(VERSION.files.map(keepFile));
+  await Promise.all(VERSION.files.map(cacheFile));
 }
 
 /**
  * Deletes the caches of all but the active and the pending version. Until then, open pages keep
  * using their own version's files.
  */
-async function tidy(): Promise<void> {
-  const stay = [
-    CHOICE,
-    LESSONS,
-    storeOf(scope, VERSION.name),
-    storeOf(scope, (await chosen()) ?? ''),
+async function deleteStaleCaches(): Promise<void> {
+  const retained = [
+    ACTIVE_VERSION_CACHE,
+    HOSTED_FILES_CACHE,
+    getCacheName(scope, VERSION.name),
+    getCacheName(scope, (await getActiveVersion()) ?? ''),
   ];
   const all = await caches.keys();
-  const gone = all.filter((name) => name.startsWith(storeOf(scope, '')) && !stay.includes(name));
-  await Promise.all(gone.map((name) => caches.delete(name)));
+  const stale = all.filter((name) => name.startsWith(getCacheName(scope, '')) && !retained.includes(name));
+  await Promise.all(stale.map((name) => caches.delete(name)));
 }
 
-async function page(request: Request): Promise<Response> {
-  const store = await caches.open(storeOf(scope, (await chosen()) ?? ''));
-  return (await store.match(PAGE)) ?? fetch(request);
+async function servePage(request: Request): Promise<Response> {
+  const cache = await caches.open(getCacheName(scope, (await getActiveVersion()) ?? ''));
+  return (await cache.match(PAGE_URL)) ?? fetch(request);
 }
 
 /** Falls back to other caches, because a page from an older version may request its own assets. */
-async function asset(request: Request): Promise<Response> {
-  const cacheName = storeOf(scope, VERSION.name);
+async function serveAsset(request: Request): Promise<Response> {
+  const cacheName = getCacheName(scope, VERSION.name);
   const own = await caches.match(request, { cacheName, ignoreVary: true });
   return own ?? (await caches.match(request, { ignoreVary: true })) ?? fetch(request);
 }
 
 worker.addEventListener('install', (event) => {
-  const installed = keep().then(async () => {
-    if ((await chosen()) === null) await choose(VERSION.name);
+  const installed = precache().then(async () => {
+    if ((await getActiveVersion()) === null) await setActiveVersion(VERSION.name);
     // Activating at once is safe, because the user still chooses which version is served.
     await worker.skipWaiting();
   });
@@ -131,19 +131,19 @@ worker.addEventListener('install', (event) => {
 });
 
 worker.addEventListener('activate', (event) => {
-  const told = async (): Promise<void> => {
-    await Promise.all([worker.clients.claim(), tidy()]);
+  const activate = async (): Promise<void> => {
+    await Promise.all([worker.clients.claim(), deleteStaleCaches()]);
     if (!(await isNewer())) return;
     for (const client of await worker.clients.matchAll()) client.postMessage('newer');
   };
-  event.waitUntil(told());
+  event.waitUntil(activate());
 });
 
 worker.addEventListener('message', (event) => {
   const { data, source } = event;
   const done =
     data === 'take'
-      ? choose(VERSION.name).then(() => source?.postMessage('taken'))
+      ? setActiveVersion(VERSION.name).then(() => source?.postMessage('taken'))
       : isNewer().then((newer) => newer && source?.postMessage('newer'));
   event.waitUntil(done);
 });
@@ -156,7 +156,7 @@ worker.addEventListener('fetch', (event) => {
     return event.respondWith(fetchWithCache(request, scope));
   if (!request.url.startsWith(scope)) return;
   const path = request.url.slice(scope.length).replace(/[?#].*$/s, '');
-  if (path === '' || path === 'index.html') event.respondWith(page(request));
+  if (path === '' || path === 'index.html') event.respondWith(servePage(request));
   else if (path.startsWith('assets/') || VERSION.files.includes(path))
-    event.respondWith(asset(request));
+    event.respondWith(serveAsset(request));
 });

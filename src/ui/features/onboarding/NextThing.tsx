@@ -8,60 +8,60 @@ import { useEffect } from 'react';
 import type { WorldView } from '../../../engine/protocol';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { beatsOf } from '../../../narration/beats';
+import { getKeyEvents } from '../../../narration/beats';
 import type { DeadEnd } from '../../../narration/deadEnd';
-import { networkRulesNow } from '../../../scene/networkRules';
+import { getCurrentNetworkRules } from '../../../scene/networkRules';
 import type { RunView } from '../../../session/types';
-import { finishInvitation, guideStore } from '../../state/stores/guideStore';
+import { markSuggestionDone, suggestionStore } from '../../state/stores/guideStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
-import { useApp, useTick } from '../../state/context/app';
-import { intervention } from '../../state/player/interventions';
-import { hasPlace } from '../../state/stores/lessonStore';
-import { placeStore, unfinished } from '../../state/stores/places';
-import type { Invitation, InvitationId } from './invitations';
-import { doneSoFar, invitationNow } from './invitations';
-import { learn } from '../lesson/learning';
-import { Press } from '../../components/Press';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { getQuickAction } from '../../state/player/interventions';
+import { isLessonPanelOpen } from '../../state/stores/lessonStore';
+import { lessonProgressStore, findUnfinishedLesson } from '../../state/stores/places';
+import type { OnboardingPrompt, OnboardingStepId } from './invitations';
+import { updateCompletedSteps, getCurrentOnboardingPrompt } from './invitations';
+import { launchLessons } from '../lesson/learning';
+import { Button } from '../../components/Press';
 
-export function NextThing({ end }: { readonly end: DeadEnd | null }): ReactNode {
+export function NextStepPrompt({ end }: { readonly end: DeadEnd | null }): ReactNode {
   const app = useApp();
   const { session, stores } = app;
   const { t } = useTranslation();
-  const tick = useTick();
-  const inLesson = useStore(stores.lesson, hasPlace);
-  const left = useStore(placeStore, ({ places }) => unfinished(places));
-  const done = useStore(guideStore, (state) => state.done) as readonly InvitationId[];
+  const tick = useSessionTick();
+  const inLesson = useStore(stores.lesson, isLessonPanelOpen);
+  const unfinishedLesson = useStore(lessonProgressStore, ({ places }) => findUnfinishedLesson(places));
+  const done = useStore(suggestionStore, (state) => state.done) as readonly OnboardingStepId[];
   useEffect(() => {
-    const now = doneSoFar(done, session);
-    if (now !== done) guideStore.setState({ done: now });
+    const now = updateCompletedSteps(done, session);
+    if (now !== done) suggestionStore.setState({ done: now });
   }, [done, session, tick]);
 
   if (inLesson) return <div className="next" />;
   if (end !== null) {
-    const words = t(`way.${end.wayOn}`, { node: end.node ?? '' });
+    const label = t(`way.${end.remedy}`, { node: end.node ?? '' });
     return (
       <div className="next">
-        <Press
+        <Button
           className="button--strong"
-          label={words}
+          label={label}
           icon={ArrowRight}
           iconSize={18}
-          onPress={() => takeWay(app, end)}
+          onPress={() => applyRemedy(app, end)}
         >
-          {words}
-        </Press>
+          {label}
+        </Button>
       </div>
     );
   }
-  const invitation = invitationNow(done, session);
+  const invitation = getCurrentOnboardingPrompt(done, session);
   if (invitation === null) return <div className="next" />;
   // With two leaders "the leader" is ambiguous, so name the node.
-  const named = invitation.id === 'crash' && believers(session.world) > 1;
+  const named = invitation.id === 'crash' && countSelfDeclaredLeaders(session.world) > 1;
   const { first } = invitation;
-  const words =
-    invitation.id === 'lesson' && left !== null
-      ? t('invite.lessonOn', { at: left.at + 1, of: left.of })
+  const label =
+    invitation.id === 'lesson' && unfinishedLesson !== null
+      ? t('invite.lessonOn', { at: unfinishedLesson.at + 1, of: unfinishedLesson.of })
       : first === undefined
         ? t(`invite.${invitation.id}${named ? 'Named' : ''}`, { node: invitation.node ?? '' })
         : first.do === 'restart'
@@ -70,32 +70,32 @@ export function NextThing({ end }: { readonly end: DeadEnd | null }): ReactNode 
   return (
     <div className="next">
       <span className="invitation">
-        <Press
+        <Button
           className="invitation__go"
-          label={words}
+          label={label}
           icon={ArrowRight}
           iconSize={18}
-          onPress={() => takeUp(app, invitation)}
+          onPress={() => acceptInvitation(app, invitation)}
         >
-          {words}
-        </Press>
-        <Press
+          {label}
+        </Button>
+        <Button
           label={t('invite.dismiss')}
           icon={X}
           iconSize={16}
-          onPress={() => finishInvitation(invitation.id)}
+          onPress={() => markSuggestionDone(invitation.id)}
         />
       </span>
     </div>
   );
 }
 
-function takeWay({ controls, session }: App, { wayOn, node }: DeadEnd): void {
-  switch (wayOn) {
+function applyRemedy({ controls, session }: App, { remedy, node }: DeadEnd): void {
+  switch (remedy) {
     case 'restart':
     case 'resume':
     case 'timeout':
-      controls.intervene(intervention(wayOn), node ?? null);
+      controls.intervene(getQuickAction(remedy), node ?? null);
       controls.play();
       return;
     case 'freeDisk':
@@ -124,20 +124,20 @@ function takeWay({ controls, session }: App, { wayOn, node }: DeadEnd): void {
 }
 
 function blockedTypes(run: RunView): readonly string[] {
-  return [...new Set(networkRulesNow(run).blocked.flatMap(({ types }) => types))];
+  return [...new Set(getCurrentNetworkRules(run).blocked.flatMap(({ types }) => types))];
 }
 
 /** Counts the candidates that believe they are the leader. */
-function believers(world: WorldView): number {
+function countSelfDeclaredLeaders(world: WorldView): number {
   return world.candidates.filter((id) => world.node(id).belief.leader === id).length;
 }
 
 /** Performs the action that an onboarding prompt suggests. */
-function takeUp(app: App, { id, node, first }: Invitation): void {
+function acceptInvitation(app: App, { id, node, first }: OnboardingPrompt): void {
   const { controls, session, stores } = app;
   if (id === 'lesson') {
     // This prompt stays until the lesson is finished.
-    learn(app);
+    launchLessons(app);
     return;
   }
   if (first?.do === 'goOn') {
@@ -145,29 +145,29 @@ function takeUp(app: App, { id, node, first }: Invitation): void {
     return;
   }
   if (first !== undefined) {
-    controls.intervene(intervention('restart'), first.node);
+    controls.intervene(getQuickAction('restart'), first.node);
     controls.play();
     return;
   }
-  finishInvitation(id);
+  markSuggestionDone(id);
   switch (id) {
     case 'crash':
-      controls.intervene(intervention('crash'), null);
+      controls.intervene(getQuickAction('crash'), null);
       controls.play();
       return;
     case 'why': {
       const { event } = session.playhead;
-      const won = beatsOf(session).all.findLast(
-        (beat) => beat.kind === 'ballotDecided' && beat.node === node && beat.until <= event,
+      const won = getKeyEvents(session).all.findLast(
+        (keyEvent) => keyEvent.kind === 'ballotDecided' && keyEvent.node === node && keyEvent.until <= event,
       );
-      const seated = session.reigns.findLast((reign) => reign.leader === node);
-      const at = won?.until ?? (seated === undefined ? null : seated.fromEvent + 1);
+      const leadership = session.reigns.findLast((period) => period.leader === node);
+      const at = won?.until ?? (leadership === undefined ? null : leadership.fromEvent + 1);
       if (at !== null) controls.seekEvent(at);
       stores.view.setState({ panel: 'why' });
       return;
     }
     case 'cut':
-      controls.intervene(intervention('cutOff'), node);
+      controls.intervene(getQuickAction('cutOff'), node);
       controls.play();
       return;
     case 'share':

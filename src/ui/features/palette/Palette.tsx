@@ -6,28 +6,28 @@ import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
-import { shortcutOf } from '../../lib/keys';
-import type { ShelfLesson } from '../../../lessons';
-import type { Example } from '../library/examples';
-import { leaveSheet } from '../../state/actions/leaveSheet';
-import { learnOne } from '../lesson/learning';
-import { useShelf } from '../lesson/shelfWays';
-import { openExample, useExamples } from '../library/examples';
-import { take } from '../../state/actions/doing';
-import { finder } from '../../lib/find';
+import { formatShortcut } from '../../lib/keys';
+import type { CatalogLesson } from '../../../lessons';
+import type { ExampleScenario } from '../library/examples';
+import { closeDialogAndFocusCaption } from '../../state/actions/leaveSheet';
+import { launchLesson } from '../lesson/learning';
+import { useLessonCatalog } from '../lesson/shelfWays';
+import { openExampleScenario, useExampleScenarios } from '../library/examples';
+import { runMenuChoice } from '../../state/actions/doing';
+import { createFuzzySearch } from '../../lib/find';
 import { SEARCH_KEYWORDS } from './searchKeywords';
-import { pageActs, shownKeys } from '../../state/actions/pageActs';
-import { actLines, meantBy } from '../../state/actions/paletteLines';
-import { useActWords } from '../actions/words';
+import { pageActionList, formatShortcutSequence } from '../../state/actions/pageActs';
+import { buildPaletteActionEntries, parsePaletteQuery } from '../../state/actions/paletteLines';
+import { useActionLabels } from '../actions/words';
 import { Combobox } from '../../components/Combobox';
 
-const MOST = 60;
+const MAX_RESULTS = 60;
 /** Ranks scenarios and lessons below equally good matches among the actions. */
 const EXAMPLE_WEIGHT = 0.3;
 /** Actions whose label takes the target as its object (“Crash n3”). The rest read “n3: Power loss”. */
-const TRANSITIVE_ACTS = new Set(['crash', 'restart', 'pause', 'resume', 'cutOff', 'drop', 'copy']);
+const TRANSITIVE_ACTIONS = new Set(['crash', 'restart', 'pause', 'resume', 'cutOff', 'drop', 'copy']);
 
-interface Line {
+interface PaletteItem {
   readonly id: string;
   readonly title: string;
   readonly choice: string;
@@ -40,72 +40,72 @@ interface Line {
   readonly go: () => void;
 }
 
-function useLessonLines(): readonly Line[] {
+function useLessonItems(): readonly PaletteItem[] {
   const app = useApp();
   const { t } = useTranslation();
-  const shelf = useShelf();
+  const catalog = useLessonCatalog();
   return useMemo(
     () =>
-      (Array.isArray(shelf) ? (shelf as readonly ShelfLesson[]) : []).map((lesson): Line => ({
+      (Array.isArray(catalog) ? (catalog as readonly CatalogLesson[]) : []).map((lesson): PaletteItem => ({
         id: `lesson ${lesson.id}`,
         title: t('palette.lesson', { title: lesson.title }),
         choice: '',
         keys: '',
         more: lesson.about,
-        go: () => learnOne(app, lesson),
+        go: () => launchLesson(app, lesson),
       })),
-    [app, shelf, t],
+    [app, catalog, t],
   );
 }
 
 /** Returns the items that match the query, best first. */
-function useLines(typed: string): readonly Line[] {
+function useMatchingItems(query: string): readonly PaletteItem[] {
   const app = useApp();
   const { t } = useTranslation();
-  const words = useActWords();
-  const found = useExamples();
+  const words = useActionLabels();
+  const found = useExampleScenarios();
   const examples = useMemo(
     () =>
-      (Array.isArray(found) ? (found as readonly Example[]) : []).map((example): Line => ({
+      (Array.isArray(found) ? (found as readonly ExampleScenario[]) : []).map((example): PaletteItem => ({
         id: `example ${example.id}`,
         title: t('library.line', { title: example.title }),
         choice: example.shelf.name,
         keys: '',
         more: example.watch,
-        go: () => openExample(app, example),
+        go: () => openExampleScenario(app, example),
       })),
     [app, found, t],
   );
-  const lessons = useLessonLines();
+  const lessons = useLessonItems();
   const { ids, events } = app.session.world;
-  const meant = JSON.stringify(meantBy(typed, ids));
+  const meant = JSON.stringify(parsePaletteQuery(query, ids));
   const find = useMemo(() => {
-    const page = pageActs
+    const page = pageActionList
       .filter(({ unlisted }) => unlisted !== true)
-      .map((act): Line => ({
-        id: `page ${act.id}`,
-        title: t(`key.${act.id}`),
+      .map((action): PaletteItem => ({
+        id: `page ${action.id}`,
+        title: t(`key.${action.id}`),
         choice: '',
-        keys: shortcutOf(act).shown,
-        keywords: SEARCH_KEYWORDS[act.id],
-        go: () => act.go(app, ''),
+        keys: formatShortcut(action).shown,
+        keywords: SEARCH_KEYWORDS[action.id],
+        go: () => action.go(app, ''),
       }));
     const { positions } = app.stores.view.getState();
-    const acts = actLines(app.session, positions, typed).map(({ act, subject, choice }): Line => {
+    const actions = buildPaletteActionEntries(app.session, positions, query).map(({ act: action, subject, choice }): PaletteItem => {
       const only = choice.words === null ? '' : words.choice(choice.words);
-      const values = { act: words.act(act), subject: words.subject(subject) };
-      const title = TRANSITIVE_ACTS.has(act.id) ? t('palette.do', values) : t('palette.of', values);
+      const values = { act: words.action(action), subject: words.subject(subject) };
+      const title = TRANSITIVE_ACTIONS.has(action.id) ? t('palette.do', values) : t('palette.of', values);
       return {
-        id: `${act.id} ${JSON.stringify(subject)} ${choice.id}`,
+        id: `${action.id} ${JSON.stringify(subject)} ${choice.id}`,
         title: only === '' ? title : t('palette.choice', { line: title }),
         choice: only,
-        keys: shownKeys(act),
-        keywords: SEARCH_KEYWORDS[act.id],
-        go: () => take(app, choice, true),
+        keys: formatShortcutSequence(action),
+        keywords: SEARCH_KEYWORDS[action.id],
+        go: () => runMenuChoice(app, choice, true),
       };
     });
-    return finder(
-      [...acts, ...page, ...lessons, ...examples],
+    return createFuzzySearch(
+      [...actions, ...page, ...lessons, ...examples],
       ({ title, choice, more, keywords }) => ({
         title: `${title} ${choice}`,
         ...(keywords !== undefined && { more: keywords }),
@@ -114,19 +114,19 @@ function useLines(typed: string): readonly Line[] {
     );
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- the index is dear, and most letters change no line of it
   }, [app, t, meant, events, words, lessons, examples]);
-  return useMemo(() => find(typed).slice(0, MOST), [find, typed]);
+  return useMemo(() => find(query).slice(0, MAX_RESULTS), [find, query]);
 }
 
-export function Palette(): ReactNode {
+export function CommandPalette(): ReactNode {
   const { t } = useTranslation();
   const [query, setQuery] = useState('');
-  const options = useLines(query).map(({ id, title, choice, keys, go }) => ({
+  const options = useMatchingItems(query).map(({ id, title, choice, keys, go }) => ({
     id,
     label: title,
     detail: choice,
     shortcut: keys,
     onAction: () => {
-      leaveSheet();
+      closeDialogAndFocusCaption();
       go();
     },
   }));

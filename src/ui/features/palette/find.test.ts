@@ -3,8 +3,8 @@
  * palette queries.
  */
 import { describe, expect, it } from 'vitest';
-import { finder } from '../../lib/find';
-import { askedIn } from '../../state/actions/nodeActs';
+import { createFuzzySearch } from '../../lib/find';
+import { parseTypedAmounts } from '../../state/actions/nodeActs';
 
 const LINES = [
   'Crash n3',
@@ -16,33 +16,33 @@ const LINES = [
   'Crash n13',
   'A fence at the bank',
 ];
-const found = finder(LINES, (title) => ({ title }));
+const search = createFuzzySearch(LINES, (title) => ({ title }));
 
 describe("search", () => {
   it("ranks an exact match above longer matches", () => {
-    expect(found('pause n3')[0]).toBe('Pause n3');
-    expect(found('crash n3')[0]).toBe('Crash n3');
-    expect(found('crash leader')).toEqual(['Crash the leader (n2)']);
-    expect(found('loss 20%')[0]).toBe('All links: loss 20%');
+    expect(search('pause n3')[0]).toBe('Pause n3');
+    expect(search('crash n3')[0]).toBe('Crash n3');
+    expect(search('crash leader')).toEqual(['Crash the leader (n2)']);
+    expect(search('loss 20%')[0]).toBe('All links: loss 20%');
   });
 
   it("tolerates a different ending or a missing letter, but not an unrelated word", () => {
-    expect(found('fenced')).toEqual(['A fence at the bank']);
-    expect(found('crsh n13')).toEqual(['Crash n13']);
-    expect(found('zzz')).toEqual([]);
+    expect(search('fenced')).toEqual(['A fence at the bank']);
+    expect(search('crsh n13')).toEqual(['Crash n13']);
+    expect(search('zzz')).toEqual([]);
   });
 
   it("returns all items in their original order for an empty query", () => {
-    expect(found('  ')).toEqual(LINES);
+    expect(search('  ')).toEqual(LINES);
   });
 });
 
 describe("numbers in a query", () => {
   it("are parsed as percentages or durations, depending on the unit", () => {
-    expect(askedIn('loss 35%')).toEqual({ percent: 35, ms: 35 });
-    expect(askedIn('loss 35 %')).toEqual({ percent: 35, ms: 35 });
-    expect(askedIn('delay 12.5 ms')).toEqual({ percent: null, ms: 12.5 });
-    expect(askedIn('jump 2 s')).toEqual({ percent: null, ms: 2000 });
-    expect(askedIn('pause n3')).toEqual({ percent: null, ms: null });
+    expect(parseTypedAmounts('loss 35%')).toEqual({ percent: 35, ms: 35 });
+    expect(parseTypedAmounts('loss 35 %')).toEqual({ percent: 35, ms: 35 });
+    expect(parseTypedAmounts('delay 12.5 ms')).toEqual({ percent: null, ms: 12.5 });
+    expect(parseTypedAmounts('jump 2 s')).toEqual({ percent: null, ms: 2000 });
+    expect(parseTypedAmounts('pause n3')).toEqual({ percent: null, ms: null });
   });
 });

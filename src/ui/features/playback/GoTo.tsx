@@ -2,67 +2,67 @@
 import type { FormEvent, ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { TIME_MS_MAX } from '../../../scenario/limits';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { instant, number } from '../../../i18n/format';
-import { usIn } from '../../lib/typed';
-import { askedOf } from '../../lib/unclear';
-import { eventIn, mostEvent } from './places';
+import { MAX_TIME_MS } from '../../../scenario/limits';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import { parseTimeInput } from '../../lib/typed';
+import { getAmbiguousNumberError } from '../../lib/unclear';
+import { parseEventNumber, getMaxSeekableEvent } from './places';
 
-export function GoTo({ onGone }: { readonly onGone: () => void }): ReactNode {
+export function GoToForm({ onDone }: { readonly onDone: () => void }): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, controls, stores } = useApp();
   const id = useId();
-  const [wrong, setWrong] = useState<string | null>(null);
-  useTick();
+  const [error, setError] = useState<string | null>(null);
+  useSessionTick();
   const { playhead, frontier } = session;
-  const figure = (value: number): string => number(value, 0, i18n.language);
-  const goEvent = (text: string): void => {
-    const event = eventIn(text, frontier.event);
+  const formatInteger = (value: number): string => formatNumber(value, 0, i18n.language);
+  const goToEvent = (text: string): void => {
+    const event = parseEventNumber(text, frontier.event);
     if (event === null)
-      return setWrong(
-        askedOf(t, text) ?? t('go.badEvent', { most: figure(mostEvent(frontier.event)) }),
+      return setError(
+        getAmbiguousNumberError(t, text) ?? t('go.badEvent', { most: formatInteger(getMaxSeekableEvent(frontier.event)) }),
       );
     controls.seekEvent(event);
-    onGone();
+    onDone();
   };
-  const goTime = (text: string): void => {
-    const us = usIn(text);
+  const goToTime = (text: string): void => {
+    const us = parseTimeInput(text);
     if (us === null) {
-      return setWrong(askedOf(t, text) ?? t('go.badTime', { most: figure(TIME_MS_MAX) }));
+      return setError(getAmbiguousNumberError(t, text) ?? t('go.badTime', { most: formatInteger(MAX_TIME_MS) }));
     }
     controls.seekUs(us);
-    onGone();
+    onDone();
   };
-  const time = instant(frontier.us, i18n.language);
-  const help = t('go.help', { event: figure(frontier.event), time });
+  const time = formatTime(frontier.us, i18n.language);
+  const help = t('go.help', { event: formatInteger(frontier.event), time });
   return (
     <>
-      <Field
+      <GoToField
         label={t('go.event')}
-        does={t('go.eventGo')}
-        help={id}
-        start={String(playhead.event)}
-        go={goEvent}
+        buttonLabel={t('go.eventGo')}
+        helpId={id}
+        initialValue={String(playhead.event)}
+        onSubmit={goToEvent}
       />
-      <Field
+      <GoToField
         label={t('go.time')}
-        does={t('go.timeGo')}
-        help={id}
-        start={String(playhead.us / 1000)}
-        go={goTime}
+        buttonLabel={t('go.timeGo')}
+        helpId={id}
+        initialValue={String(playhead.us / 1000)}
+        onSubmit={goToTime}
       />
-      <p id={id} className="time-sheet__help" role={wrong === null ? undefined : 'alert'}>
-        {wrong ?? help}
+      <p id={id} className="time-sheet__help" role={error === null ? undefined : 'alert'}>
+        {error ?? help}
       </p>
       <div className="time-sheet__ways">
-        <Press label={t('go.stops')} onPress={() => stores.time.setState({ sheet: 'stops' })}>
+        <Button label={t('go.stops')} onPress={() => stores.time.setState({ sheet: 'stops' })}>
           {t('go.stops')}
-        </Press>
-        <Press label={t('go.key')} onPress={() => stores.time.setState({ sheet: 'key' })}>
+        </Button>
+        <Button label={t('go.key')} onPress={() => stores.time.setState({ sheet: 'key' })}>
           {t('go.key')}
-        </Press>
+        </Button>
       </div>
     </>
   );
@@ -71,20 +71,20 @@ export function GoTo({ onGone }: { readonly onGone: () => void }): ReactNode {
 interface FieldProps {
   readonly label: string;
   /** Full accessible name of the submit button. */
-  readonly does: string;
+  readonly buttonLabel: string;
   /** ID of the element that contains the help text. */
-  readonly help: string;
-  readonly start: string;
-  readonly go: (text: string) => void;
+  readonly helpId: string;
+  readonly initialValue: string;
+  readonly onSubmit: (text: string) => void;
 }
 
-function Field({ label, does, help, start, go }: FieldProps): ReactNode {
+function GoToField({ label, buttonLabel, helpId, initialValue, onSubmit }: FieldProps): ReactNode {
   const { t } = useTranslation();
   const id = useId();
-  const [text, setText] = useState(start);
+  const [text, setText] = useState(initialValue);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    go(text);
+    onSubmit(text);
   };
   return (
     <form className="time-sheet__field" onSubmit={submit} noValidate>
@@ -95,10 +95,10 @@ function Field({ label, does, help, start, go }: FieldProps): ReactNode {
         inputMode="decimal"
         autoComplete="off"
         value={text}
-        aria-describedby={help}
+        aria-describedby={helpId}
         onChange={(event) => setText(event.target.value)}
       />
-      <button type="submit" className="button button--outlined" aria-label={does}>
+      <button type="submit" className="button button--outlined" aria-label={buttonLabel}>
         {t('go.do')}
       </button>
     </form>

@@ -3,31 +3,31 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
-import { ActButton } from '../actions/ActButton';
-import { Press } from '../../components/Press';
-import { instant } from '../../../i18n/format';
+import { ActionButton } from '../actions/ActButton';
+import { Button } from '../../components/Press';
+import { formatTime } from '../../../i18n/format';
 import { clearLoop } from '../../state/stores/timeStore';
 
-export function LoopPart(): ReactNode {
+export function LoopSection(): ReactNode {
   const { t, i18n } = useTranslation();
   const { frames, stores } = useApp();
   const loop = useStore(stores.time, (state) => state.loop);
-  const words = (us: number): string => instant(us, i18n.language);
+  const words = (us: number): string => formatTime(us, i18n.language);
   const { fromUs, toUs } = loop;
-  const one = fromUs ?? toUs;
-  const said =
+  const firstMarkerUs = fromUs ?? toUs;
+  const status =
     fromUs !== null && toUs !== null
       ? t('loop.whole', { from: words(fromUs), to: words(toUs) })
-      : t('loop.half', { time: words(one ?? 0) });
+      : t('loop.half', { time: words(firstMarkerUs ?? 0) });
   return (
     <section className="time-sheet__part" aria-labelledby="loop-title">
       <h3 id="loop-title">{t('loop.title')}</h3>
-      {one !== null && <p role="status">{said}</p>}
+      {firstMarkerUs !== null && <p role="status">{status}</p>}
       <div className="time-sheet__row">
-        <ActButton act="loopFrom" named className="button--outlined" />
-        <ActButton act="loopTo" named className="button--outlined" />
-        {one !== null && (
-          <Press
+        <ActionButton action="loopFrom" showLabel className="button--outlined" />
+        <ActionButton action="loopTo" showLabel className="button--outlined" />
+        {firstMarkerUs !== null && (
+          <Button
             label={t('loop.clear')}
             onPress={() => {
               clearLoop(stores.time);
@@ -35,7 +35,7 @@ export function LoopPart(): ReactNode {
             }}
           >
             {t('loop.clear')}
-          </Press>
+          </Button>
         )}
       </div>
       <p className="time-sheet__help">{t('loop.help')}</p>

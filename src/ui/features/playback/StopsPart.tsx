@@ -4,57 +4,57 @@ import type { FormEvent, ReactNode } from 'react';
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { fits } from '../../../session/conditions';
-import type { Condition } from '../../../session/conditions';
-import { INSTANTS, INSTANT_NAMES } from '../../../session/instants';
+import { isConditionApplicable } from '../../../session/conditions';
+import type { EventCondition } from '../../../session/conditions';
+import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/instants';
 import type { RunView } from '../../../session/types';
 import type { Breakpoint } from '../../state/stores/stopStore';
-import { addStop, removeStop, stopKey, switchStop } from '../../state/stores/stopStore';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { stopWords } from './watchStops';
+import { addBreakpoint, removeBreakpoint, getBreakpointKey, setBreakpointEnabled } from '../../state/stores/stopStore';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
+import { getBreakpointLabel } from './watchStops';
 
 /**
  * Returns the per-node events that a breakpoint can wait for. Message events are listed once per
  * message type.
  */
-function deedsOf(run: RunView): readonly Condition[] {
-  const types = Object.keys(run.algorithm.face.messages);
-  return INSTANT_NAMES.filter((when) => INSTANTS[when].does !== undefined)
-    .flatMap((when): readonly Condition[] =>
-      INSTANTS[when].typed ? types.map((type) => ({ when, type })) : [{ when }],
+function getNodeConditions(run: RunView): readonly EventCondition[] {
+  const types = Object.keys(run.algorithm.presentation.messages);
+  return EVENT_CONDITION_NAMES.filter((when) => EVENT_CONDITIONS[when].does !== undefined)
+    .flatMap((when): readonly EventCondition[] =>
+      EVENT_CONDITIONS[when].typed ? types.map((type) => ({ when, type })) : [{ when }],
     )
-    .filter((deed) => fits(run, deed));
+    .filter((condition) => isConditionApplicable(run, condition));
 }
 
-export function StopsPart(): ReactNode {
+export function BreakpointsSection(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const list = useStore(stores.stops, (state) => state.list);
-  useTick();
+  useSessionTick();
   return (
     <section className="time-sheet__part">
       <fieldset>
         <legend>{t('stops.when')}</legend>
         <ul>
           {list
-            .filter(({ stop }) => fits(session, stop))
+            .filter(({ stop }) => isConditionApplicable(session, stop))
             .map((one) => (
-              <StopLine key={stopKey(one.stop)} breakpoint={one} />
+              <BreakpointRow key={getBreakpointKey(one.stop)} breakpoint={one} />
             ))}
         </ul>
       </fieldset>
-      <AddStop />
+      <AddBreakpointForm />
       <p className="time-sheet__help">{t('stops.help')}</p>
     </section>
   );
 }
 
-function StopLine({ breakpoint }: { readonly breakpoint: Breakpoint }): ReactNode {
+function BreakpointRow({ breakpoint }: { readonly breakpoint: Breakpoint }): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
-  const { stop, on, own } = breakpoint;
-  const { key, values } = stopWords(stop);
+  const { stop, on, isCustom } = breakpoint;
+  const { key, values } = getBreakpointLabel(stop);
   const what = t(key, values);
   return (
     <li className="time-sheet__stop">
@@ -62,16 +62,16 @@ function StopLine({ breakpoint }: { readonly breakpoint: Breakpoint }): ReactNod
         <input
           type="checkbox"
           checked={on}
-          onChange={(event) => switchStop(stores.stops, stop, event.target.checked)}
+          onChange={(event) => setBreakpointEnabled(stores.stops, stop, event.target.checked)}
         />
         {what}
       </label>
-      {own && (
-        <Press
+      {isCustom && (
+        <Button
           label={t('stops.remove', { what })}
           icon={X}
           iconSize={16}
-          onPress={() => removeStop(stores.stops, stop)}
+          onPress={() => removeBreakpoint(stores.stops, stop)}
         />
       )}
     </li>
@@ -79,19 +79,19 @@ function StopLine({ breakpoint }: { readonly breakpoint: Breakpoint }): ReactNod
 }
 
 /** A form that reads as a sentence: "Stop when [any node] [grants a vote] [Add]". */
-function AddStop(): ReactNode {
+function AddBreakpointForm(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const id = useId();
   const [who, setWho] = useState('');
   const [what, setWhat] = useState('');
-  const deeds = deedsOf(session);
-  const deed = deeds.find((one) => stopKey(one) === what) ?? deeds[0];
-  if (deed === undefined) return null;
+  const conditions = getNodeConditions(session);
+  const condition = conditions.find((one) => getBreakpointKey(one) === what) ?? conditions[0];
+  if (condition === undefined) return null;
   const node = session.world.ids.includes(who) ? who : null;
   const add = (event: FormEvent): void => {
     event.preventDefault();
-    addStop(stores.stops, { ...deed, ...(node !== null && { node }) });
+    addBreakpoint(stores.stops, { ...condition, ...(node !== null && { node }) });
   };
   return (
     <form className="time-sheet__add" onSubmit={add}>
@@ -114,11 +114,11 @@ function AddStop(): ReactNode {
         id={`${id}-what`}
         className="field"
         aria-label={t('stops.what')}
-        value={stopKey(deed)}
+        value={getBreakpointKey(condition)}
         onChange={(event) => setWhat(event.target.value)}
       >
-        {deeds.map((one) => (
-          <option key={stopKey(one)} value={stopKey(one)}>
+        {conditions.map((one) => (
+          <option key={getBreakpointKey(one)} value={getBreakpointKey(one)}>
             {t(`stops.does.${one.when}`, { type: one.type })}
           </option>
         ))}

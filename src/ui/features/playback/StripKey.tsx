@@ -3,8 +3,8 @@
  */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { SIGNS, SIGN_NAMES } from '../../../narration/beat';
-import { MarkGlyph } from '../../../render/leader-bar/MarkGlyph';
+import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../../narration/beat';
+import { KeyEventIcon } from '../../../render/leader-bar/MarkGlyph';
 import { timeTexts } from '../../../i18n/en/time';
 import { addPageTexts } from '../../../i18n/words';
 import './timeSheet.css';
@@ -14,12 +14,12 @@ addPageTexts(timeTexts);
 const WIDTH = 44;
 
 const BANDS: readonly (readonly [string, ReactNode])[] = [
-  ['reign', <Reign key="reign" y={2} height={16} tint={3} name="n3" />],
+  ['reign', <LeadershipSample key="reign" y={2} height={16} tint={3} name="n3" />],
   [
     'two',
     <g key="two">
-      <Reign y={2} height={8} tint={1} name="" />
-      <Reign y={10} height={8} tint={2} name="" />
+      <LeadershipSample y={2} height={8} tint={1} name="" />
+      <LeadershipSample y={10} height={8} tint={2} name="" />
     </g>,
   ],
   [
@@ -43,7 +43,7 @@ const BANDS: readonly (readonly [string, ReactNode])[] = [
   [
     'pale',
     <g key="pale">
-      <Reign y={2} height={16} tint={3} name="" />
+      <LeadershipSample y={2} height={16} tint={3} name="" />
       <rect className="strip__pale" x={WIDTH / 2} width={WIDTH / 2} height={20} />
       <line className="strip-key__head" x1={WIDTH / 2} x2={WIDTH / 2} y2={20} />
     </g>,
@@ -74,7 +74,7 @@ const LINES: readonly (readonly [string, ReactNode])[] = [
   ],
 ];
 
-function Reign(props: {
+function LeadershipSample(props: {
   readonly y: number;
   readonly height: number;
   readonly tint: number;
@@ -92,20 +92,20 @@ function Reign(props: {
   );
 }
 
-export function StripKey(): ReactNode {
+export function LeaderBarLegend(): ReactNode {
   const { t } = useTranslation();
-  const marks = SIGN_NAMES.map(
+  const marks = EVENT_SYMBOLS_BY_SEVERITY.map(
     (kind) =>
       [
         kind,
         <g key={kind} transform="translate(22 10)">
-          <MarkGlyph look={SIGNS[kind]} x={0} />
+          <KeyEventIcon look={EVENT_SYMBOL_STYLES[kind]} x={0} />
         </g>,
       ] as const,
   );
   const count = (
     <g key="count" transform="translate(12 10)">
-      <MarkGlyph look={SIGNS.leader} x={0} />
+      <KeyEventIcon look={EVENT_SYMBOL_STYLES.leader} x={0} />
       <text className="strip__count" x={8} y={5}>
         ×3
       </text>
@@ -131,10 +131,10 @@ function Group({ title, lines }: GroupProps): ReactNode {
     <section>
       <h3>{title}</h3>
       <ul>
-        {lines.map(([name, sign]) => (
+        {lines.map(([name, symbol]) => (
           <li key={name}>
             <svg width={WIDTH} height={20} aria-hidden="true" focusable="false">
-              {sign}
+              {symbol}
             </svg>
             {t(`stripKey.${name}`)}
           </li>

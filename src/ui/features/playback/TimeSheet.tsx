@@ -7,36 +7,36 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
-import { ActButton } from '../actions/ActButton';
-import { Press } from '../../components/Press';
+import { ActionButton } from '../actions/ActButton';
+import { Button } from '../../components/Press';
 import { timeTexts } from '../../../i18n/en/time';
 import { addPageTexts } from '../../../i18n/words';
-import type { TimeSheetId } from '../../state/stores/timeStore';
-import { GoTo } from './GoTo';
-import { LoopPart } from './LoopPart';
-import { StopsPart } from './StopsPart';
-import { StripKey } from './StripKey';
-import { watchStops } from './watchStops';
+import type { TimeDialogId } from '../../state/stores/timeStore';
+import { GoToForm } from './GoTo';
+import { LoopSection } from './LoopPart';
+import { BreakpointsSection } from './StopsPart';
+import { LeaderBarLegend } from './StripKey';
+import { watchBreakpoints } from './watchStops';
 import './timeSheet.css';
 
 addPageTexts(timeTexts);
 
-const TITLES: Readonly<Record<TimeSheetId, string>> = {
+const TITLES: Readonly<Record<TimeDialogId, string>> = {
   go: 'go.title',
   stops: 'stops.title',
   key: 'stripKey.title',
 };
 
-export function TimeSheet({ open }: { readonly open: TimeSheetId }): ReactNode {
+export function PlaybackDialog({ open }: { readonly open: TimeDialogId }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const sheet = useRef<HTMLDivElement>(null);
-  useEffect(() => watchStops(app), [app]);
-  useFocus(sheet, open);
+  const dialog = useRef<HTMLDivElement>(null);
+  useEffect(() => watchBreakpoints(app), [app]);
+  useDialogFocus(dialog, open);
   const close = (): void => app.stores.time.setState({ sheet: null });
   return (
     <div
-      ref={sheet}
+      ref={dialog}
       className={`time-sheet time-sheet--${open}`}
       role="dialog"
       aria-labelledby="time-sheet-title"
@@ -51,19 +51,19 @@ export function TimeSheet({ open }: { readonly open: TimeSheetId }): ReactNode {
         <h2 id="time-sheet-title" tabIndex={-1}>
           {t(TITLES[open])}
         </h2>
-        <Press label={t('notice.close')} icon={X} iconSize={18} onPress={close} />
+        <Button label={t('notice.close')} icon={X} iconSize={18} onPress={close} />
       </div>
-      {open === 'go' && <GoTo onGone={close} />}
+      {open === 'go' && <GoToForm onDone={close} />}
       {open === 'stops' && (
         <>
-          <StopsPart />
-          <LoopPart />
+          <BreakpointsSection />
+          <LoopSection />
         </>
       )}
       {open === 'key' && (
         <>
-          <StripKey />
-          <ActButton act="done" named className="button--outlined" iconSize={18} />
+          <LeaderBarLegend />
+          <ActionButton action="done" showLabel className="button--outlined" iconSize={18} />
         </>
       )}
     </div>
@@ -71,21 +71,21 @@ export function TimeSheet({ open }: { readonly open: TimeSheetId }): ReactNode {
 }
 
 /** Moves focus into the dialog when it opens, and restores it when the dialog closes. */
-function useFocus(sheet: { readonly current: HTMLElement | null }, open: TimeSheetId): void {
+function useDialogFocus(dialog: { readonly current: HTMLElement | null }, open: TimeDialogId): void {
   const opener = useRef<Element | null>(null);
   useEffect(() => {
-    if (!sheet.current?.contains(document.activeElement)) opener.current = document.activeElement;
+    if (!dialog.current?.contains(document.activeElement)) opener.current = document.activeElement;
     const wanted = open === 'go' ? 'input' : 'h2';
-    const first = sheet.current?.querySelector<HTMLElement>(wanted);
+    const first = dialog.current?.querySelector<HTMLElement>(wanted);
     first?.focus();
     if (first instanceof HTMLInputElement) first.select();
-  }, [sheet, open]);
+  }, [dialog, open]);
   useEffect(() => {
-    const element = sheet.current;
+    const element = dialog.current;
     return () => {
       const now = document.activeElement;
-      const isHere = now === null || now === document.body || element?.contains(now) === true;
-      if (isHere && opener.current instanceof HTMLElement) opener.current.focus();
+      const hadFocus = now === null || now === document.body || element?.contains(now) === true;
+      if (hadFocus && opener.current instanceof HTMLElement) opener.current.focus();
     };
-  }, [sheet]);
+  }, [dialog]);
 }

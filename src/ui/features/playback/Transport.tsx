@@ -8,51 +8,51 @@ import type { ReactNode } from 'react';
 import { Suspense, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { NAMESPACE } from '../../../narration/words';
+import { NARRATION_NAMESPACE } from '../../../narration/words';
 import { notify } from '../../state/stores/noticeStore';
 import type { ViewState } from '../../state/stores/viewStore';
-import { shortcut } from '../../state/actions/pageActs';
-import { useApp, useTick } from '../../state/context/app';
-import { clock, number } from '../../../i18n/format';
-import { canHeal } from '../../state/player/interventions';
-import { readablePace } from '../../state/player/pace';
-import { showTimeSheet } from '../../state/stores/timeStore';
-import { ActButton } from '../actions/ActButton';
-import { ErrorBoundary, useFail } from '../../components/ErrorBoundary';
-import { lazyPart } from '../../components/lazyPart';
-import { Press } from '../../components/Press';
+import { getActionShortcut } from '../../state/actions/pageActs';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { formatClock, formatNumber } from '../../../i18n/format';
+import { canHealNetwork } from '../../state/player/interventions';
+import { roundSpeedForDisplay } from '../../state/player/pace';
+import { toggleTimeDialog } from '../../state/stores/timeStore';
+import { ActionButton } from '../actions/ActButton';
+import { ErrorBoundary, useThrowToBoundary } from '../../components/ErrorBoundary';
+import { createLazyComponent } from '../../components/lazyPart';
+import { Button } from '../../components/Press';
 
-export const loadTimeSheet = () => import('./TimeSheet');
-export const TimeSheet = lazyPart(async () => (await loadTimeSheet()).TimeSheet);
+export const loadPlaybackDialog = () => import('./TimeSheet');
+export const PlaybackDialog = createLazyComponent(async () => (await loadPlaybackDialog()).PlaybackDialog);
 
-export function Transport(): ReactNode {
+export function PlaybackBar(): ReactNode {
   return (
     <div className="transport">
-      <Clock />
-      <TimeButtons />
-      <PaceButtons />
-      <MessagesChoice />
+      <PlaybackClock />
+      <PlaybackButtons />
+      <SpeedButtons />
+      <MessageFilterToggle />
       <Tools />
-      <Sheets />
+      <PlaybackDialogHost />
     </div>
   );
 }
 
-function Sheets(): ReactNode {
+function PlaybackDialogHost(): ReactNode {
   const { stores } = useApp();
-  const sheet = useStore(stores.time, (state) => state.sheet);
-  if (sheet === null) return null;
+  const dialog = useStore(stores.time, (state) => state.sheet);
+  if (dialog === null) return null;
   return (
-    <ErrorBoundary instead={() => <SheetFailed />}>
+    <ErrorBoundary fallback={() => <DialogLoadFailure />}>
       <Suspense fallback={null}>
-        <TimeSheet open={sheet} />
+        <PlaybackDialog open={dialog} />
       </Suspense>
     </ErrorBoundary>
   );
 }
 
 /** Reports that a dialog failed to load or render, and closes it. */
-function SheetFailed(): ReactNode {
+function DialogLoadFailure(): ReactNode {
   const { stores } = useApp();
   useEffect(() => {
     notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
@@ -65,15 +65,15 @@ function SheetFailed(): ReactNode {
  * Shows the virtual time and the event count, both updated by the frame loop. Clicking opens the Go
  * to dialog.
  */
-export function Clock(): ReactNode {
+export function PlaybackClock(): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, frames, stores } = useApp();
-  const fail = useFail();
+  const fail = useThrowToBoundary();
   const time = useRef<HTMLSpanElement>(null);
   const count = useRef<HTMLSpanElement>(null);
   const isOpen = useStore(stores.time, (state) => state.sheet === 'go');
   const { language } = i18n;
-  const keys = shortcut('goTo');
+  const keys = getActionShortcut('goTo');
   useEffect(() => {
     let lastUs = -1;
     let lastEvent = -1;
@@ -82,11 +82,11 @@ export function Clock(): ReactNode {
       () => {
         const { us, event } = session.playhead;
         if (us !== lastUs && time.current !== null) {
-          time.current.textContent = clock(us, language);
+          time.current.textContent = formatClock(us, language);
           lastUs = us;
         }
         if (event !== lastEvent && count.current !== null) {
-          count.current.textContent = t('time.event', { event: number(event, 0, language) });
+          count.current.textContent = t('time.event', { event: formatNumber(event, 0, language) });
           lastEvent = event;
         }
       },
@@ -102,7 +102,7 @@ export function Clock(): ReactNode {
       aria-keyshortcuts={keys.aria}
       aria-description={t('button.goTo')}
       data-tip={`${t('button.goTo')} (${keys.shown})`}
-      onClick={() => showTimeSheet(stores.time, 'go')}
+      onClick={() => toggleTimeDialog(stores.time, 'go')}
     >
       <span>
         <span className="visually-hidden">{t('time.clock')}</span>
@@ -113,31 +113,31 @@ export function Clock(): ReactNode {
   );
 }
 
-export function TimeButtons(): ReactNode {
+export function PlaybackButtons(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const playing = useStore(stores.player, (state) => state.playing);
   const loops = useStore(stores.time, ({ loop }) => loop.fromUs !== null && loop.toUs !== null);
   return (
     <div className="transport__group transport__time" role="group" aria-label={t('time.controls')}>
-      <ActButton act="beatBack" />
-      <ActButton act="eventBack" />
-      <ActButton
-        act="toggle"
+      <ActionButton action="beatBack" />
+      <ActionButton action="eventBack" />
+      <ActionButton
+        action="toggle"
         className="button--strong button--play"
         label={t(playing ? 'time.pause' : 'time.play')}
-        word={t(playing ? 'time.pause' : 'time.play')}
+        iconLabel={t(playing ? 'time.pause' : 'time.play')}
         icon={playing ? Pause : Play}
-        {...((playing || loops) && { reason: null })}
+        {...((playing || loops) && { disabledReason: null })}
       />
-      <ActButton act="eventForward" />
-      <ActButton act="beatForward" />
-      <ActButton act="nextReign" />
+      <ActionButton action="eventForward" />
+      <ActionButton action="beatForward" />
+      <ActionButton action="nextReign" />
     </div>
   );
 }
 
-export function PaceButtons(): ReactNode {
+export function SpeedButtons(): ReactNode {
   const { stores } = useApp();
   const { t, i18n } = useTranslation();
   const pace = useStore(stores.player, (state) => state.pace);
@@ -146,31 +146,31 @@ export function PaceButtons(): ReactNode {
   const playing = useStore(stores.player, (state) => state.playing);
   const computing = useStore(stores.player, (state) => state.computing);
   const isAuto = pace === 'auto';
-  const written = number(readablePace(isAuto ? auto.msPerSecond : pace), 0, i18n.language);
+  const formattedPace = formatNumber(roundSpeedForDisplay(isAuto ? auto.msPerSecond : pace), 0, i18n.language);
   // The reason for the current speed applies only during playback. When paused, Auto mode describes
   // what it would do.
-  const running = behind ? t('pace.behind') : isAuto ? t(auto.why, { ns: NAMESPACE }) : '';
-  const said = playing ? running : isAuto ? t('pace.autoRests') : '';
-  const why = computing === null ? said : t('pace.computing', { percent: computing });
+  const running = behind ? t('pace.behind') : isAuto ? t(auto.why, { ns: NARRATION_NAMESPACE }) : '';
+  const status = playing ? running : isAuto ? t('pace.autoRests') : '';
+  const why = computing === null ? status : t('pace.computing', { percent: computing });
   return (
     <div className="transport__group transport__pace" role="group" aria-label={t('pace.group')}>
-      <ActButton act="slower" />
-      <span className="pace" title={t('pace.perSecond', { pace: written })}>
-        <span key={written} className="pace__figure">
-          {t('pace.shortPerSecond', { pace: written })}
+      <ActionButton action="slower" />
+      <span className="pace" title={t('pace.perSecond', { pace: formattedPace })}>
+        <span key={formattedPace} className="pace__figure">
+          {t('pace.shortPerSecond', { pace: formattedPace })}
         </span>
         <span key={why} className="pace__why">
           {why}
         </span>
       </span>
-      <ActButton act="faster" />
-      <ActButton act="autoPace" named tip={t('pace.autoTip')} pressed={isAuto} />
+      <ActionButton action="faster" />
+      <ActionButton action="autoPace" showLabel tip={t('pace.autoTip')} pressed={isAuto} />
     </div>
   );
 }
 
 /** Summarizes the messages in flight by how they are drawn, omitting zero counts. */
-function messageCount(t: TFunction, { shown, quiet, ticks }: ViewState['counts']): string {
+function formatMessageCounts(t: TFunction, { shown, quiet, ticks }: ViewState['counts']): string {
   const parts = [
     shown > 0 ? t('messages.shown', { count: shown }) : '',
     ticks > 0 ? t('messages.ticks', { count: ticks }) : '',
@@ -186,7 +186,7 @@ function MessageCount(): ReactNode {
   const element = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     const write = ({ counts }: ViewState): void => {
-      if (element.current !== null) element.current.textContent = messageCount(t, counts);
+      if (element.current !== null) element.current.textContent = formatMessageCounts(t, counts);
     };
     write(stores.view.getState());
     return stores.view.subscribe(write);
@@ -194,7 +194,7 @@ function MessageCount(): ReactNode {
   return <span ref={element} className="transport__count" />;
 }
 
-export function MessagesChoice(): ReactNode {
+export function MessageFilterToggle(): ReactNode {
   const { frames, stores } = useApp();
   const { t } = useTranslation();
   const messages = useStore(stores.view, (state) => state.messages);
@@ -209,22 +209,22 @@ export function MessagesChoice(): ReactNode {
       aria-label={t('messages.group')}
     >
       <span className="segments">
-        <Press
+        <Button
           label={t('messages.focus')}
           tip={t('messages.focusTip')}
           pressed={messages === 'focus'}
           onPress={choose('focus')}
         >
           {t('messages.focus')}
-        </Press>
-        <Press
+        </Button>
+        <Button
           label={t('messages.all')}
           tip={t('messages.allTip')}
           pressed={messages === 'all'}
           onPress={choose('all')}
         >
           {t('messages.all')}
-        </Press>
+        </Button>
       </span>
       <MessageCount />
     </div>
@@ -235,38 +235,38 @@ function Tools(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const tool = useStore(stores.tool, (state) => state.tool);
-  useTick();
+  useSessionTick();
   return (
     <div className="transport__group transport__tools" role="group" aria-label={t('tools.group')}>
       <span className="transport__heal">
-        {canHeal(session) && (
-          <ActButton act="heal" named className="button--outlined" iconSize={18} />
+        {canHealNetwork(session) && (
+          <ActionButton action="heal" showLabel className="button--outlined" iconSize={18} />
         )}
       </span>
-      <StopsButton />
-      <SeatButton />
-      <ActButton
-        act="knife"
-        named
+      <BreakpointsButton />
+      <ManualSchedulingButton />
+      <ActionButton
+        action="knife"
+        showLabel
         className="transport__knife"
         tip={t('tools.knifeTip')}
         iconSize={18}
         pressed={tool === 'knife'}
       />
-      <ActButton act="undo" />
-      <ActButton act="redo" />
+      <ActionButton action="undo" />
+      <ActionButton action="redo" />
     </div>
   );
 }
 
 /** Opens the breakpoints and loop dialog. Highlighted while either is active. */
-function StopsButton(): ReactNode {
+function BreakpointsButton(): ReactNode {
   const { stores } = useApp();
   const isOpen = useStore(stores.time, (state) => state.sheet === 'stops');
   const isSet = useStore(stores.time, ({ gate, loop }) => gate !== null || loop.fromUs !== null);
   return (
-    <ActButton
-      act="stops"
+    <ActionButton
+      action="stops"
       className={isSet ? 'transport__stops transport__stops--set' : 'transport__stops'}
       expanded={isOpen}
     />
@@ -277,20 +277,20 @@ function StopsButton(): ReactNode {
  * Starts a hold so that the user picks the next event, reopens the list of choices, or ends the
  * hold.
  */
-export function SeatButton({ words = false }: { readonly words?: boolean }): ReactNode {
+export function ManualSchedulingButton({ showLabel = false }: { readonly showLabel?: boolean }): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const panel = useStore(stores.view, (state) => state.panel);
-  useTick();
+  useSessionTick();
   const held = session.world.holding.length > 0;
   const label = t(
     held ? (panel === 'choosing' ? 'choosing.leave' : 'choosing.show') : 'choosing.take',
   );
   return (
-    <ActButton
-      act="hold"
-      named={words}
-      className={words ? '' : 'transport__seat'}
+    <ActionButton
+      action="hold"
+      showLabel={showLabel}
+      className={showLabel ? '' : 'transport__seat'}
       label={label}
       pressed={held}
     />

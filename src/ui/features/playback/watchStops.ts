@@ -1,27 +1,27 @@
 /** Pauses playback at enabled breakpoints and reports which one was hit. */
-import type { Condition, Met } from '../../../session/conditions';
-import { fits, nodesOf } from '../../../session/conditions';
-import { INSTANTS, INSTANT_NAMES } from '../../../session/instants';
+import type { EventCondition, ConditionMatch } from '../../../session/conditions';
+import { isConditionApplicable, getConditionNodes } from '../../../session/conditions';
+import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/instants';
 import type { Session } from '../../../session/types';
 import type { Breakpoint } from '../../state/stores/stopStore';
 import type { App } from '../../state/context/app';
-import { createGate } from '../../state/player/gate';
+import { createBreakpointGate } from '../../state/player/gate';
 
-const READY: readonly Breakpoint[] = INSTANT_NAMES.filter((when) => INSTANTS[when].ready).map(
-  (when) => ({ stop: { when }, on: false, own: false }),
+const BUILT_IN_BREAKPOINTS: readonly Breakpoint[] = EVENT_CONDITION_NAMES.filter((when) => EVENT_CONDITIONS[when].isPredefined).map(
+  (when) => ({ stop: { when }, on: false, isCustom: false }),
 );
 
 /** Returns the conditions of the enabled breakpoints that apply to this run, in list order. */
-function armed(session: Session, list: readonly Breakpoint[]): readonly Condition[] {
-  return list.filter(({ on, stop }) => on && fits(session, stop)).map(({ stop }) => stop);
+function getActiveConditions(session: Session, list: readonly Breakpoint[]): readonly EventCondition[] {
+  return list.filter(({ on, stop }) => on && isConditionApplicable(session, stop)).map(({ stop }) => stop);
 }
 
 /** Returns the i18n key and values that describe a breakpoint's condition. */
-export function stopWords(stop: Condition): {
+export function getBreakpointLabel(stop: EventCondition): {
   readonly key: string;
   readonly values: { readonly [name: string]: string };
 } {
-  const nodes = nodesOf(stop);
+  const nodes = getConditionNodes(stop);
   return {
     key: `stop.${stop.when}${nodes === null ? '' : '.at'}`,
     values: {
@@ -37,39 +37,39 @@ const watched = new WeakSet<Session>();
  * Makes playback pause at enabled breakpoints. With none enabled the gate is removed, so playback
  * has no overhead. Further calls for the same session do nothing.
  */
-export function watchStops({ session, controls, stores }: App): void {
+export function watchBreakpoints({ session, controls, stores }: App): void {
   if (watched.has(session)) return;
   watched.add(session);
-  stores.stops.setState({ list: READY });
-  let known: {
+  stores.stops.setState({ list: BUILT_IN_BREAKPOINTS });
+  let cache: {
     readonly revision: number;
     readonly list: unknown;
-    stops: readonly Condition[];
+    stops: readonly EventCondition[];
   } | null = null;
-  const stops = (): readonly Condition[] => {
+  const stops = (): readonly EventCondition[] => {
     const { list } = stores.stops.getState();
-    if (known?.list !== list || known.revision !== session.revision) {
-      known = { list, revision: session.revision, stops: armed(session, list) };
+    if (cache?.list !== list || cache.revision !== session.revision) {
+      cache = { list, revision: session.revision, stops: getActiveConditions(session, list) };
     }
-    return known.stops;
+    return cache.stops;
   };
-  const onMet = ({ condition }: Met): void => {
+  const onMet = ({ condition }: ConditionMatch): void => {
     stores.time.setState({
       stopped: {
-        ...stopWords(condition),
+        ...getBreakpointLabel(condition),
         event: session.playhead.event,
         revision: session.revision,
       },
     });
     controls.pause();
   };
-  const gate = createGate({ session, stops, onMet });
-  const look = (): void => {
+  const gate = createBreakpointGate({ session, getBreakpoints: stops, onHit: onMet });
+  const updateGate = (): void => {
     const isOn = stores.stops.getState().list.some(({ on }) => on);
     if (isOn !== (stores.time.getState().gate !== null)) {
       stores.time.setState({ gate: isOn ? gate : null });
     }
   };
-  look();
-  stores.stops.subscribe(look);
+  updateGate();
+  stores.stops.subscribe(updateGate);
 }

@@ -7,49 +7,49 @@ import type { ReactNode } from 'react';
 import { StrictMode, useEffect, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { useTranslation } from 'react-i18next';
-import { Press } from '../../components/Press';
-import { presentTexts } from '../../../i18n/en/present';
-import { timeWords } from './timeWords';
+import { Button } from '../../components/Press';
+import { presentationTexts } from '../../../i18n/en/present';
+import { formatPresenterClock } from './timeWords';
 import { addPageTexts } from '../../../i18n/words';
-import { strongParts } from '../lesson/strongParts';
-import { hearClicks } from './clicks';
-import { LOOKS } from './looks';
-import { ROOM_ACTS } from './roomActs';
-import type { Notes, Order } from './notes';
-import { NOTES_KEY, openChannel, say } from './notes';
+import { splitBoldText } from '../lesson/strongParts';
+import { listenForClickerKeys } from './clicks';
+import { DETAIL_VIEWS } from './looks';
+import { PRESENTER_ACTIONS } from './roomActs';
+import type { PresenterNotes, PresenterRequest } from './notes';
+import { NOTES_URL_PARAM, openPresenterChannel, postPresenterMessage } from './notes';
 import './notes.css';
 
-addPageTexts(presentTexts);
+addPageTexts(presentationTexts);
 
-type Tell = (order: Order) => void;
+type SendRequest = (order: PresenterRequest) => void;
 
-export function showNotesPage(root: HTMLElement): void {
-  const id = new URLSearchParams(window.location.search).get(NOTES_KEY) ?? '';
+export function renderPresenterNotesPage(root: HTMLElement): void {
+  const id = new URLSearchParams(window.location.search).get(NOTES_URL_PARAM) ?? '';
   createRoot(root).render(
     <StrictMode>
-      <NotesPage id={id} />
+      <PresenterNotesPage id={id} />
     </StrictMode>,
   );
 }
 
-interface Heard {
-  readonly notes: Notes | null;
+interface ReceivedState {
+  readonly notes: PresenterNotes | null;
   readonly isGone: boolean;
 }
 
 /** Returns the latest state from the audience window and a function that sends it requests. */
-function useRoom(id: string): readonly [Heard, Tell] {
-  const [heard, setHeard] = useState<Heard>({ notes: null, isGone: false });
-  const [tell, setTell] = useState<Tell>(() => () => undefined);
+function useAudienceWindow(id: string): readonly [ReceivedState, SendRequest] {
+  const [received, setReceived] = useState<ReceivedState>({ notes: null, isGone: false });
+  const [send, setSend] = useState<SendRequest>(() => () => undefined);
   useEffect(() => {
-    const channel = openChannel(id, (said) => {
-      if ('notes' in said) setHeard({ notes: said.notes, isGone: false });
-      else if ('gone' in said) setHeard(({ notes }) => ({ notes, isGone: true }));
+    const channel = openPresenterChannel(id, (message) => {
+      if ('notes' in message) setReceived({ notes: message.notes, isGone: false });
+      else if ('gone' in message) setReceived(({ notes }) => ({ notes, isGone: true }));
     });
-    const order: Tell = (one) => say(channel, { order: one });
-    setTell(() => order);
+    const order: SendRequest = (one) => postPresenterMessage(channel, { order: one });
+    setSend(() => order);
     order({ do: 'hello' });
-    const stop = hearClicks((click) => {
+    const stop = listenForClickerKeys((click) => {
       order({ do: 'click', click });
       return true;
     });
@@ -58,12 +58,12 @@ function useRoom(id: string): readonly [Heard, Tell] {
       channel.close();
     };
   }, [id]);
-  return [heard, tell];
+  return [received, send];
 }
 
-function NotesPage({ id }: { readonly id: string }): ReactNode {
+function PresenterNotesPage({ id }: { readonly id: string }): ReactNode {
   const { t } = useTranslation();
-  const [{ notes, isGone }, tell] = useRoom(id);
+  const [{ notes, isGone }, send] = useAudienceWindow(id);
   useEffect(() => {
     document.title = `${t('notes.window')}: ${notes?.title ?? t('app.name')}`;
   }, [t, notes?.title]);
@@ -76,23 +76,23 @@ function NotesPage({ id }: { readonly id: string }): ReactNode {
   }
   return (
     <div className="notes" data-single={notes.scenes.length === 0}>
-      <Head notes={notes} />
+      <NotesHeader notes={notes} />
       <main className="notes__main">
         {isGone && (
           <p className="notes__gone" role="alert">
             {t('notes.gone')}
           </p>
         )}
-        <Scene notes={notes} />
+        <SceneNotes notes={notes} />
       </main>
-      {notes.scenes.length > 0 && <Scenes notes={notes} tell={tell} />}
-      <Ways notes={notes} tell={tell} />
+      {notes.scenes.length > 0 && <SceneNavigation notes={notes} send={send} />}
+      <PresenterControls notes={notes} send={send} />
     </div>
   );
 }
 
 /** Shows the position in the lesson, the elapsed time and the time of day. */
-function Head({ notes: { title, scenes, at, startedMs } }: { readonly notes: Notes }): ReactNode {
+function NotesHeader({ notes: { title, scenes, at, startedMs } }: { readonly notes: PresenterNotes }): ReactNode {
   const { t, i18n } = useTranslation();
   const [nowMs, setNow] = useState(() => Date.now());
   useEffect(() => {
@@ -105,7 +105,7 @@ function Head({ notes: { title, scenes, at, startedMs } }: { readonly notes: Not
       : scenes.length > 0
         ? t('notes.end')
         : '';
-  const { clock, since } = timeWords(nowMs, startedMs, i18n.language);
+  const { clock, since } = formatPresenterClock(nowMs, startedMs, i18n.language);
   return (
     <header className="notes__head">
       <p dir="auto" className="notes__lesson">
@@ -122,7 +122,7 @@ function Head({ notes: { title, scenes, at, startedMs } }: { readonly notes: Not
   );
 }
 
-function Scene({ notes: { title, scenes, at, notes, ask, task } }: { readonly notes: Notes }) {
+function SceneNotes({ notes: { title, scenes, at, notes, ask, task } }: { readonly notes: PresenterNotes }) {
   const { t } = useTranslation();
   const isRun = scenes.length === 0;
   const none = isRun ? 'notes.noneOfRun' : 'notes.none';
@@ -134,14 +134,14 @@ function Scene({ notes: { title, scenes, at, notes, ask, task } }: { readonly no
           <p className="notes__label">{t(none)}</p>
         ) : (
           <p dir="auto" className="notes__notes">
-            <Strong text={notes} />
+            <BoldText text={notes} />
           </p>
         )
       ) : null}
       {ask !== null && (
         <section aria-label={t('notes.ask')}>
           <h2 dir="auto">
-            <Strong text={ask.text} />
+            <BoldText text={ask.text} />
           </h2>
           <ol className="notes__options">
             {ask.options.map(({ text, because, right }, index) => (
@@ -154,10 +154,10 @@ function Scene({ notes: { title, scenes, at, notes, ask, task } }: { readonly no
                         {t('notes.right')}{' '}
                       </span>
                     )}
-                    <Strong text={text} />
+                    <BoldText text={text} />
                   </p>
                   <p dir="auto" className="notes__because">
-                    <Strong text={because} />
+                    <BoldText text={because} />
                   </p>
                 </div>
               </li>
@@ -168,7 +168,7 @@ function Scene({ notes: { title, scenes, at, notes, ask, task } }: { readonly no
       {task !== null && (
         <section aria-label={t('notes.task')}>
           <h2 dir="auto">
-            <Strong text={task.text} />
+            <BoldText text={task.text} />
           </h2>
           {task.hint !== '' && <p>{t('notes.hint', { hint: task.hint })}</p>}
         </section>
@@ -180,19 +180,19 @@ function Scene({ notes: { title, scenes, at, notes, ask, task } }: { readonly no
 /**
  * Renders lesson text with bold markup. Glossary terms are only available in the audience window.
  */
-function Strong({ text }: { readonly text: string }): ReactNode {
-  return strongParts(text).map(({ text: part, strong }, index) =>
+function BoldText({ text }: { readonly text: string }): ReactNode {
+  return splitBoldText(text).map(({ text: part, strong }, index) =>
     strong ? <strong key={index}>{part}</strong> : part,
   );
 }
 
-interface WaysProps {
-  readonly notes: Notes;
-  readonly tell: Tell;
+interface ControlsProps {
+  readonly notes: PresenterNotes;
+  readonly send: SendRequest;
 }
 
 /** Jumps to any scene. The audience sees only the scene, not this list. */
-function Scenes({ notes: { scenes, at }, tell }: WaysProps): ReactNode {
+function SceneNavigation({ notes: { scenes, at }, send }: ControlsProps): ReactNode {
   const { t } = useTranslation();
   return (
     <nav className="notes__scenes" aria-label={t('notes.scenes')}>
@@ -204,7 +204,7 @@ function Scenes({ notes: { scenes, at }, tell }: WaysProps): ReactNode {
               type="button"
               aria-current={index === at ? 'step' : undefined}
               ref={index === at ? showInList : undefined}
-              onClick={() => tell({ do: 'scene', at: index })}
+              onClick={() => send({ do: 'scene', at: index })}
             >
               <span aria-hidden>{index + 1}</span>
               {title}
@@ -221,17 +221,17 @@ function showInList(one: HTMLElement | null): void {
 }
 
 /** Shows what the next click will do, and the presentation controls. */
-function Ways({ notes, tell }: WaysProps): ReactNode {
+function PresenterControls({ notes, send }: ControlsProps): ReactNode {
   const { t } = useTranslation();
   const { next, dark, look, playing, scenes, at, blocked } = notes;
   const following = scenes[at + 1];
-  const will = t(`notes.next.${dark ? 'light' : next}`, { title: following ?? '' });
-  const click = (one: Extract<Order, { do: 'click' }>['click']) => (): void =>
-    tell({ do: 'click', click: one });
+  const nextActionLabel = t(`notes.next.${dark ? 'light' : next}`, { title: following ?? '' });
+  const click = (one: Extract<PresenterRequest, { do: 'click' }>['click']) => (): void =>
+    send({ do: 'click', click: one });
   return (
     <footer className="notes__ways">
       <p className="notes__next" role="status">
-        <span className="notes__label">{t('notes.next')}</span> {will}
+        <span className="notes__label">{t('notes.next')}</span> {nextActionLabel}
       </p>
       {next !== 'scene' && following !== undefined && (
         <p>
@@ -239,57 +239,57 @@ function Ways({ notes, tell }: WaysProps): ReactNode {
         </p>
       )}
       <div className="notes__row">
-        <Press
+        <Button
           className="button--outlined"
           label={t('present.back')}
           icon={ChevronLeft}
           onPress={click('back')}
         >
           {t('present.back')}
-        </Press>
-        <Press
+        </Button>
+        <Button
           className="button--strong notes__on"
           label={t('present.on')}
           icon={ChevronRight}
           onPress={click('on')}
         >
           {t('present.on')}
-        </Press>
-        <Press
+        </Button>
+        <Button
           label={t(playing ? 'time.pause' : 'time.play')}
           icon={playing ? Pause : Play}
           onPress={click('pause')}
         />
-        <Press
+        <Button
           label={t('present.black')}
           icon={MonitorOff}
           pressed={dark}
           onPress={click('dark')}
         />
-        {LOOKS.map(({ id, icon, label }) => (
-          <Press
+        {DETAIL_VIEWS.map(({ id, icon, label }) => (
+          <Button
             key={id}
             label={t('notes.look', { what: t(label) })}
             icon={icon}
             pressed={look === id}
-            onPress={() => tell({ do: 'look', look: id })}
+            onPress={() => send({ do: 'look', look: id })}
           />
         ))}
         <div className="notes__acts" role="group" aria-label={t('notes.acts')}>
-          {ROOM_ACTS.map(({ id, icon }) => {
+          {PRESENTER_ACTIONS.map(({ id, icon }) => {
             const why = blocked[id];
             return (
-              <Press
+              <Button
                 key={id}
                 className="button--outlined"
                 label={t(`present.${id}`)}
                 icon={icon}
                 iconSize={18}
-                reason={why === null ? null : t(why)}
-                onPress={() => tell({ do: 'act', act: id })}
+                disabledReason={why === null ? null : t(why)}
+                onPress={() => send({ do: 'act', act: id })}
               >
                 {t(`present.${id}`)}
-              </Press>
+              </Button>
             );
           })}
         </div>

@@ -10,76 +10,76 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
-import { useApp, useTick } from '../../state/context/app';
-import { ActButton } from '../actions/ActButton';
-import { Press } from '../../components/Press';
-import { presentTexts } from '../../../i18n/en/present';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { ActionButton } from '../actions/ActButton';
+import { Button } from '../../components/Press';
+import { presentationTexts } from '../../../i18n/en/present';
 import { addPageTexts } from '../../../i18n/words';
-import { shortcutOf } from '../../lib/keys';
-import { hasPlace } from '../../state/stores/lessonStore';
-import { atEnd } from '../../state/player/end';
-import type { Stores } from '../../state/stores/stores';
-import type { Click } from './clicks';
-import { hearClicks } from './clicks';
-import { doClick } from './doClick';
-import { noteWhenLeaving } from './again';
-import { showNotes } from './shareNotes';
-import { LOOKS, lookNow, turnLook } from './looks';
-import { goBack, goOn } from './presenter';
-import { ROOM_ACTS, blockedNow, doInRoom } from './roomActs';
-import { roomStore } from './roomStore';
-import { enlarge, fillScreen, leaveScreen, watchScreen } from './screen';
+import { formatShortcut } from '../../lib/keys';
+import { isLessonPanelOpen } from '../../state/stores/lessonStore';
+import { isAtRunEnd } from '../../state/player/end';
+import type { RunStores } from '../../state/stores/stores';
+import type { ClickerAction } from './clicks';
+import { listenForClickerKeys } from './clicks';
+import { runClickerAction } from './doClick';
+import { savePresentationOnPageHide } from './again';
+import { openPresenterWindow } from './shareNotes';
+import { DETAIL_VIEWS, getOpenDetailView, toggleDetailView } from './looks';
+import { rewindPresentation, advancePresentation } from './presenter';
+import { PRESENTER_ACTIONS, getPresenterActionBlockReason, runPresenterAction } from './roomActs';
+import { presentationStore } from './roomStore';
+import { scaleTextToScreen, enterFullscreen, exitFullscreen, watchFullscreenExit } from './screen';
 import './present.css';
 
-export { presentAgain } from './again';
+export { restorePresentation } from './again';
 
-addPageTexts(presentTexts);
+addPageTexts(presentationTexts);
 
 /** The pointer and toolbar are hidden after this much wall-clock time without movement. */
-const REST_MS = 3000;
+const POINTER_IDLE_MS = 3000;
 
-export function togglePresent(stores: Stores): void {
+export function togglePresentationMode(stores: RunStores): void {
   const present = !pageStore.getState().present;
   stores.view.setState({ panel: null, timeline: false });
   pageStore.setState({ present, ...(present && { dialog: null }) });
-  roomStore.setState({ dark: false });
-  void (present ? fillScreen() : leaveScreen());
+  presentationStore.setState({ dark: false });
+  void (present ? enterFullscreen() : exitFullscreen());
 }
 
 /** Opens the presenter's window, or brings it to the front. */
-export function openNotes(app: App): void {
-  noteWhenLeaving(app);
-  showNotes(app);
+export function openPresenterNotes(app: App): void {
+  savePresentationOnPageHide(app);
+  openPresenterWindow(app);
 }
 
 /**
  * Clicker keys drive a lesson. For a plain run they fall through to the global shortcuts, which
  * handle them too.
  */
-function takeClick(app: App, click: Click): boolean {
+function handleClickerKey(app: App, click: ClickerAction): boolean {
   const { stores } = app;
   const { tool, moving } = stores.tool.getState();
   if (pageStore.getState().dialog !== null) return false;
   if (click === 'dark' && !pageStore.getState().singleKeys) return false;
-  const isDriven = hasPlace(stores.lesson.getState()) || roomStore.getState().dark;
+  const isDriven = isLessonPanelOpen(stores.lesson.getState()) || presentationStore.getState().dark;
   // While the Partition tool is active or a node is being moved, the arrow keys and Enter control
   // that instead.
   const isFree = tool !== 'knife' && moving === null;
   if (click !== 'dark' && click !== 'start' && !(isDriven && isFree)) return false;
-  if (click !== 'start') doClick(app, click);
+  if (click !== 'start') runClickerAction(app, click);
   return true;
 }
 
-function usePresenting(): void {
+function usePresentationMode(): void {
   const app = useApp();
   useEffect(() => {
     const { stores } = app;
-    noteWhenLeaving(app);
-    const left = (): void => pageStore.setState({ present: false });
-    const stops = [enlarge(), watchScreen(left), hearClicks((click) => takeClick(app, click))];
+    savePresentationOnPageHide(app);
+    const onExitFullscreen = (): void => pageStore.setState({ present: false });
+    const cleanups = [scaleTextToScreen(), watchFullscreenExit(onExitFullscreen), listenForClickerKeys((click) => handleClickerKey(app, click))];
     return () => {
-      for (const stop of stops) stop();
-      startAgainByClicker(stores);
+      for (const stop of cleanups) stop();
+      resumeOnClickerStart(stores);
     };
   }, [app]);
 }
@@ -88,18 +88,18 @@ function usePresenting(): void {
  * Clickers use one key to start and end a slide show, so that key also resumes a lesson that it
  * exited.
  */
-function startAgainByClicker(stores: Stores): void {
-  const stop = hearClicks((click) => {
-    const isLeft = stores.lesson.getState().standing !== null && !pageStore.getState().present;
+function resumeOnClickerStart(stores: RunStores): void {
+  const stop = listenForClickerKeys((click) => {
+    const isLeft = stores.lesson.getState().active !== null && !pageStore.getState().present;
     if (!isLeft) stop();
     if (!isLeft || click !== 'start') return false;
     stop();
-    togglePresent(stores);
+    togglePresentationMode(stores);
     return true;
   });
 }
 
-function useRest(): void {
+function useHidePointerWhenIdle(): void {
   useEffect(() => {
     const { dataset } = document.documentElement;
     let timer = 0;
@@ -109,7 +109,7 @@ function useRest(): void {
     const wake = (): void => {
       delete dataset['resting'];
       window.clearTimeout(timer);
-      timer = window.setTimeout(rest, REST_MS);
+      timer = window.setTimeout(rest, POINTER_IDLE_MS);
     };
     wake();
     const moves = ['pointermove', 'pointerdown'] as const;
@@ -122,23 +122,23 @@ function useRest(): void {
   }, []);
 }
 
-export function PresentBar(): ReactNode {
+export function PresentationToolbar(): ReactNode {
   const { t } = useTranslation();
-  const dark = useStore(roomStore, (state) => state.dark);
-  usePresenting();
-  useRest();
+  const dark = useStore(presentationStore, (state) => state.dark);
+  usePresentationMode();
+  useHidePointerWhenIdle();
   return (
     <>
-      <Cue />
+      <IdleStatus />
       <header className="present-bar">
         <h1 className="visually-hidden">{t('app.name')}</h1>
         <div className="present-bar__buttons" role="toolbar" aria-label={t('present.bar')}>
-          <Steps />
-          <Acts />
-          <Looks />
-          <ActButton act="scenarios" />
-          <ActButton act="notes" icon={NotebookText} />
-          <ActButton act="present" label={t('present.leave')} icon={Minimize} />
+          <StepButtons />
+          <FaultButtons />
+          <DetailViewButtons />
+          <ActionButton action="scenarios" />
+          <ActionButton action="notes" icon={NotebookText} />
+          <ActionButton action="present" label={t('present.leave')} icon={Minimize} />
         </div>
         {dark && <div className="present-dark" role="status" aria-label={t('present.dark')} />}
       </header>
@@ -150,65 +150,65 @@ export function PresentBar(): ReactNode {
  * Replaces the hidden toolbar with the scenario's name and a "paused" hint. Lessons show their own
  * status.
  */
-function Cue(): ReactNode {
+function IdleStatus(): ReactNode {
   const { session, stores } = useApp();
   const { t } = useTranslation();
   const playing = useStore(stores.player, (state) => state.playing);
-  const inLesson = useStore(stores.lesson, hasPlace);
-  useTick();
+  const inLesson = useStore(stores.lesson, isLessonPanelOpen);
+  useSessionTick();
   if (inLesson) return null;
   return (
     <p className="present-cue" aria-hidden="true">
       <b dir="auto">{session.scenario.name}</b>
-      {!playing && !atEnd(session) && <span>{t('present.paused')}</span>}
+      {!playing && !isAtRunEnd(session) && <span>{t('present.paused')}</span>}
     </p>
   );
 }
 
-function Steps(): ReactNode {
+function StepButtons(): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const playing = useStore(app.stores.player, (state) => state.playing);
   return (
     <>
-      <Press
+      <Button
         label={t('present.back')}
         icon={ChevronLeft}
-        shortcut={shortcutOf({ keys: ['PageUp'] })}
-        onPress={() => goBack(app)}
+        shortcut={formatShortcut({ keys: ['PageUp'] })}
+        onPress={() => rewindPresentation(app)}
       />
-      <ActButton
-        act="toggle"
+      <ActionButton
+        action="toggle"
         label={t(playing ? 'time.pause' : 'time.play')}
         icon={playing ? Pause : Play}
-        reason={null}
+        disabledReason={null}
       />
-      <Press
+      <Button
         label={t('present.on')}
         icon={ChevronRight}
-        shortcut={shortcutOf({ keys: ['PageDown'] })}
-        onPress={() => void goOn(app)}
+        shortcut={formatShortcut({ keys: ['PageDown'] })}
+        onPress={() => void advancePresentation(app)}
       />
     </>
   );
 }
 
 /** Buttons that crash the leader, partition the network or heal it. */
-function Acts(): ReactNode {
+function FaultButtons(): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  useTick();
+  useSessionTick();
   return (
     <span className="present-bar__group">
-      {ROOM_ACTS.map((act) => {
-        const why = blockedNow(app, act);
+      {PRESENTER_ACTIONS.map((action) => {
+        const why = getPresenterActionBlockReason(app, action);
         return (
-          <Press
-            key={act.id}
-            label={t(`present.${act.id}`)}
-            icon={act.icon}
-            reason={why === null ? null : t(why)}
-            onPress={() => doInRoom(app, act.id)}
+          <Button
+            key={action.id}
+            label={t(`present.${action.id}`)}
+            icon={action.icon}
+            disabledReason={why === null ? null : t(why)}
+            onPress={() => runPresenterAction(app, action.id)}
           />
         );
       })}
@@ -216,19 +216,19 @@ function Acts(): ReactNode {
   );
 }
 
-function Looks(): ReactNode {
+function DetailViewButtons(): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
-  const now = useStore(stores.view, () => lookNow(stores));
+  const now = useStore(stores.view, () => getOpenDetailView(stores));
   return (
     <span className="present-bar__group">
-      {LOOKS.map(({ id, icon, label }) => (
-        <Press
+      {DETAIL_VIEWS.map(({ id, icon, label }) => (
+        <Button
           key={id}
           label={t(label)}
           icon={icon}
           pressed={now === id}
-          onPress={() => turnLook(stores, id)}
+          onPress={() => toggleDetailView(stores, id)}
         />
       ))}
     </span>

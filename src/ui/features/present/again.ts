@@ -3,15 +3,15 @@ import { readLessonText } from '../../../lessons';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
 import { openLesson } from '../lesson/conductor';
-import type { Tried } from '../../state/stores/places';
-import { notePresenting, recallPresenting } from '../../lib/storage';
-import type { Sharing } from './shareNotes';
-import { shareNotes, sharingNow } from './shareNotes';
-import { fillAtNextPress } from './screen';
+import type { FirstTryResults } from '../../state/stores/places';
+import { savePresentationState, readPresentationState } from '../../lib/storage';
+import type { PresenterConnection } from './shareNotes';
+import { startBroadcastingNotes, getPresenterConnection } from './shareNotes';
+import { enterFullscreenOnNextInput } from './screen';
 
-interface Left {
+interface SavedPresentation {
   readonly present: boolean;
-  readonly sharing: Sharing | null;
+  readonly sharing: PresenterConnection | null;
   readonly lesson: {
     /**
      * The full lesson document, because a lesson opened from a file is not stored anywhere else.
@@ -19,27 +19,27 @@ interface Left {
     readonly text: string;
     readonly id: string;
     readonly at: number;
-    readonly tried: Tried;
+    readonly tried: FirstTryResults;
   } | null;
 }
 
-let isNoting = false;
+let isListening = false;
 
-export function noteWhenLeaving({ stores }: App): void {
-  if (isNoting) return;
-  isNoting = true;
+export function savePresentationOnPageHide({ stores }: App): void {
+  if (isListening) return;
+  isListening = true;
   window.addEventListener('pagehide', () => {
     const { present } = pageStore.getState();
-    const sharing = sharingNow();
-    const { standing } = stores.lesson.getState();
-    const lesson = standing && {
-      id: standing.id,
-      at: standing.at,
-      tried: standing.tried,
-      text: JSON.stringify(standing.loaded.lesson),
+    const sharing = getPresenterConnection();
+    const { active } = stores.lesson.getState();
+    const lesson = active && {
+      id: active.id,
+      at: active.at,
+      tried: active.tried,
+      text: JSON.stringify(active.loaded.lesson),
     };
-    const left: Left = { present, sharing, lesson };
-    notePresenting(present || sharing !== null ? JSON.stringify(left) : null);
+    const saved: SavedPresentation = { present, sharing, lesson };
+    savePresentationState(present || sharing !== null ? JSON.stringify(saved) : null);
   });
 }
 
@@ -47,40 +47,40 @@ export function noteWhenLeaving({ stores }: App): void {
  * Until the scene opens, the page shows the previous run, which could give away the answer to a
  * question.
  */
-function opened({ stores }: App): Promise<void> {
-  const isThere = (): boolean => stores.lesson.getState().standing?.phase !== 'opens';
-  if (isThere()) return Promise.resolve();
+function waitForSceneOpen({ stores }: App): Promise<void> {
+  const isSceneOpen = (): boolean => stores.lesson.getState().active?.phase !== 'opens';
+  if (isSceneOpen()) return Promise.resolve();
   return new Promise((resolve) => {
-    const stop = stores.lesson.subscribe(() => {
-      if (!isThere()) return;
-      stop();
+    const unsubscribe = stores.lesson.subscribe(() => {
+      if (!isSceneOpen()) return;
+      unsubscribe();
       resolve();
     });
   });
 }
 
 /** False if the user navigated to a new URL in this tab, in which case nothing is restored. */
-function isSamePage(): boolean {
+function isReloadOrHistoryNavigation(): boolean {
   const [entry] = performance.getEntriesByType('navigation');
   return entry instanceof PerformanceNavigationTiming && entry.type !== 'navigate';
 }
 
 /** Resolves when the page is ready to be shown. */
-export async function presentAgain(app: App): Promise<void> {
-  const text = recallPresenting();
-  notePresenting(null);
-  if (text === null || !isSamePage()) return;
-  noteWhenLeaving(app);
-  const { present, sharing, lesson } = JSON.parse(text) as Left;
+export async function restorePresentation(app: App): Promise<void> {
+  const text = readPresentationState();
+  savePresentationState(null);
+  if (text === null || !isReloadOrHistoryNavigation()) return;
+  savePresentationOnPageHide(app);
+  const { present, sharing, lesson } = JSON.parse(text) as SavedPresentation;
   if (lesson !== null) {
     const read = await readLessonText(lesson.text);
     if (read.ok) {
       openLesson(app, read.value, lesson.id, lesson.at, lesson.tried);
-      await opened(app);
+      await waitForSceneOpen(app);
     }
   }
-  if (sharing !== null) shareNotes(app, sharing);
+  if (sharing !== null) startBroadcastingNotes(app, sharing);
   if (!present) return;
   pageStore.setState({ present });
-  fillAtNextPress();
+  enterFullscreenOnNextInput();
 }

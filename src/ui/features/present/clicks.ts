@@ -7,9 +7,9 @@
  * `on` means next. `pause` pauses playback, or else acts as `on`. `start` is a clicker's "start
  * slide show" key.
  */
-export type Click = 'on' | 'back' | 'pause' | 'dark' | 'start';
+export type ClickerAction = 'on' | 'back' | 'pause' | 'dark' | 'start';
 
-const CLICKS: { readonly [key: string]: Click } = {
+const CLICKER_ACTION_BY_KEY: { readonly [key: string]: ClickerAction } = {
   PageDown: 'on',
   ArrowRight: 'on',
   ArrowDown: 'on',
@@ -27,33 +27,33 @@ const CLICKS: { readonly [key: string]: Click } = {
 };
 
 /** Keys that belong to the focused control when the user navigates with Tab. */
-const WALKED = /^( |Enter|Arrow|Backspace)/;
+const FOCUS_NAVIGATION_KEYS = /^( |Enter|Arrow|Backspace)/;
 
-const TYPED = 'input, textarea, select, [contenteditable=true], [role=dialog], [role=menu]';
+const KEY_CONSUMER_SELECTOR = 'input, textarea, select, [contenteditable=true], [role=dialog], [role=menu]';
 
 /**
  * Listens for clicker keys in this window. If `handler` returns false, the key keeps its normal
  * behavior. Returns a function that removes the listeners.
  */
-export function hearClicks(go: (click: Click) => boolean): () => void {
+export function listenForClickerKeys(handler: (click: ClickerAction) => boolean): () => void {
   // A button clicked with the mouse keeps focus, but clicker keys should not activate it.
-  let isWalking = false;
+  let isTabbing = false;
   const onPointer = (): void => {
-    isWalking = false;
+    isTabbing = false;
   };
   const onKey = (event: KeyboardEvent): void => {
     const { key, target, altKey, ctrlKey, metaKey } = event;
-    if (key === 'Tab') isWalking = true;
-    const click = CLICKS[key];
+    if (key === 'Tab') isTabbing = true;
+    const click = CLICKER_ACTION_BY_KEY[key];
     if (click === undefined || altKey || ctrlKey || metaKey || event.defaultPrevented) return;
     if (event.shiftKey && key !== 'F5') return;
     const element = target instanceof Element && target !== document.body ? target : null;
-    if (element?.closest(TYPED)) return;
-    if (element !== null && isWalking && WALKED.test(key)) return;
-    if (!go(click)) return;
+    if (element?.closest(KEY_CONSUMER_SELECTOR)) return;
+    if (element !== null && isTabbing && FOCUS_NAVIGATION_KEYS.test(key)) return;
+    if (!handler(click)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    if (element instanceof HTMLElement && WALKED.test(key)) element.blur();
+    if (element instanceof HTMLElement && FOCUS_NAVIGATION_KEYS.test(key)) element.blur();
   };
   // Use the capture phase to run before the global shortcuts.
   window.addEventListener('keydown', onKey, true);

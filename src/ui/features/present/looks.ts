@@ -4,12 +4,12 @@
  */
 import type { LucideIcon } from 'lucide-react';
 import { ChartGantt, PanelRight } from 'lucide-react';
-import type { Stores } from '../../state/stores/stores';
+import type { RunStores } from '../../state/stores/stores';
 
-export type Look = 'why' | 'timeline';
+export type DetailViewId = 'why' | 'timeline';
 
-export const LOOKS: readonly {
-  readonly id: Look;
+export const DETAIL_VIEWS: readonly {
+  readonly id: DetailViewId;
   readonly icon: LucideIcon;
   readonly label: string;
 }[] = [
@@ -17,13 +17,13 @@ export const LOOKS: readonly {
   { id: 'timeline', icon: ChartGantt, label: 'timeline.tab' },
 ];
 
-export function lookNow({ view }: Pick<Stores, 'view'>): Look | null {
+export function getOpenDetailView({ view }: Pick<RunStores, 'view'>): DetailViewId | null {
   const { panel, timeline } = view.getState();
   return panel !== null ? 'why' : timeline ? 'timeline' : null;
 }
 
-export function turnLook(stores: Pick<Stores, 'view'>, look: Look): void {
-  const next = lookNow(stores) === look ? null : look;
+export function toggleDetailView(stores: Pick<RunStores, 'view'>, detailView: DetailViewId): void {
+  const next = getOpenDetailView(stores) === detailView ? null : detailView;
   stores.view.setState({
     panel: next === 'why' ? 'why' : null,
     timeline: next === 'timeline',

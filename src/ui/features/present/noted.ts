@@ -1,29 +1,29 @@
 /** Builds the data for the presenter's window from the current lesson or run. */
 import type { App } from '../../state/context/app';
-import { lookNow } from './looks';
-import { pressNow } from './presenter';
-import { ROOM_ACTS, blockedNow } from './roomActs';
-import { roomStore } from './roomStore';
-import type { Notes } from './notes';
+import { getOpenDetailView } from './looks';
+import { getCurrentPresentationStep } from './presenter';
+import { PRESENTER_ACTIONS, getPresenterActionBlockReason } from './roomActs';
+import { presentationStore } from './roomStore';
+import type { PresenterNotes } from './notes';
 
-export function notedNow(app: App, startedMs: number | null): Notes {
+export function buildPresenterNotes(app: App, startedMs: number | null): PresenterNotes {
   const { session, stores } = app;
-  const { standing } = stores.lesson.getState();
-  const blocked = Object.fromEntries(ROOM_ACTS.map((act) => [act.id, blockedNow(app, act)]));
-  const both = {
+  const { active } = stores.lesson.getState();
+  const blocked = Object.fromEntries(PRESENTER_ACTIONS.map((action) => [action.id, getPresenterActionBlockReason(app, action)]));
+  const common = {
     startedMs,
-    next: pressNow(app) ?? 'beat',
+    next: getCurrentPresentationStep(app) ?? 'beat',
     playing: stores.player.getState().playing,
-    dark: roomStore.getState().dark,
-    look: lookNow(stores),
-    blocked: blocked as Notes['blocked'],
+    dark: presentationStore.getState().dark,
+    look: getOpenDetailView(stores),
+    blocked: blocked as PresenterNotes['blocked'],
   } as const;
-  if (standing === null) {
+  if (active === null) {
     const { name, notes = '' } = session.scenario;
-    const ran = app.algorithms.find(({ id }) => id === session.algorithm.id);
+    const algorithm = app.algorithms.find(({ id }) => id === session.algorithm.id);
     return {
-      ...both,
-      title: name ?? ran?.name ?? '',
+      ...common,
+      title: name ?? algorithm?.name ?? '',
       scenes: [],
       at: 0,
       notes,
@@ -31,12 +31,12 @@ export function notedNow(app: App, startedMs: number | null): Notes {
       task: null,
     };
   }
-  const { loaded, at, run } = standing;
+  const { loaded, at, run } = active;
   const { title, scenes } = loaded.lesson;
   const { notes = '', ask, task } = scenes[at] ?? {};
   const fill = (text: string): string => run?.fill(text) ?? text;
   return {
-    ...both,
+    ...common,
     title,
     at,
     scenes: scenes.map((scene) => scene.title),

@@ -2,13 +2,13 @@
  * The protocol between the two presentation windows. The audience window sends notes, and the
  * presenter's window sends requests.
  */
-import type { Click } from './clicks';
-import type { Look } from './looks';
-import type { NextPress } from './presses';
-import type { RoomActId } from './roomActs';
+import type { ClickerAction } from './clicks';
+import type { DetailViewId } from './looks';
+import type { PresentationStep } from './presses';
+import type { PresenterActionId } from './roomActs';
 
 /** The content of the presenter's window. Placeholders in the texts are already filled in. */
-export interface Notes {
+export interface PresenterNotes {
   /** Unix time at which the presentation started, or null if it has not. */
   readonly startedMs: number | null;
   readonly title: string;
@@ -17,45 +17,45 @@ export interface Notes {
   /** Index of the current scene. Equals the number of scenes at the end of the lesson. */
   readonly at: number;
   readonly notes: string;
-  readonly ask: { readonly text: string; readonly options: readonly NotedOption[] } | null;
+  readonly ask: { readonly text: string; readonly options: readonly PresenterNotesOption[] } | null;
   readonly task: { readonly text: string; readonly hint: string } | null;
   /** What the next click does. `beat` steps to the next key event of a single run. */
-  readonly next: NextPress | 'beat';
+  readonly next: PresentationStep | 'beat';
   readonly playing: boolean;
   readonly dark: boolean;
-  readonly look: Look | null;
+  readonly look: DetailViewId | null;
   /**
    * For each action, the i18n key of the reason that it is unavailable, or null if it is available.
    */
-  readonly blocked: { readonly [act in RoomActId]: string | null };
+  readonly blocked: { readonly [act in PresenterActionId]: string | null };
 }
 
-export interface NotedOption {
+export interface PresenterNotesOption {
   readonly text: string;
   readonly because: string;
   readonly right: boolean;
 }
 
-export type Order =
+export type PresenterRequest =
   | { readonly do: 'hello' }
-  | { readonly do: 'click'; readonly click: Click }
+  | { readonly do: 'click'; readonly click: ClickerAction }
   | { readonly do: 'scene'; readonly at: number }
-  | { readonly do: 'act'; readonly act: RoomActId }
-  | { readonly do: 'look'; readonly look: Look };
+  | { readonly do: 'act'; readonly act: PresenterActionId }
+  | { readonly do: 'look'; readonly look: DetailViewId };
 
 /** `gone` means that the audience window was closed or is reloading. */
-export type Said = { readonly notes: Notes } | { readonly gone: true } | { readonly order: Order };
+export type PresenterMessage = { readonly notes: PresenterNotes } | { readonly gone: true } | { readonly order: PresenterRequest };
 
 /** The query parameter that links the presenter's window to its audience window. */
-export const NOTES_KEY = 'notes';
+export const NOTES_URL_PARAM = 'notes';
 
-export function openChannel(id: string, hear: (said: Said) => void): BroadcastChannel {
+export function openPresenterChannel(id: string, onMessage: (message: PresenterMessage) => void): BroadcastChannel {
   const channel = new BroadcastChannel(`conclave.notes.${id}`);
   // Only same-origin pages can post to the channel, so messages are trusted.
-  channel.addEventListener('message', ({ data }: MessageEvent<Said>) => hear(data));
+  channel.addEventListener('message', ({ data }: MessageEvent<PresenterMessage>) => onMessage(data));
   return channel;
 }
 
-export function say(channel: BroadcastChannel, said: Said): void {
-  channel.postMessage(said);
+export function postPresenterMessage(channel: BroadcastChannel, message: PresenterMessage): void {
+  channel.postMessage(message);
 }

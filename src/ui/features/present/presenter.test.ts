@@ -1,41 +1,41 @@
 /** Tests the order in which a presented lesson advances, and that Back undoes every step. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { StoreApi } from 'zustand/vanilla';
-import { shelf } from '../../../lessons';
+import { loadLessonCatalog } from '../../../lessons';
 import { createSession } from '../../../session/createSession';
-import { guideStore } from '../../state/stores/guideStore';
+import { suggestionStore } from '../../state/stores/guideStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
-import { loadWhole } from '../../state/persistence/loadAlgorithm';
+import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
 import { createFrameLoop } from '../../lib/frame';
 import { openLesson } from '../lesson/conductor';
-import { placeStore } from '../../state/stores/places';
-import { createWays } from '../../state/persistence/opening';
+import { lessonProgressStore } from '../../state/stores/places';
+import { createRunAccess } from '../../state/persistence/opening';
 import { createControls } from '../../state/player/controls';
 import { createPlayer } from '../../state/player/player';
-import { createStores } from '../../state/stores/stores';
-import { goBack, goOn, pressNow } from './presenter';
+import { createRunStores } from '../../state/stores/stores';
+import { rewindPresentation, advancePresentation, getCurrentPresentationStep } from './presenter';
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 /** Creates an app without a browser. Reduced motion is on, so every step completes immediately. */
-async function desk(): Promise<App> {
-  const algorithm = (await loadWhole('raft'))!;
+async function createTestApp(): Promise<App> {
+  const algorithm = (await loadAlgorithmWithProperties('raft'))!;
   const session = createSession({ v: 2, algorithm: 'raft', nodes: 5 }, algorithm);
-  const stores = createStores();
+  const stores = createRunStores();
   const frames = createFrameLoop({
     request: () => 1,
-    cancel: nothing,
+    cancel: noop,
     hidden: () => false,
-    onVisibility: () => nothing,
+    onVisibility: () => noop,
   });
-  const player = createPlayer({ session, stores, frames, onSettled: nothing });
+  const player = createPlayer({ session, stores, frames, onSettled: noop });
   const address = {
-    edited: nothing,
-    settled: nothing,
-    moving: nothing,
-    opened: nothing,
-    cancel: nothing,
+    edited: noop,
+    settled: noop,
+    moving: noop,
+    opened: noop,
+    cancel: noop,
   };
   const controls = createControls({
     session,
@@ -46,69 +46,69 @@ async function desk(): Promise<App> {
     edit: async () => undefined,
     drawSeed: () => '1',
   });
-  const ways = createWays({
+  const ways = createRunAccess({
     session,
     stores,
-    restoreAddress: nothing,
+    restoreAddress: noop,
     isOpen: () => true,
     mayPlay: () => false,
-    loadAlgorithm: loadWhole,
+    loadAlgorithm: loadAlgorithmWithProperties,
     onOpened: () => controls.changed('entered'),
   });
   return { session, stores, frames, controls, ways, algorithms: [] } as unknown as App;
 }
 
 /** Returns the scene, the event, whether the answer is revealed, and what Next will do. */
-function sight(app: App): string {
-  const { at = -1, revealed = false } = app.stores.lesson.getState().standing ?? {};
-  return `${at} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${pressNow(app)}`;
+function describeState(app: App): string {
+  const { at = -1, revealed = false } = app.stores.lesson.getState().active ?? {};
+  return `${at} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${getCurrentPresentationStep(app)}`;
 }
 
-const ready = async (app: App): Promise<string> => {
-  await vi.waitUntil(() => pressNow(app) !== 'wait', { interval: 1, timeout: 10_000 });
-  return sight(app);
+const waitUntilReady = async (app: App): Promise<string> => {
+  await vi.waitUntil(() => getCurrentPresentationStep(app) !== 'wait', { interval: 1, timeout: 10_000 });
+  return describeState(app);
 };
 
 /** Returns a function that restores a global store for other tests. */
-function kept<T>(store: StoreApi<T>): () => void {
+function snapshotStore<T>(store: StoreApi<T>): () => void {
   const before = store.getState();
   return () => store.setState(before, true);
 }
 
-const putBack = [kept(placeStore), kept(guideStore), kept(pageStore)];
+const restoreFunctions = [snapshotStore(lessonProgressStore), snapshotStore(suggestionStore), snapshotStore(pageStore)];
 
 beforeAll(() => vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) }));
 afterAll(() => {
   vi.unstubAllGlobals();
-  for (const put of putBack) put();
+  for (const restore of restoreFunctions) restore();
 });
 
 describe("a presented lesson", () => {
   const lessons = ['bully', 'ring'];
 
   it.each(lessons)("%s advances to its end with Next and retraces every step with Back", async (id) => {
-    const app = await desk();
-    const { load } = (await shelf()).find((one) => one.id === id)!;
+    const app = await createTestApp();
+    const { load } = (await loadLessonCatalog()).find((one) => one.id === id)!;
     const loaded = await load();
     openLesson(app, loaded, id, 0);
-    const seen = [await ready(app)];
+    const seen = [await waitUntilReady(app)];
     while (!seen.at(-1)!.endsWith('stay')) {
-      await goOn(app);
-      seen.push(await ready(app));
+      await advancePresentation(app);
+      seen.push(await waitUntilReady(app));
     }
     const done = seen.map((one) => one.split(': ')[1]).join(' ');
     const scenes = loaded.lesson.scenes.map(({ ask }) => (ask ? '(play )+reveal ' : ''));
     expect(done).toMatch(new RegExp(`^${scenes.join('scene ')}end stay$`));
-    await goOn(app);
-    expect(await ready(app), 'nothing comes after the end').toBe(seen.at(-1));
+    await advancePresentation(app);
+    expect(await waitUntilReady(app), 'nothing comes after the end').toBe(seen.at(-1));
 
     const back = [seen.at(-1)!];
     while (back.length < seen.length) {
-      goBack(app);
-      back.push(await ready(app));
+      rewindPresentation(app);
+      back.push(await waitUntilReady(app));
     }
     expect(back.toReversed()).toEqual(seen);
-    goBack(app);
-    expect(await ready(app), 'nothing comes before the start').toBe(seen[0]);
+    rewindPresentation(app);
+    expect(await waitUntilReady(app), 'nothing comes before the start').toBe(seen[0]);
   });
 });

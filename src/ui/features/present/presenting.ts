@@ -1,28 +1,28 @@
 /** Entry points for presentation mode and the presenter's notes, which load on first use. */
 import { notify } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/app';
-import { recallPresenting } from '../../lib/storage';
-import type { Stores } from '../../state/stores/stores';
+import { readPresentationState } from '../../lib/storage';
+import type { RunStores } from '../../state/stores/stores';
 
-export const loadPresent = () => import('./Present');
+export const loadPresentationMode = () => import('./Present');
 
-type Part = Awaited<ReturnType<typeof loadPresent>>;
+type PresentationModule = Awaited<ReturnType<typeof loadPresentationMode>>;
 
-function loaded(use: (part: Part) => void | Promise<void>): Promise<void> {
-  const sayFailed = (): void =>
+function withPresentationModule(callback: (module: PresentationModule) => void | Promise<void>): Promise<void> {
+  const notifyLoadFailed = (): void =>
     notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
-  return loadPresent().then(use).catch(sayFailed);
+  return loadPresentationMode().then(callback).catch(notifyLoadFailed);
 }
 
-export function present(stores: Stores): void {
-  void loaded(({ togglePresent }) => togglePresent(stores));
+export function togglePresentation(stores: RunStores): void {
+  void withPresentationModule(({ togglePresentationMode }) => togglePresentationMode(stores));
 }
 
-export function notes(app: App): void {
-  void loaded(({ openNotes }) => openNotes(app));
+export function launchPresenterNotes(app: App): void {
+  void withPresentationModule(({ openPresenterNotes }) => openPresenterNotes(app));
 }
 
 /** Resumes a presentation that was interrupted by a page reload. */
-export async function presentAgain(app: App): Promise<void> {
-  if (recallPresenting() !== null) await loaded((part) => part.presentAgain(app));
+export async function restorePresentationIfSaved(app: App): Promise<void> {
+  if (readPresentationState() !== null) await withPresentationModule((module) => module.restorePresentation(app));
 }

@@ -2,32 +2,32 @@
  * Decides what the next click does in a presented lesson. Both the navigation and the preview in
  * the presenter's window rely on this module.
  */
-import type { Standing } from '../../state/stores/lessonStore';
-import { isAsked } from '../../state/stores/lessonStore';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { isAwaitingAnswer } from '../../state/stores/lessonStore';
 
 /**
  * `wait`: the scene is still opening. `play`: play to the next key event. `hurry`: jump there.
  * `reveal`: show the correct answer. `scene`: open the next scene. `end`: show the summary. `stay`:
  * the lesson is over.
  */
-export type NextPress = 'wait' | 'play' | 'hurry' | 'reveal' | 'scene' | 'end' | 'stay';
+export type PresentationStep = 'wait' | 'play' | 'hurry' | 'reveal' | 'scene' | 'end' | 'stay';
 
-export interface Moving {
+export interface ScenePlaybackState {
   readonly playing: boolean;
   /** True if the playhead is at the end of the scene. */
   readonly over: boolean;
 }
 
-export function nextPress(standing: Standing, { playing, over }: Moving): NextPress {
+export function getNextPresentationStep(standing: ActiveLesson, { playing, over }: ScenePlaybackState): PresentationStep {
   const { phase, loaded, at, run, revealed } = standing;
   const scene = loaded.lesson.scenes[at];
   if (scene === undefined) return 'stay';
   if (phase === 'opens') return 'wait';
-  const on = at === loaded.scenes.length - 1 ? 'end' : 'scene';
+  const advance = at === loaded.scenes.length - 1 ? 'end' : 'scene';
   // A scene that failed or has no end cannot be played through, so move on.
-  if (phase === 'failed' || run === null || run.until === null) return on;
+  if (phase === 'failed' || run === null || run.until === null) return advance;
   if (playing) return 'hurry';
-  if (scene.task !== undefined) return on;
-  if (!over || isAsked(standing)) return 'play';
-  return scene.ask !== undefined && !revealed ? 'reveal' : on;
+  if (scene.task !== undefined) return advance;
+  if (!over || isAwaitingAnswer(standing)) return 'play';
+  return scene.ask !== undefined && !revealed ? 'reveal' : advance;
 }

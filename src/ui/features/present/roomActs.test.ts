@@ -1,14 +1,14 @@
 /** Tests the presenter's partition action and the formatting of elapsed time. */
 import { describe, expect, it } from 'vitest';
-import { fakeRun, fakeWorld } from '../../lib/testing/fakes';
-import { timeWords } from './timeWords';
-import { cutInTwo } from './roomActs';
+import { createFakeRun, createFakeWorld } from '../../lib/testing/fakes';
+import { formatPresenterClock } from './timeWords';
+import { createLeaderMinorityPartition } from './roomActs';
 
 describe("the presenter's partition", () => {
   const nodes = (count: number) => Array.from({ length: count }, () => ({}));
   const cut = (count: number, leader?: string): unknown => {
     const seats = leader === undefined ? [] : [{ node: leader, attempt: 1, sinceUs: 0 }];
-    return cutInTwo(fakeRun(fakeWorld(nodes(count), seats as never)));
+    return createLeaderMinorityPartition(createFakeRun(createFakeWorld(nodes(count), seats as never)));
   };
 
   it("puts the leader in the minority", () => {
@@ -26,7 +26,7 @@ describe("the presenter's partition", () => {
 describe("elapsed presentation time", () => {
   it("shows minutes, then hours, and is zero before the start", () => {
     const since = (seconds: number | null): string =>
-      timeWords(5_000_000, seconds === null ? null : 5_000_000 - seconds * 1000, 'en').since;
+      formatPresenterClock(5_000_000, seconds === null ? null : 5_000_000 - seconds * 1000, 'en').since;
     expect([null, 0, 65, 3725].map(since)).toEqual(['0:00', '0:00', '1:05', '1:02:05']);
   });
 });

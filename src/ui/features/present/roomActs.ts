@@ -4,43 +4,43 @@
  */
 import type { LucideIcon } from 'lucide-react';
 import { Bandage, PowerOff, Scissors } from 'lucide-react';
-import type { Deed } from '../../../scenario/types';
+import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
-import { pageAct } from '../../state/actions/pageActs';
+import { getPageAction } from '../../state/actions/pageActs';
 import type { App } from '../../state/context/app';
-import { canHeal, intervention, leaderNow } from '../../state/player/interventions';
-import { isAsked } from '../../state/stores/lessonStore';
+import { canHealNetwork, getQuickAction, findCurrentLeader } from '../../state/player/interventions';
+import { isAwaitingAnswer } from '../../state/stores/lessonStore';
 
-export type RoomActId = 'crash' | 'cut' | 'heal';
+export type PresenterActionId = 'crash' | 'cut' | 'heal';
 
-export interface RoomAct {
-  readonly id: RoomActId;
+export interface PresenterAction {
+  readonly id: PresenterActionId;
   readonly icon: LucideIcon;
   /** The keyboard shortcut for this action. */
   readonly key: string;
   /** Returns null if the action has no target. */
-  readonly deed: (run: RunView) => Deed | null;
+  readonly getCommand: (run: RunView) => CommandAction | null;
   /** The i18n key that explains why the action has no target. */
-  readonly why: string;
+  readonly unavailableKey: string;
 }
 
-const crash = intervention('crash');
+const crash = getQuickAction('crash');
 
-export const ROOM_ACTS: readonly RoomAct[] = [
+export const PRESENTER_ACTIONS: readonly PresenterAction[] = [
   {
     id: 'crash',
     icon: PowerOff,
     key: 'c',
-    deed: (run) => (crash.appliesTo(run, null) ? crash.deed(run, null) : null),
-    why: 'present.noLeader',
+    getCommand: (run) => (crash.appliesTo(run, null) ? crash.createCommand(run, null) : null),
+    unavailableKey: 'present.noLeader',
   },
-  { id: 'cut', icon: Scissors, key: 'x', deed: cutInTwo, why: 'present.oneNode' },
+  { id: 'cut', icon: Scissors, key: 'x', getCommand: createLeaderMinorityPartition, unavailableKey: 'present.oneNode' },
   {
     id: 'heal',
     icon: Bandage,
     key: 'h',
-    deed: (run) => (canHeal(run) ? { do: 'heal' } : null),
-    why: 'notice.nothingCut',
+    getCommand: (run) => (canHealNetwork(run) ? { do: 'heal' } : null),
+    unavailableKey: 'notice.nothingCut',
   },
 ];
 
@@ -48,29 +48,29 @@ export const ROOM_ACTS: readonly RoomAct[] = [
  * Partitions the cluster with the leader in the largest possible minority, so that the majority
  * elects a new leader.
  */
-export function cutInTwo({ world }: RunView): Deed | null {
+export function createLeaderMinorityPartition({ world }: RunView): CommandAction | null {
   const { candidates } = world;
   if (candidates.length < 2) return null;
-  const first = Math.max(0, candidates.indexOf(leaderNow(world) ?? ''));
-  const fewer = Math.max(1, Math.ceil(candidates.length / 2) - 1);
-  const side = [...candidates.slice(first), ...candidates.slice(0, first)].slice(0, fewer);
+  const first = Math.max(0, candidates.indexOf(findCurrentLeader(world) ?? ''));
+  const minoritySize = Math.max(1, Math.ceil(candidates.length / 2) - 1);
+  const side = [...candidates.slice(first), ...candidates.slice(0, first)].slice(0, minoritySize);
   return { do: 'partition', groups: [side, ['rest']] };
 }
 
 /**
  * Returns the i18n key of the reason that the action is unavailable, or null if it is available.
  */
-export function blockedNow(app: App, { deed, why }: RoomAct): string | null {
-  const { standing } = app.stores.lesson.getState();
-  if (standing !== null && isAsked(standing)) return 'present.asked';
+export function getPresenterActionBlockReason(app: App, { getCommand, unavailableKey }: PresenterAction): string | null {
+  const { active } = app.stores.lesson.getState();
+  if (active !== null && isAwaitingAnswer(active)) return 'present.asked';
   // At the end of a scene playback is blocked, so the effects of a fault could not be shown.
-  return pageAct('toggle').blocked?.(app) ?? (deed(app.session) === null ? why : null);
+  return getPageAction('toggle').blocked?.(app) ?? (getCommand(app.session) === null ? unavailableKey : null);
 }
 
-export function doInRoom(app: App, id: RoomActId): void {
-  const act = ROOM_ACTS.find((one) => one.id === id);
-  if (act === undefined || blockedNow(app, act) !== null) return;
-  const deed = act.deed(app.session);
+export function runPresenterAction(app: App, id: PresenterActionId): void {
+  const action = PRESENTER_ACTIONS.find((one) => one.id === id);
+  if (action === undefined || getPresenterActionBlockReason(app, action) !== null) return;
+  const deed = action.getCommand(app.session);
   if (deed === null) return;
   app.controls.act(deed);
   app.controls.play();

@@ -1,8 +1,8 @@
 /** Fullscreen handling and text scaling for presentation mode. */
-import { roomScale } from '../stage/unit';
+import { getPresentationScreenScale } from '../stage/unit';
 
 /** Opening a popup makes browsers exit fullscreen, which must not end presentation mode. */
-let isExcused = false;
+let isExitExpected = false;
 /**
  * True while the app's own exit request is pending. Presentation mode may be reentered before it
  * completes.
@@ -10,7 +10,7 @@ let isExcused = false;
 let isLeaving = false;
 
 /** Enters fullscreen if possible. Presentation mode also works without it. */
-export async function fillScreen(): Promise<void> {
+export async function enterFullscreen(): Promise<void> {
   try {
     await document.documentElement.requestFullscreen({ navigationUI: 'hide' });
     // Where Keyboard Lock is supported, Escape closes one thing at a time, and holding it exits
@@ -22,7 +22,7 @@ export async function fillScreen(): Promise<void> {
   }
 }
 
-export async function leaveScreen(): Promise<void> {
+export async function exitFullscreen(): Promise<void> {
   isLeaving = true;
   try {
     if (document.fullscreenElement !== null) await document.exitFullscreen();
@@ -33,46 +33,46 @@ export async function leaveScreen(): Promise<void> {
 }
 
 /** Browsers only allow fullscreen in response to user input. */
-export function fillAtNextPress(): void {
-  const moves = ['keydown', 'pointerdown'] as const;
+export function enterFullscreenOnNextInput(): void {
+  const eventTypes = ['keydown', 'pointerdown'] as const;
   const fill = (): void => {
-    for (const move of moves) window.removeEventListener(move, fill, true);
-    void fillScreen();
+    for (const eventType of eventTypes) window.removeEventListener(eventType, fill, true);
+    void enterFullscreen();
   };
-  for (const move of moves) window.addEventListener(move, fill, true);
+  for (const eventType of eventTypes) window.addEventListener(eventType, fill, true);
 }
 
 /** Returns null if the browser blocks the popup. */
-export function openBeside(address: string, name: string): Window | null {
-  isExcused = document.fullscreenElement !== null;
-  return window.open(address, name, 'popup,width=1100,height=760');
+export function openPopupWindow(url: string, name: string): Window | null {
+  isExitExpected = document.fullscreenElement !== null;
+  return window.open(url, name, 'popup,width=1100,height=760');
 }
 
 /**
  * Calls `onExit` when the user leaves fullscreen through the browser. Returns a function that stops
  * watching.
  */
-export function watchScreen(left: () => void): () => void {
-  let filled = document.fullscreenElement !== null && !isLeaving;
-  const onScreen = (): void => {
-    const fills = document.fullscreenElement !== null;
-    if (filled && !fills) {
-      if (isExcused) fillAtNextPress();
-      else left();
-      isExcused = false;
+export function watchFullscreenExit(onExit: () => void): () => void {
+  let wasFullscreen = document.fullscreenElement !== null && !isLeaving;
+  const handleChange = (): void => {
+    const isFullscreen = document.fullscreenElement !== null;
+    if (wasFullscreen && !isFullscreen) {
+      if (isExitExpected) enterFullscreenOnNextInput();
+      else onExit();
+      isExitExpected = false;
     }
-    filled = fills;
+    wasFullscreen = isFullscreen;
   };
-  document.addEventListener('fullscreenchange', onScreen);
-  return () => document.removeEventListener('fullscreenchange', onScreen);
+  document.addEventListener('fullscreenchange', handleChange);
+  return () => document.removeEventListener('fullscreenchange', handleChange);
 }
 
 /** Scales the root font size with the screen size. Returns a function that restores it. */
-export function enlarge(): () => void {
+export function scaleTextToScreen(): () => void {
   const { style } = document.documentElement;
   let size = '';
   const fit = (): void => {
-    const fitting = `${100 * roomScale()}%`;
+    const fitting = `${100 * getPresentationScreenScale()}%`;
     if (fitting === size) return;
     size = fitting;
     style.fontSize = size;

@@ -6,75 +6,75 @@
 import { notify } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
-import { newKey } from '../../lib/newKey';
-import { turnLook } from './looks';
-import { goToScene } from './presenter';
-import { doClick } from './doClick';
-import { doInRoom } from './roomActs';
-import { roomStore } from './roomStore';
-import { openBeside } from './screen';
-import { notedNow } from './noted';
-import type { Order } from './notes';
-import { NOTES_KEY, openChannel, say } from './notes';
+import { generateRandomId } from '../../lib/newKey';
+import { toggleDetailView } from './looks';
+import { presentScene } from './presenter';
+import { runClickerAction } from './doClick';
+import { runPresenterAction } from './roomActs';
+import { presentationStore } from './roomStore';
+import { openPopupWindow } from './screen';
+import { buildPresenterNotes } from './noted';
+import type { PresenterRequest } from './notes';
+import { NOTES_URL_PARAM, openPresenterChannel, postPresenterMessage } from './notes';
 
 /** Identifies this page's channel once the presenter's window has been opened. */
-export interface Sharing {
+export interface PresenterConnection {
   readonly id: string;
   /** Unix time at which the presentation started, or null if it has not. */
   readonly startedMs: number | null;
 }
 
-let sharing: Sharing | null = null;
+let connection: PresenterConnection | null = null;
 
-export const sharingNow = (): Sharing | null => sharing;
+export const getPresenterConnection = (): PresenterConnection | null => connection;
 
 /** Brings the window to the front if it is already open. */
-export function showNotes(app: App): void {
-  const { id } = shareNotes(app, sharing ?? { id: newKey(), startedMs: null });
+export function openPresenterWindow(app: App): void {
+  const { id } = startBroadcastingNotes(app, connection ?? { id: generateRandomId(), startedMs: null });
   const { origin, pathname } = window.location;
-  const opened = openBeside(`${origin}${pathname}?${NOTES_KEY}=${id}`, `conclave-notes-${id}`);
+  const opened = openPopupWindow(`${origin}${pathname}?${NOTES_URL_PARAM}=${id}`, `conclave-notes-${id}`);
   if (opened === null) notify({ key: 'present.blocked', values: {}, tone: 'alert', way: null });
   else opened.focus();
 }
 
 /** Broadcasts the notes on every change for the lifetime of the page. */
-export function shareNotes(app: App, as: Sharing): Sharing {
-  if (sharing !== null) return sharing;
-  sharing = as;
+export function startBroadcastingNotes(app: App, initial: PresenterConnection): PresenterConnection {
+  if (connection !== null) return connection;
+  connection = initial;
   const { stores } = app;
-  let { startedMs } = as;
-  let told = '';
-  const tell = (): void => {
+  let { startedMs } = initial;
+  let lastSent = '';
+  const broadcast = (): void => {
     if (startedMs === null && pageStore.getState().present) {
       startedMs = Date.now();
-      sharing = { ...as, startedMs };
+      connection = { ...initial, startedMs };
     }
-    const notes = notedNow(app, startedMs);
+    const notes = buildPresenterNotes(app, startedMs);
     const text = JSON.stringify(notes);
-    if (text === told) return;
-    told = text;
-    say(channel, { notes });
+    if (text === lastSent) return;
+    lastSent = text;
+    postPresenterMessage(channel, { notes });
   };
-  const channel = openChannel(as.id, (said) => {
-    if (!('order' in said)) return;
-    if (said.order.do === 'hello') told = '';
-    else obey(app, said.order);
-    tell();
+  const channel = openPresenterChannel(initial.id, (message) => {
+    if (!('order' in message)) return;
+    if (message.order.do === 'hello') lastSent = '';
+    else handleRequest(app, message.order);
+    broadcast();
   });
-  for (const store of [stores.lesson, stores.player, stores.view, roomStore, pageStore])
-    store.subscribe(tell);
-  window.addEventListener('pagehide', () => say(channel, { gone: true }));
+  for (const store of [stores.lesson, stores.player, stores.view, presentationStore, pageStore])
+    store.subscribe(broadcast);
+  window.addEventListener('pagehide', () => postPresenterMessage(channel, { gone: true }));
   window.addEventListener('pageshow', () => {
-    told = '';
-    tell();
+    lastSent = '';
+    broadcast();
   });
-  tell();
-  return as;
+  broadcast();
+  return initial;
 }
 
-function obey(app: App, order: Exclude<Order, { do: 'hello' }>): void {
-  if (order.do === 'click') doClick(app, order.click);
-  else if (order.do === 'scene') goToScene(app, order.at);
-  else if (order.do === 'act') doInRoom(app, order.act);
-  else turnLook(app.stores, order.look);
+function handleRequest(app: App, request: Exclude<PresenterRequest, { do: 'hello' }>): void {
+  if (request.do === 'click') runClickerAction(app, request.click);
+  else if (request.do === 'scene') presentScene(app, request.at);
+  else if (request.do === 'act') runPresenterAction(app, request.act);
+  else toggleDetailView(app.stores, request.look);
 }

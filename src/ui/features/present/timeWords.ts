@@ -4,16 +4,16 @@
  */
 const SECOND_MS = 1000;
 
-export function timeWords(
+export function formatPresenterClock(
   nowMs: number,
   startedMs: number | null,
   language: string,
 ): { readonly clock: string; readonly since: string } {
   const seconds = Math.max(0, Math.floor((nowMs - (startedMs ?? nowMs)) / SECOND_MS));
-  const two = (value: number): string => String(value).padStart(2, '0');
+  const pad = (value: number): string => String(value).padStart(2, '0');
   const hours = Math.floor(seconds / 3600);
   const minutes = Math.floor(seconds / 60) % 60;
-  const head = hours > 0 ? `${hours}:${two(minutes)}` : String(minutes);
+  const head = hours > 0 ? `${hours}:${pad(minutes)}` : String(minutes);
   const clock = new Intl.DateTimeFormat(language, { hour: '2-digit', minute: '2-digit' });
-  return { clock: clock.format(nowMs), since: `${head}:${two(seconds % 60)}` };
+  return { clock: clock.format(nowMs), since: `${head}:${pad(seconds % 60)}` };
 }

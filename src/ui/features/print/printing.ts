@@ -6,7 +6,7 @@ import i18next from 'i18next';
 import type { App } from '../../state/context/app';
 import { printTexts } from '../../../i18n/en/print';
 import { addPageTexts } from '../../../i18n/words';
-import { addressOf } from '../../lib/copying';
+import { getUrlWithFragment } from '../../lib/copying';
 import './print.css';
 
 addPageTexts(printTexts);
@@ -15,27 +15,27 @@ addPageTexts(printTexts);
  * Longer URLs are useless on paper and are shortened. In a PDF the link still points to the full
  * URL.
  */
-const WRITTEN_MAX = 400;
+const MAX_PRINTED_URL_LENGTH = 400;
 /** Margin around the cluster view, in SVG units. */
 const MARGIN = 12;
 
-function element(tag: 'header' | 'footer', ...content: readonly (Node | string)[]): HTMLElement {
-  const made = document.createElement(tag);
-  made.className = 'printed';
-  made.append(...content);
-  return made;
+function createPrintElement(tag: 'header' | 'footer', ...content: readonly (Node | string)[]): HTMLElement {
+  const created = document.createElement(tag);
+  created.className = 'printed';
+  created.append(...content);
+  return created;
 }
 
-function whichRun({ session, algorithms, ways }: App): HTMLElement {
+function createRunFooter({ session, algorithms, runAccess }: App): HTMLElement {
   const { algorithm: id, nodes, seed } = session.scenario;
   const algorithm = algorithms.find((one) => one.id === id)?.name ?? id;
   const count = typeof nodes === 'number' ? nodes : nodes.length;
   const { event } = session.playhead;
   const link = document.createElement('a');
-  link.href = addressOf(ways.addressAtOnce() ?? window.location.hash);
-  const isShort = link.href.length <= WRITTEN_MAX;
-  link.textContent = isShort ? link.href : addressOf('');
-  return element(
+  link.href = getUrlWithFragment(runAccess.getUrlFragmentSync() ?? window.location.hash);
+  const isShort = link.href.length <= MAX_PRINTED_URL_LENGTH;
+  link.textContent = isShort ? link.href : getUrlWithFragment('');
+  return createPrintElement(
     'footer',
     i18next.t('print.run', { algorithm, count, seed: seed ?? '1', event }),
     ' ',
@@ -47,7 +47,7 @@ function whichRun({ session, algorithms, ways }: App): HTMLElement {
  * Crops each stage to its content, removing the space reserved for panels. Returns a function that
  * undoes the crop.
  */
-function cropPictures(): () => void {
+function cropStages(): () => void {
   const all = [...document.querySelectorAll<SVGSVGElement>('.stage-frame > svg')].map((svg) => {
     const before = svg.getAttribute('viewBox') ?? '';
     const { x, y, width, height } = svg.getBBox();
@@ -61,20 +61,20 @@ function cropPictures(): () => void {
 }
 
 /** Returns a function that restores the page after printing. */
-function prepare(app: App): () => void {
+function prepareForPrint(app: App): () => void {
   const { dataset } = document.documentElement;
   const { theme = 'paper' } = dataset;
   dataset['theme'] = 'paper';
-  const uncrop = cropPictures();
+  const uncrop = cropStages();
   const title = document.createElement('h1');
   title.textContent = document.title;
-  const around = [element('header', title), whichRun(app)] as const;
-  document.body.prepend(around[0]);
-  document.body.append(around[1]);
+  const headerAndFooter = [createPrintElement('header', title), createRunFooter(app)] as const;
+  document.body.prepend(headerAndFooter[0]);
+  document.body.append(headerAndFooter[1]);
   return () => {
     dataset['theme'] = theme;
     uncrop();
-    for (const one of around) one.remove();
+    for (const one of headerAndFooter) one.remove();
   };
 }
 
@@ -82,7 +82,7 @@ export function bindPrinting(app: App): void {
   let restore = (): void => undefined;
   window.addEventListener('beforeprint', () => {
     restore();
-    restore = prepare(app);
+    restore = prepareForPrint(app);
   });
   window.addEventListener('afterprint', () => {
     restore();

@@ -8,51 +8,51 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId, ParamSpec } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
-import { Press } from '../../components/Press';
-import { askedOf, askedOfList } from '../../lib/unclear';
-import type { Draft } from './paramForm';
-import { draftOf, sameValue, valueOf } from './paramForm';
-import { useParamWords } from './paramWords';
-import type { ParamWords } from './paramWords';
+import { Button } from '../../components/Press';
+import { getAmbiguousNumberError, getAmbiguousListError } from '../../lib/unclear';
+import type { ParamDraft } from './paramForm';
+import { paramValueToDraft, isSameParamValue, paramDraftToValue } from './paramForm';
+import { useParamFormatter } from './paramWords';
+import type { ParamFormatter } from './paramWords';
 
 export interface ParamFieldProps {
   readonly spec: ParamSpec;
-  readonly draft: Draft;
+  readonly draft: ParamDraft;
   readonly nodes: readonly NodeId[];
   /** The texts from the algorithm's presentation. */
   readonly texts: { readonly [key: string]: string };
   readonly problem: Problem | null;
-  readonly onChange: (draft: Draft) => void;
+  readonly onChange: (draft: ParamDraft) => void;
 }
 
 /** Props shared by all kinds of parameter input. */
-interface Inner {
+interface ParamInputProps {
   readonly spec: ParamSpec;
-  readonly draft: Draft;
-  readonly words: ParamWords;
-  readonly change: (part: Partial<Draft>) => void;
+  readonly draft: ParamDraft;
+  readonly words: ParamFormatter;
+  readonly change: (part: Partial<ParamDraft>) => void;
   /** IDs for `aria-describedby`. */
-  readonly told: string;
-  readonly wrong: boolean;
+  readonly describedBy: string;
+  readonly isInvalid: boolean;
 }
 
 export function ParamField(props: ParamFieldProps): ReactNode {
   const { spec, draft, nodes, texts, problem, onChange } = props;
   const { t } = useTranslation();
-  const words = useParamWords(texts);
+  const words = useParamFormatter(texts);
   const id = useId();
   const { name } = spec;
-  const isUsual = sameValue(spec, valueOf(spec, draft), spec.default);
-  const usual = words.value(spec, spec.default);
-  const asked =
-    spec.shape === 'numbers' ? askedOfList(t, draft.text) : askedOf(t, draft.text, draft.high);
-  const inner: Inner = {
+  const isDefault = isSameParamValue(spec, paramDraftToValue(spec, draft), spec.default);
+  const defaultLabel = words.value(spec, spec.default);
+  const ambiguityMessage =
+    spec.shape === 'numbers' ? getAmbiguousListError(t, draft.text) : getAmbiguousNumberError(t, draft.text, draft.high);
+  const inputProps: ParamInputProps = {
     spec,
     draft,
     words,
     change: (part) => onChange({ ...draft, ...part }),
-    told: `${id}help ${id}facts ${id}problem`,
-    wrong: problem !== null,
+    describedBy: `${id}help ${id}facts ${id}problem`,
+    isInvalid: problem !== null,
   };
   return (
     <div className="param" role="group" aria-labelledby={`${id}name`}>
@@ -60,13 +60,13 @@ export function ParamField(props: ParamFieldProps): ReactNode {
         {name}
       </code>
       <span className="param__field">
-        <FieldOf {...inner} nodes={nodes} />
-        {!isUsual && (
-          <Press
-            label={t('params.reset', { name, value: usual })}
+        <ParamInput {...inputProps} nodes={nodes} />
+        {!isDefault && (
+          <Button
+            label={t('params.reset', { name, value: defaultLabel })}
             icon={RotateCcw}
             iconSize={16}
-            onPress={() => onChange(draftOf(spec, spec.default))}
+            onPress={() => onChange(paramValueToDraft(spec, spec.default))}
           />
         )}
       </span>
@@ -74,18 +74,18 @@ export function ParamField(props: ParamFieldProps): ReactNode {
         {texts[spec.help] ?? spec.help}
       </p>
       <p id={`${id}facts`} className="param__facts">
-        <span>{t('params.usual', { value: usual })}</span>
+        <span>{t('params.usual', { value: defaultLabel })}</span>
         {words.bounds(spec) !== null && <span>{words.bounds(spec)}</span>}
         <span>{t('params.source', { source: spec.source })}</span>
       </p>
       <p id={`${id}problem`} className="setup__problem" role="status">
-        {problem === null ? '' : (asked ?? `${problem.problem} ${problem.hint}`)}
+        {problem === null ? '' : (ambiguityMessage ?? `${problem.problem} ${problem.hint}`)}
       </p>
     </div>
   );
 }
 
-function FieldOf(props: Inner & { readonly nodes: readonly NodeId[] }): ReactNode {
+function ParamInput(props: ParamInputProps & { readonly nodes: readonly NodeId[] }): ReactNode {
   const { t } = useTranslation();
   const { spec, draft, words } = props;
   const { name, unit } = spec;
@@ -99,9 +99,9 @@ function FieldOf(props: Inner & { readonly nodes: readonly NodeId[] }): ReactNod
     case 'range':
       return (
         <>
-          <Figure {...props} label={t('params.low', { name })} at="text" />
+          <NumberInput {...props} label={t('params.low', { name })} at="text" />
           <span aria-hidden>–</span>
-          <Figure {...props} label={t('params.high', { name })} at="high" />
+          <NumberInput {...props} label={t('params.high', { name })} at="high" />
           <span>{words.unit(unit)}</span>
         </>
       );
@@ -113,61 +113,61 @@ function FieldOf(props: Inner & { readonly nodes: readonly NodeId[] }): ReactNod
             label={t('params.inUse', { name })}
             word={draft.on ? '' : t('params.off')}
           />
-          {draft.on && <Figure {...props} label={name} at="text" />}
+          {draft.on && <NumberInput {...props} label={name} at="text" />}
           {draft.on && <span>{words.unit(unit)}</span>}
         </>
       );
     case 'number':
       return (
         <>
-          <Figure {...props} label={name} at="text" />
+          <NumberInput {...props} label={name} at="text" />
           <span>{words.unit(unit)}</span>
         </>
       );
     case 'numbers':
       return (
         <>
-          <Figure {...props} label={t('params.list', { name })} at="text" long />
+          <NumberInput {...props} label={t('params.list', { name })} at="text" long />
           <span>{words.unit(unit)}</span>
         </>
       );
   }
 }
 
-interface FigureProps extends Inner {
+interface NumberInputProps extends ParamInputProps {
   readonly label: string;
   readonly at: 'text' | 'high';
   /** True for a list of numbers, which needs a wider field. */
   readonly long?: boolean;
 }
 
-function Figure({ label, at, long = false, draft, change, told, wrong }: FigureProps): ReactNode {
+function NumberInput({ label, at, long = false, draft, change, describedBy, isInvalid }: NumberInputProps): ReactNode {
   return (
     <input
       className={`field ${long ? 'setup__figures' : 'setup__figure'}`}
       inputMode={long ? 'text' : 'decimal'}
       autoComplete="off"
       aria-label={label}
-      aria-describedby={told}
-      aria-invalid={wrong}
+      aria-describedby={describedBy}
+      aria-invalid={isInvalid}
       value={draft[at]}
       onChange={(event) => change({ [at]: event.target.value })}
     />
   );
 }
 
-interface SwitchProps extends Inner {
+interface SwitchProps extends ParamInputProps {
   readonly label: string;
   readonly word: string;
 }
 
-function Switch({ label, word, draft, change, told }: SwitchProps): ReactNode {
+function Switch({ label, word, draft, change, describedBy }: SwitchProps): ReactNode {
   return (
     <label className="param__switch">
       <input
         type="checkbox"
         aria-label={label}
-        aria-describedby={told}
+        aria-describedby={describedBy}
         checked={draft.on}
         onChange={(event) => change({ on: event.target.checked })}
       />
@@ -176,14 +176,14 @@ function Switch({ label, word, draft, change, told }: SwitchProps): ReactNode {
   );
 }
 
-function Choice(props: Inner & { readonly of: readonly string[] }): ReactNode {
-  const { spec, draft, change, words, told, wrong, of } = props;
+function Choice(props: ParamInputProps & { readonly of: readonly string[] }): ReactNode {
+  const { spec, draft, change, words, describedBy, isInvalid, of } = props;
   return (
     <select
       className="field"
       aria-label={spec.name}
-      aria-describedby={told}
-      aria-invalid={wrong}
+      aria-describedby={describedBy}
+      aria-invalid={isInvalid}
       value={draft.text}
       onChange={(event) => change({ text: event.target.value })}
     >
@@ -197,7 +197,7 @@ function Choice(props: Inner & { readonly of: readonly string[] }): ReactNode {
 }
 
 /** A dropdown of choices, plus an option to select individual nodes. */
-function ChoiceOrNodes(props: Inner & { readonly nodes: readonly NodeId[] }): ReactNode {
+function ChoiceOrNodes(props: ParamInputProps & { readonly nodes: readonly NodeId[] }): ReactNode {
   const { spec, draft, change, nodes } = props;
   const { t } = useTranslation();
   const toggle = (node: NodeId): void => {
@@ -205,7 +205,7 @@ function ChoiceOrNodes(props: Inner & { readonly nodes: readonly NodeId[] }): Re
     change({ nodes: nodes.filter((one) => (one === node) !== picked.includes(one)) });
   };
   // Preselect one node when switching to individual nodes, because an empty selection is invalid.
-  const choose: Inner['change'] = ({ text = '' }) =>
+  const choose: ParamInputProps['change'] = ({ text = '' }) =>
     change({ text, nodes: draft.nodes.length > 0 ? draft.nodes : nodes.slice(0, 1) });
   return (
     <span className="param__nodes">

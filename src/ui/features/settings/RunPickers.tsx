@@ -7,16 +7,16 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { NODES_MAX } from '../../../scenario/limits';
+import { MAX_NODES } from '../../../scenario/limits';
 import type { DialogId } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp } from '../../state/context/app';
-import { ActButton } from '../actions/ActButton';
-import { Press } from '../../components/Press';
-import { shownTheme, useDarkSystem } from '../../state/persistence/theme';
+import { ActionButton } from '../actions/ActButton';
+import { Button } from '../../components/Press';
+import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
 
 /** The largest cluster in the picker. Scenarios may have more nodes. */
-const MOST_NODES = 25;
+const MAX_PICKER_NODES = 25;
 
 export function openDialog(dialog: DialogId | null): void {
   pageStore.setState({ dialog });
@@ -56,10 +56,10 @@ export function NodesPicker(): ReactNode {
   const { nodes } = session.scenario;
   const count = typeof nodes === 'number' ? nodes : nodes.length;
   const { world, algorithm } = session;
-  const most = Math.max(Math.min(MOST_NODES, NODES_MAX - world.ids.length + count), count);
+  const maxNodes = Math.max(Math.min(MAX_PICKER_NODES, MAX_NODES - world.ids.length + count), count);
   // With a coordination service, the number counts its clients and not its replicas.
-  const served = algorithm.face.kinds?.[algorithm.candidates]?.place === 'main';
-  const words = served ? 'title.candidates' : 'title.nodesCount';
+  const usesService = algorithm.presentation.kinds?.[algorithm.candidates]?.place === 'main';
+  const words = usesService ? 'title.candidates' : 'title.nodesCount';
   return (
     <select
       className="field"
@@ -67,7 +67,7 @@ export function NodesPicker(): ReactNode {
       value={count}
       onChange={(event) => controls.edit({ nodes: Number(event.target.value) })}
     >
-      {Array.from({ length: most }, (_, index) => (
+      {Array.from({ length: maxNodes }, (_, index) => (
         <option key={index + 1} value={index + 1}>
           {t(words, { count: index + 1 })}
         </option>
@@ -109,7 +109,7 @@ export function SeedField(): ReactNode {
           if (event.key === 'Enter') commit();
         }}
       />
-      <ActButton act="newSeed" />
+      <ActionButton action="newSeed" />
     </span>
   );
 }
@@ -118,19 +118,19 @@ export function SeedField(): ReactNode {
 export function ThemeToggle({ words = false }: { readonly words?: boolean }): ReactNode {
   const { t } = useTranslation();
   const theme = useStore(pageStore, (state) => state.theme);
-  const dark = useDarkSystem();
-  const night = shownTheme(theme, dark) === 'night';
+  const dark = usePrefersDarkMode();
+  const night = resolveTheme(theme, dark) === 'night';
   const label = t(night ? 'title.toPaper' : 'title.toNight');
   const asSystem = night !== dark;
   const next = night ? 'paper' : 'night';
   return (
-    <Press
+    <Button
       label={label}
       tip={asSystem ? t('title.asSystem', { label }) : label}
       icon={night ? Sun : Moon}
       onPress={() => pageStore.setState({ theme: asSystem ? 'system' : next })}
     >
       {words ? label : undefined}
-    </Press>
+    </Button>
   );
 }

@@ -7,56 +7,56 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId, ParamSpec } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
-import type { VariantFace } from '../../../scenario/variants';
+import type { VariantFormSpec } from '../../../scenario/variants';
 import { useApp } from '../../state/context/app';
 import { ParamField } from './ParamField';
-import type { Draft, Drafts } from './paramForm';
-import { draftOf } from './paramForm';
-import { useParamWords } from './paramWords';
+import type { ParamDraft, ParamDrafts } from './paramForm';
+import { paramValueToDraft } from './paramForm';
+import { useParamFormatter } from './paramWords';
 import type { SetupFields } from './setupForm';
 
-export interface ParamsProps {
-  readonly face: VariantFace;
+export interface ParamsSectionProps {
+  readonly presentation: VariantFormSpec;
   readonly variants: readonly string[];
   readonly variant: string | null;
-  readonly drafts: Drafts;
+  readonly drafts: ParamDrafts;
   readonly nodes: readonly NodeId[];
   readonly problems: ReadonlyMap<string, Problem>;
   readonly onVariant: (variant: string) => void;
-  readonly onDraft: (name: string, draft: Draft) => void;
+  readonly onDraft: (name: string, draft: ParamDraft) => void;
 }
 
 /** Lists all parameters, starting with the ones that can change during a run. */
-export function Params(props: ParamsProps): ReactNode {
+export function ParamsSection(props: ParamsSectionProps): ReactNode {
   const { t } = useTranslation();
-  const { face, variants, variant, onVariant } = props;
-  const words = useParamWords(face.texts);
-  const live = face.params.filter((spec) => spec.live === true);
-  const fixed = face.params.filter((spec) => spec.live !== true);
+  const { presentation, variants, variant, onVariant } = props;
+  const words = useParamFormatter(presentation.texts);
+  const live = presentation.params.filter((spec) => spec.live === true);
+  const fixed = presentation.params.filter((spec) => spec.live !== true);
   return (
     <>
       {variants.length > 1 && variant !== null && (
-        <Either
+        <LabeledSelect
           label={t('params.variant')}
           value={variant}
-          of={variants}
-          word={words.variant}
+          options={variants}
+          getLabel={words.variant}
           onChange={onVariant}
         />
       )}
-      {face.params.length === 0 && <p className="setup__intro">{t('params.none')}</p>}
-      <Group {...props} title={t('params.live')} specs={live} />
-      <Group {...props} title={t('params.fixed')} specs={fixed} />
+      {presentation.params.length === 0 && <p className="setup__intro">{t('params.none')}</p>}
+      <ParamGroup {...props} title={t('params.live')} specs={live} />
+      <ParamGroup {...props} title={t('params.fixed')} specs={fixed} />
     </>
   );
 }
 
-interface GroupProps extends ParamsProps {
+interface GroupProps extends ParamsSectionProps {
   readonly title: string;
   readonly specs: readonly ParamSpec[];
 }
 
-function Group({ title, specs, face, drafts, nodes, problems, onDraft }: GroupProps): ReactNode {
+function ParamGroup({ title, specs, presentation, drafts, nodes, problems, onDraft }: GroupProps): ReactNode {
   const id = useId();
   if (specs.length === 0) return null;
   return (
@@ -68,9 +68,9 @@ function Group({ title, specs, face, drafts, nodes, problems, onDraft }: GroupPr
         <ParamField
           key={spec.name}
           spec={spec}
-          draft={drafts[spec.name] ?? draftOf(spec, spec.default)}
+          draft={drafts[spec.name] ?? paramValueToDraft(spec, spec.default)}
           nodes={nodes}
-          texts={face.texts}
+          texts={presentation.texts}
           problem={problems.get(spec.name) ?? null}
           onChange={(draft) => onDraft(spec.name, draft)}
         />
@@ -79,52 +79,52 @@ function Group({ title, specs, face, drafts, nodes, problems, onDraft }: GroupPr
   );
 }
 
-interface PartProps {
+interface SectionProps {
   readonly fields: SetupFields;
   readonly change: (change: Partial<SetupFields>) => void;
 }
 
 /** Chooses whether messages sent to a crashed node are lost or kept. */
-export function Inbox({ fields, change }: PartProps): ReactNode {
+export function CrashedInboxField({ fields, change }: SectionProps): ReactNode {
   const { t } = useTranslation();
   return (
-    <Either
+    <LabeledSelect
       label={t('setup.crashedInbox')}
       value={fields.crashedInbox}
-      of={['lost', 'kept']}
-      word={(one) => t(`setup.crashedInbox.${one}`)}
+      options={['lost', 'kept']}
+      getLabel={(one) => t(`setup.crashedInbox.${one}`)}
       onChange={(crashedInbox) => change({ crashedInbox })}
     />
   );
 }
 
 /** Chooses whether timers start fresh or at a random point. */
-export function Timers({ fields, change }: PartProps): ReactNode {
+export function InitialTimersField({ fields, change }: SectionProps): ReactNode {
   const { t } = useTranslation();
   return (
-    <Either
+    <LabeledSelect
       label={t('setup.timers')}
       value={fields.timers}
-      of={['fresh', 'random']}
-      word={(one) => t(`setup.timers.${one}`)}
+      options={['fresh', 'random']}
+      getLabel={(one) => t(`setup.timers.${one}`)}
       onChange={(timers) => change({ timers })}
     />
   );
 }
 
-export function Disk({ fields, change }: PartProps): ReactNode {
+export function DiskLatencyField({ fields, change }: SectionProps): ReactNode {
   const { t } = useTranslation();
   return (
     <div className="setup__line">
       <span>{t('setup.write')}</span>
       <span className="setup__pair">
-        <Figure
+        <NumberInput
           label={t('setup.write.from')}
           value={fields.writeFrom}
           onChange={(writeFrom) => change({ writeFrom })}
         />
         <span aria-hidden>–</span>
-        <Figure
+        <NumberInput
           label={t('setup.write.to')}
           value={fields.writeTo}
           onChange={(writeTo) => change({ writeTo })}
@@ -136,7 +136,7 @@ export function Disk({ fields, change }: PartProps): ReactNode {
 }
 
 /** Sets each node's clock drift, in percent. */
-export function Clocks({ fields, change }: PartProps): ReactNode {
+export function ClockDriftFields({ fields, change }: SectionProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const { ids } = session.world;
@@ -146,7 +146,7 @@ export function Clocks({ fields, change }: PartProps): ReactNode {
       {ids.map((node) => (
         <label key={node} className="setup__clock">
           <span>{node}</span>
-          <Figure
+          <NumberInput
             label={t('setup.clock', { node })}
             value={fields.clocks[node] ?? '0'}
             onChange={(text) => change({ clocks: { ...fields.clocks, [node]: text } })}
@@ -158,13 +158,13 @@ export function Clocks({ fields, change }: PartProps): ReactNode {
   );
 }
 
-interface FigureProps {
+interface NumberInputProps {
   readonly label: string;
   readonly value: string;
   readonly onChange: (text: string) => void;
 }
 
-function Figure({ label, value, onChange }: FigureProps): ReactNode {
+function NumberInput({ label, value, onChange }: NumberInputProps): ReactNode {
   return (
     <input
       className="field setup__figure"
@@ -176,16 +176,16 @@ function Figure({ label, value, onChange }: FigureProps): ReactNode {
   );
 }
 
-interface EitherProps<T extends string> {
+interface LabeledSelectProps<T extends string> {
   readonly label: string;
   readonly value: T;
-  readonly of: readonly T[];
-  readonly word: (one: T) => string;
+  readonly options: readonly T[];
+  readonly getLabel: (one: T) => string;
   readonly onChange: (one: T) => void;
 }
 
-export function Either<T extends string>(props: EitherProps<T>): ReactNode {
-  const { label, value, of, word, onChange } = props;
+export function LabeledSelect<T extends string>(props: LabeledSelectProps<T>): ReactNode {
+  const { label, value, options, getLabel, onChange } = props;
   const id = useId();
   return (
     <div className="setup__line">
@@ -195,13 +195,13 @@ export function Either<T extends string>(props: EitherProps<T>): ReactNode {
         className="field"
         value={value}
         onChange={(event) => {
-          const chosen = of.find((one) => one === event.target.value);
+          const chosen = options.find((one) => one === event.target.value);
           if (chosen !== undefined) onChange(chosen);
         }}
       >
-        {of.map((one) => (
+        {options.map((one) => (
           <option key={one} value={one}>
-            {word(one)}
+            {getLabel(one)}
           </option>
         ))}
       </select>

@@ -7,113 +7,113 @@ import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
-import { ActButton } from '../actions/ActButton';
-import { leaveSheet } from '../../state/actions/leaveSheet';
-import { Press } from '../../components/Press';
-import { instant } from '../../../i18n/format';
+import { ActionButton } from '../actions/ActButton';
+import { closeDialogAndFocusCaption } from '../../state/actions/leaveSheet';
+import { Button } from '../../components/Press';
+import { formatTime } from '../../../i18n/format';
 import { notifyOfLeaving } from '../../state/player/editNotices';
-import { askedOf } from '../../lib/unclear';
-import { draftsOf } from './paramForm';
-import type { Plan } from './paramPlan';
+import { getAmbiguousNumberError } from '../../lib/unclear';
+import { paramValuesToDrafts } from './paramForm';
+import type { SettingsPlan } from './paramPlan';
 import { PlainLabelsSwitch } from './PlainLabelsSwitch';
-import type { ParamsProps } from './SetupParts';
-import { Clocks, Disk, Inbox, Params, Timers } from './SetupParts';
+import type { ParamsSectionProps } from './SetupParts';
+import { ClockDriftFields, DiskLatencyField, CrashedInboxField, ParamsSection, InitialTimersField } from './SetupParts';
 import type { SetupFields } from './setupForm';
-import type { Offered } from './useSetup';
-import { useForm, useOffered } from './useSetup';
-import { WorkloadPart } from './WorkloadPart';
+import type { SettingsOptions } from './useSetup';
+import { useSettingsForm, useSettingsOptions } from './useSetup';
+import { WorkloadSection } from './WorkloadPart';
 
-export function SetupSheet(): ReactNode {
+export function SettingsDialog(): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const { id } = session.algorithm;
-  const offered = useOffered(id);
+  const offered = useSettingsOptions(id);
   if (offered === null) return <p className="setup__intro">{t('setup.loading')}</p>;
   if (offered === 'failed') return <p className="setup__problem">{t('setup.failed')}</p>;
-  return <SetupForm key={id} offered={offered} />;
+  return <SettingsForm key={id} offered={offered} />;
 }
 
-function SetupForm({ offered }: { readonly offered: Offered }): ReactNode {
+function SettingsForm({ offered }: { readonly offered: SettingsOptions }): ReactNode {
   const { t } = useTranslation();
   const { session, algorithms } = useApp();
-  const form = useForm(offered);
-  const { whole } = offered;
-  const { state, face, setup, plan, isUsual } = form;
+  const form = useSettingsForm(offered);
+  const { baseAlgorithm } = offered;
+  const { state, presentation, setup, plan, isDefault } = form;
   const { fields } = state;
   const change = (part: Partial<SetupFields>): void =>
     form.change({ fields: { ...fields, ...part } });
-  const params: ParamsProps = {
-    face,
-    variants: whole.variantNames,
+  const params: ParamsSectionProps = {
+    presentation,
+    variants: baseAlgorithm.variantNames,
     variant: state.variant,
     drafts: state.drafts,
     nodes: session.world.candidates,
     problems: plan.problems,
-    onVariant: form.choose,
+    onVariant: form.selectVariant,
     onDraft: (name, draft) => form.change({ drafts: { ...state.drafts, [name]: draft } }),
   };
-  const name = algorithms.find(({ id }) => id === whole.id)?.name ?? whole.id;
-  const figures = [fields.writeFrom, fields.writeTo, ...Object.values(fields.clocks)];
-  const refused = 'refused' in setup ? (askedOf(t, ...figures) ?? t(setup.refused)) : null;
+  const name = algorithms.find(({ id }) => id === baseAlgorithm.id)?.name ?? baseAlgorithm.id;
+  const numberTexts = [fields.writeFrom, fields.writeTo, ...Object.values(fields.clocks)];
+  const refused = 'refused' in setup ? (getAmbiguousNumberError(t, ...numberTexts) ?? t(setup.refused)) : null;
   return (
-    <Applied plan={plan} refused={refused}>
+    <FormWithApplyButtons plan={plan} refused={refused}>
       <PlainLabelsSwitch />
-      <WorkloadPart offered={offered.workloads} form={form} />
+      <WorkloadSection offered={offered.workloads} form={form} />
       <section className="setup__part" aria-label={t('setup.params', { algorithm: name })}>
         <h3>{t('setup.params', { algorithm: name })}</h3>
-        <Params {...params} />
-        {face.params.length > 0 && (
-          <Press
+        <ParamsSection {...params} />
+        {presentation.params.length > 0 && (
+          <Button
             className="button--outlined"
             label={t('params.resetAll')}
             icon={RotateCcw}
             iconSize={18}
-            reason={isUsual ? t('params.allUsual') : null}
-            onPress={() => form.change({ drafts: draftsOf(face.params, {}) })}
+            disabledReason={isDefault ? t('params.allUsual') : null}
+            onPress={() => form.change({ drafts: paramValuesToDrafts(presentation.params, {}) })}
           >
             {t('params.resetAll')}
-          </Press>
+          </Button>
         )}
       </section>
       <section className="setup__part" aria-label={t('setup.rest')}>
         <h3>{t('setup.rest')}</h3>
-        <ActButton act="network" named className="button--outlined" iconSize={18} />
-        <Inbox fields={fields} change={change} />
-        <Timers fields={fields} change={change} />
-        <Disk fields={fields} change={change} />
-        <Clocks fields={fields} change={change} />
+        <ActionButton action="network" showLabel className="button--outlined" iconSize={18} />
+        <CrashedInboxField fields={fields} change={change} />
+        <InitialTimersField fields={fields} change={change} />
+        <DiskLatencyField fields={fields} change={change} />
+        <ClockDriftFields fields={fields} change={change} />
       </section>
-    </Applied>
+    </FormWithApplyButtons>
   );
 }
 
-interface AppliedProps {
-  readonly plan: Plan;
+interface FormWithApplyButtonsProps {
+  readonly plan: SettingsPlan;
   readonly refused: string | null;
   readonly children: ReactNode;
 }
 
 /** Wraps the fields in a form whose apply buttons stay visible at the bottom. */
-function Applied({ plan, refused, children }: AppliedProps): ReactNode {
+function FormWithApplyButtons({ plan, refused, children }: FormWithApplyButtonsProps): ReactNode {
   const { t, i18n } = useTranslation();
-  const { session, controls, ways } = useApp();
-  const { live, anew, unscripted, problems, above, doubts } = plan;
+  const { session, controls, runAccess } = useApp();
+  const { live, anew, dropsScript, problems, above, warnings } = plan;
   const [first] = [...problems, ...above];
-  const unmended = first === undefined ? null : first[0] || `${first[1].problem} ${first[1].hint}`;
-  const problem = refused ?? (unmended === null ? null : t('setup.refused', { what: unmended }));
-  const time = instant(session.playhead.us, i18n.language);
-  const restart = unscripted ? 'bare' : 'anew';
+  const firstError = first === undefined ? null : first[0] || `${first[1].problem} ${first[1].hint}`;
+  const problem = refused ?? (firstError === null ? null : t('setup.refused', { what: firstError }));
+  const time = formatTime(session.playhead.us, i18n.language);
+  const restart = dropsScript ? 'bare' : 'anew';
   const intro = live !== null ? 'live' : anew !== null ? restart : 'none';
   const reason = problem ?? (anew === null ? t('setup.nothing') : null);
-  const startAnew = (): void => {
+  const applyAndRestart = (): void => {
     if (reason !== null || anew === null) return;
-    leaveSheet();
+    closeDialogAndFocusCaption();
     notifyOfLeaving(session.scenario);
-    void ways.openScenario(anew, 'firstReign');
+    void runAccess.openScenario(anew, 'firstReign');
   };
-  const changeHere = (): void => {
+  const applyAtPlayhead = (): void => {
     if (reason !== null || live === null) return;
-    leaveSheet();
+    closeDialogAndFocusCaption();
     controls.act({ do: 'set', params: live });
   };
   return (
@@ -122,15 +122,15 @@ function Applied({ plan, refused, children }: AppliedProps): ReactNode {
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
-        if (live !== null) changeHere();
-        else startAnew();
+        if (live !== null) applyAtPlayhead();
+        else applyAndRestart();
       }}
     >
       {children}
       <div className="setup__done">
-        {doubts.map(({ problem: doubt, hint }) => (
-          <p key={doubt} className="setup__problem" role="status">
-            {`${doubt} ${hint}`}
+        {warnings.map(({ problem: warning, hint }) => (
+          <p key={warning} className="setup__problem" role="status">
+            {`${warning} ${hint}`}
           </p>
         ))}
         <p className={problem === null ? 'setup__intro' : 'setup__problem'} role="status">
@@ -138,25 +138,25 @@ function Applied({ plan, refused, children }: AppliedProps): ReactNode {
         </p>
         <div className="setup__ways">
           {live !== null && (
-            <Press
+            <Button
               className="button--strong"
               label={t('setup.here')}
-              reason={reason}
+              disabledReason={reason}
               submits
               onPress={() => undefined}
             >
               {t('setup.here')}
-            </Press>
+            </Button>
           )}
-          <Press
+          <Button
             className={live === null ? 'button--strong' : 'button--outlined'}
             label={t('setup.apply')}
-            reason={reason}
+            disabledReason={reason}
             submits={live === null}
-            onPress={live === null ? () => undefined : startAnew}
+            onPress={live === null ? () => undefined : applyAndRestart}
           >
             {t('setup.apply')}
-          </Press>
+          </Button>
         </div>
       </div>
     </form>

@@ -5,23 +5,23 @@
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { NODES_MAX } from '../../../scenario/limits';
-import { filled } from '../../../workloads/withWorkload';
+import { MAX_NODES } from '../../../scenario/limits';
+import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { draftsOf, sameValue } from './paramForm';
-import { Either, Params } from './SetupParts';
-import type { OfferedWorkload, SetupForm } from './useSetup';
+import { Button } from '../../components/Press';
+import { paramValuesToDrafts, isSameParamValue } from './paramForm';
+import { LabeledSelect, ParamsSection } from './SetupParts';
+import type { WorkloadOption, SettingsFormModel } from './useSetup';
 
 /** The dropdown value for "no workload". */
 const NONE = '';
 
 interface Props {
-  readonly offered: readonly OfferedWorkload[];
-  readonly form: SetupForm;
+  readonly offered: readonly WorkloadOption[];
+  readonly form: SettingsFormModel;
 }
 
-export function WorkloadPart({ offered, form }: Props): ReactNode {
+export function WorkloadSection({ offered, form }: Props): ReactNode {
   const { t } = useTranslation();
   const { state, change } = form;
   const entry = offered.find(({ of }) => of.id === state.workload);
@@ -30,41 +30,41 @@ export function WorkloadPart({ offered, form }: Props): ReactNode {
   return (
     <section className="setup__part" aria-label={t('workload.title')}>
       <h3>{t('workload.title')}</h3>
-      <Either
+      <LabeledSelect
         label={t('workload.kind')}
         value={state.workload ?? NONE}
-        of={[NONE, ...offered.map(({ of }) => of.id)]}
-        word={nameOf}
+        options={[NONE, ...offered.map(({ of }) => of.id)]}
+        getLabel={nameOf}
         onChange={(kind) => change({ workload: kind === NONE ? null : kind })}
       />
       <p className="setup__intro">{entry?.of.idea ?? t('workload.noneIdea')}</p>
-      {entry !== undefined && <Chosen entry={entry} form={form} />}
+      {entry !== undefined && <WorkloadParams entry={entry} form={form} />}
     </section>
   );
 }
 
-function Chosen({ entry, form }: { readonly entry: OfferedWorkload; readonly form: SetupForm }) {
+function WorkloadParams({ entry, form }: { readonly entry: WorkloadOption; readonly form: SettingsFormModel }) {
   const { t } = useTranslation();
   const { session } = useApp();
   const { state, change, chosen, plan } = form;
   const { of, name } = entry;
-  const { params, face } = of;
-  const drafts = state.above[of.id] ?? {};
+  const { params, presentation } = of;
+  const drafts = state.workloadDrafts[of.id] ?? {};
   const setDrafts = (next: typeof drafts): void =>
-    change({ above: { ...state.above, [of.id]: next } });
+    change({ workloadDrafts: { ...state.workloadDrafts, [of.id]: next } });
   const values = chosen?.values ?? {};
-  const usual = filled(of, undefined);
-  const isUsual = params.every((spec) =>
-    sameValue(spec, values[spec.name] ?? null, usual[spec.name] ?? null),
+  const defaults = fillWorkloadDefaults(of, undefined);
+  const isDefault = params.every((spec) =>
+    isSameParamValue(spec, values[spec.name] ?? null, defaults[spec.name] ?? null),
   );
   const nodes = of.otherNodes(values).map(({ id }) => id);
   return (
     <>
       <p className="setup__intro">
-        {t('workload.brings', { nodes: nodes.join(', '), most: NODES_MAX })}
+        {t('workload.brings', { nodes: nodes.join(', '), most: MAX_NODES })}
       </p>
-      <Params
-        face={{ params, texts: face.texts.en }}
+      <ParamsSection
+        presentation={{ params, texts: presentation.texts.en }}
         variants={[]}
         variant={null}
         drafts={drafts}
@@ -73,16 +73,16 @@ function Chosen({ entry, form }: { readonly entry: OfferedWorkload; readonly for
         onVariant={() => undefined}
         onDraft={(param, draft) => setDrafts({ ...drafts, [param]: draft })}
       />
-      <Press
+      <Button
         className="button--outlined"
         label={t('workload.resetAll', { workload: name })}
         icon={RotateCcw}
         iconSize={18}
-        reason={isUsual ? t('params.allUsual') : null}
-        onPress={() => setDrafts(draftsOf(params, {}))}
+        disabledReason={isDefault ? t('params.allUsual') : null}
+        onPress={() => setDrafts(paramValuesToDrafts(params, {}))}
       >
         {t('workload.resetAll', { workload: name })}
-      </Press>
+      </Button>
     </>
   );
 }

@@ -1,12 +1,12 @@
 /** Tests that the parameter form round-trips every parameter shape of every algorithm. */
 import { describe, expect, it } from 'vitest';
-import { loadAlgorithm, registry } from '../../../algorithms/registry';
+import { loadAlgorithm, algorithmRegistry } from '../../../algorithms/registry';
 import type { Json, ParamSpec } from '../../../engine/protocol';
-import { libraryOf } from '../../../scenario/library';
-import { validate } from '../../../scenario/schema';
+import { getAlgorithmLibraryEntries } from '../../../scenario/library';
+import { validateScenario } from '../../../scenario/schema';
 import type { Scenario } from '../../../scenario/types';
-import { variantFace } from '../../../scenario/variants';
-import { draftOf, draftsFor, draftsOf, sayParams, sameValue, valueOf, valuesOf } from './paramForm';
+import { getVariantFormSpec } from '../../../scenario/variants';
+import { paramValueToDraft, migrateDraftsToVariant, paramValuesToDrafts, toScenarioParams, isSameParamValue, paramDraftToValue, paramDraftsToValues } from './paramForm';
 
 const about = { source: 'a paper', help: 'param.x' };
 const spec = (part: Partial<ParamSpec> & Pick<ParamSpec, 'shape' | 'default'>): ParamSpec => ({
@@ -17,7 +17,7 @@ const spec = (part: Partial<ParamSpec> & Pick<ParamSpec, 'shape' | 'default'>): 
 });
 
 const WAIT = spec({ shape: 'range', default: [150, 300] });
-const BEAT = spec({ shape: 'number', default: 50 });
+const HEARTBEAT = spec({ shape: 'number', default: 50 });
 const LIMIT = spec({ shape: 'numberOrNull', default: null, typical: 20 });
 const WHO = spec({ shape: 'choiceOrNodes', unit: 'choice', choices: ['all'], default: 'all' });
 const LIST = spec({ shape: 'numbers', default: [0] });
@@ -26,7 +26,7 @@ describe("parameter fields", () => {
   it("round-trip a value of every shape", () => {
     const cases: readonly (readonly [ParamSpec, Json])[] = [
       [WAIT, [100, 200]],
-      [BEAT, 0.5],
+      [HEARTBEAT, 0.5],
       [LIMIT, null],
       [LIMIT, 7],
       [WHO, 'all'],
@@ -36,20 +36,20 @@ describe("parameter fields", () => {
       [spec({ shape: 'choice', unit: 'choice', choices: ['a', 'b'], default: 'a' }), 'b'],
     ];
     for (const [one, value] of cases) {
-      expect(sameValue(one, valueOf(one, draftOf(one, value)), value)).toBe(true);
+      expect(isSameParamValue(one, paramDraftToValue(one, paramValueToDraft(one, value)), value)).toBe(true);
     }
   });
 
   it("treat a single number as a fixed range, and use the typical value for a newly enabled limit", () => {
-    expect(valueOf(WAIT, draftOf(WAIT, 80))).toEqual([80, 80]);
-    expect(sameValue(WAIT, 80, [80, 80])).toBe(true);
-    expect(valueOf(LIMIT, { ...draftOf(LIMIT, null), on: true })).toBe(20);
-    expect(valueOf(LIST, { ...draftOf(LIST, [0]), text: ' 5,  7.5;x' })).toEqual([5, 7.5, 'x']);
-    expect(valueOf(LIST, { ...draftOf(LIST, [0]), text: '0, 1,500' })).toEqual([0, '1,500']);
+    expect(paramDraftToValue(WAIT, paramValueToDraft(WAIT, 80))).toEqual([80, 80]);
+    expect(isSameParamValue(WAIT, 80, [80, 80])).toBe(true);
+    expect(paramDraftToValue(LIMIT, { ...paramValueToDraft(LIMIT, null), on: true })).toBe(20);
+    expect(paramDraftToValue(LIST, { ...paramValueToDraft(LIST, [0]), text: ' 5,  7.5;x' })).toEqual([5, 7.5, 'x']);
+    expect(paramDraftToValue(LIST, { ...paramValueToDraft(LIST, [0]), text: '0, 1,500' })).toEqual([0, '1,500']);
   });
 
   it("keep non-numeric text as typed, so that the error can quote it", () => {
-    const typed = (text: string): Json => valueOf(BEAT, { ...draftOf(BEAT, 50), text });
+    const typed = (text: string): Json => paramDraftToValue(HEARTBEAT, { ...paramValueToDraft(HEARTBEAT, 50), text });
     expect([
       typed(''),
       typed('soon'),
@@ -62,51 +62,51 @@ describe("parameter fields", () => {
 });
 
 it("switching variants keeps changed values and uses the new defaults for the rest", () => {
-  const before = [BEAT, { ...LIMIT, name: 'limit' }];
-  const next = [{ ...BEAT, default: 70 }, { ...LIMIT, name: 'limit', default: 9 }, WHO];
-  const untouched = valuesOf(next, draftsFor(next, before, draftsOf(before, {})));
+  const before = [HEARTBEAT, { ...LIMIT, name: 'limit' }];
+  const next = [{ ...HEARTBEAT, default: 70 }, { ...LIMIT, name: 'limit', default: 9 }, WHO];
+  const untouched = paramDraftsToValues(next, migrateDraftsToVariant(next, before, paramValuesToDrafts(before, {})));
   expect(untouched).toMatchObject({ limit: 9 });
-  const set = draftsFor(next, before, draftsOf(before, { x: 60, limit: 5 }));
-  expect(valuesOf([next[0]!, next[1]!], set)).toEqual({ x: 60, limit: 5 });
+  const set = migrateDraftsToVariant(next, before, paramValuesToDrafts(before, { x: 60, limit: 5 }));
+  expect(paramDraftsToValues([next[0]!, next[1]!], set)).toEqual({ x: 60, limit: 5 });
 });
 
 describe("every algorithm and variant", () => {
   it("omits defaults from the scenario and documents every parameter", async () => {
     let fields = 0;
-    for (const { id } of registry) {
-      const whole = (await loadAlgorithm(id))!;
-      for (const variant of whole.variantNames.length > 0 ? whole.variantNames : [null]) {
-        const { params, texts } = variantFace(whole, variant);
-        const values = valuesOf(params, draftsOf(params, {}));
-        const said = sayParams(params, values, variant, whole.variantNames);
-        expect(said).toEqual(
-          variant === null || variant === whole.variantNames[0] ? {} : { variant },
+    for (const { id } of algorithmRegistry) {
+      const algorithm = (await loadAlgorithm(id))!;
+      for (const variant of algorithm.variantNames.length > 0 ? algorithm.variantNames : [null]) {
+        const { params, texts } = getVariantFormSpec(algorithm, variant);
+        const values = paramDraftsToValues(params, paramValuesToDrafts(params, {}));
+        const scenarioParams = toScenarioParams(params, values, variant, algorithm.variantNames);
+        expect(scenarioParams).toEqual(
+          variant === null || variant === algorithm.variantNames[0] ? {} : { variant },
         );
         for (const { name, help, source } of params) {
           expect(texts[help], `${id} ${name}`).toMatch(/^[A-Z].*[.]$/s);
           expect(source.length, `${id} ${name}`).toBeGreaterThan(5);
           fields += 1;
         }
-        const full: Scenario = { v: 2, algorithm: id, nodes: 3, params: { ...values, ...said } };
-        expect(validate(full, whole, 'link'), `${id} ${variant}`).toMatchObject({ ok: true });
+        const full: Scenario = { v: 2, algorithm: id, nodes: 3, params: { ...values, ...scenarioParams } };
+        expect(validateScenario(full, algorithm, 'link'), `${id} ${variant}`).toMatchObject({ ok: true });
       }
     }
     expect(fields).toBeGreaterThan(20);
   });
 
   it("round-trips the parameters of every library scenario", async () => {
-    for (const { id } of registry) {
-      const whole = (await loadAlgorithm(id))!;
-      for (const entry of libraryOf(whole)) {
+    for (const { id } of algorithmRegistry) {
+      const algorithm = (await loadAlgorithm(id))!;
+      for (const entry of getAlgorithmLibraryEntries(algorithm)) {
         const loaded = entry.load();
         if (!loaded.ok) throw new Error(entry.id);
         const given = loaded.value.scenario.params ?? {};
-        const variant = (given['variant'] as string | undefined) ?? whole.variantNames[0] ?? null;
-        const { params } = variantFace(whole, variant);
-        const again = valuesOf(params, draftsOf(params, given));
+        const variant = (given['variant'] as string | undefined) ?? algorithm.variantNames[0] ?? null;
+        const { params } = getVariantFormSpec(algorithm, variant);
+        const again = paramDraftsToValues(params, paramValuesToDrafts(params, given));
         for (const one of params) {
           const value = Object.hasOwn(given, one.name) ? given[one.name]! : one.default;
-          expect(sameValue(one, again[one.name]!, value), `${entry.id} ${one.name}`).toBe(true);
+          expect(isSameParamValue(one, again[one.name]!, value), `${entry.id} ${one.name}`).toBe(true);
         }
       }
     }

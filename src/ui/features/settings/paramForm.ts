@@ -3,12 +3,12 @@
  * specs.
  */
 import type { Json, NodeId, ParamSpec } from '../../../engine/protocol';
-import { figureIn, figuresIn } from '../../../scenario/figure';
+import { parseTypedNumber, parseTypedNumberList } from '../../../scenario/figure';
 
-export type Values = { readonly [name: string]: Json };
+export type ParamValues = { readonly [name: string]: Json };
 
 /** The form contents for one parameter. Its shape determines which fields are used. */
-export interface Draft {
+export interface ParamDraft {
   /**
    * A number, a list of numbers, the low end of a range, or a choice. Empty when individual nodes
    * are selected.
@@ -21,21 +21,21 @@ export interface Draft {
   readonly nodes: readonly NodeId[];
 }
 
-export type Drafts = { readonly [name: string]: Draft };
+export type ParamDrafts = { readonly [name: string]: ParamDraft };
 
-const EMPTY: Draft = { text: '', high: '', on: false, nodes: [] };
+const EMPTY: ParamDraft = { text: '', high: '', on: false, nodes: [] };
 
 const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
 
 /** Compares values by their effect: 50 and [50, 50] are the same range. */
-export function sameValue(spec: ParamSpec, one: Json, other: Json): boolean {
-  const whole = (value: Json): Json =>
+export function isSameParamValue(spec: ParamSpec, one: Json, other: Json): boolean {
+  const normalize = (value: Json): Json =>
     spec.shape === 'range' && typeof value === 'number' ? [value, value] : value;
-  return JSON.stringify(whole(one)) === JSON.stringify(whole(other));
+  return JSON.stringify(normalize(one)) === JSON.stringify(normalize(other));
 }
 
 /** A disabled optional number is prefilled with the value that it would take when enabled. */
-export function draftOf(spec: ParamSpec, value: Json): Draft {
+export function paramValueToDraft(spec: ParamSpec, value: Json): ParamDraft {
   switch (spec.shape) {
     case 'flag':
       return { ...EMPTY, on: value === true };
@@ -57,45 +57,45 @@ export function draftOf(spec: ParamSpec, value: Json): Draft {
 }
 
 /** Unparsable text is passed through, so that the validation error can quote it. */
-const figure = (text: string): Json => figureIn(text) ?? text;
+const parseNumberOrKeepText = (text: string): Json => parseTypedNumber(text) ?? text;
 
 /** Does not check bounds. */
-export function valueOf(spec: ParamSpec, draft: Draft): Json {
+export function paramDraftToValue(spec: ParamSpec, draft: ParamDraft): Json {
   switch (spec.shape) {
     case 'flag':
       return draft.on;
     case 'choice':
       return draft.text;
     case 'number':
-      return figure(draft.text);
+      return parseNumberOrKeepText(draft.text);
     case 'numberOrNull':
-      return draft.on ? figure(draft.text) : null;
+      return draft.on ? parseNumberOrKeepText(draft.text) : null;
     case 'range':
-      return [figure(draft.text), figure(draft.high)];
+      return [parseNumberOrKeepText(draft.text), parseNumberOrKeepText(draft.high)];
     case 'choiceOrNodes':
       return draft.text === '' ? draft.nodes : draft.text;
     case 'numbers':
-      return figuresIn(draft.text);
+      return parseTypedNumberList(draft.text);
   }
 }
 
 /** Parameters missing from `values` get their default. */
-export function draftsOf(specs: readonly ParamSpec[], values: Values): Drafts {
+export function paramValuesToDrafts(specs: readonly ParamSpec[], values: ParamValues): ParamDrafts {
   return Object.fromEntries(
-    specs.map((spec) => [spec.name, draftOf(spec, values[spec.name] ?? fallback(spec, values))]),
+    specs.map((spec) => [spec.name, paramValueToDraft(spec, values[spec.name] ?? fallback(spec, values))]),
   );
 }
 
 /** Null is a valid value. Only absent parameters use the default. */
-function fallback({ name, default: usual }: ParamSpec, values: Values): Json {
-  return Object.hasOwn(values, name) ? null : usual;
+function fallback({ name, default: defaults }: ParamSpec, values: ParamValues): Json {
+  return Object.hasOwn(values, name) ? null : defaults;
 }
 
-export function valuesOf(specs: readonly ParamSpec[], drafts: Drafts): Values {
+export function paramDraftsToValues(specs: readonly ParamSpec[], drafts: ParamDrafts): ParamValues {
   return Object.fromEntries(
     specs.map((spec) => [
       spec.name,
-      valueOf(spec, drafts[spec.name] ?? draftOf(spec, spec.default)),
+      paramDraftToValue(spec, drafts[spec.name] ?? paramValueToDraft(spec, spec.default)),
     ]),
   );
 }
@@ -104,40 +104,40 @@ export function valuesOf(specs: readonly ParamSpec[], drafts: Drafts): Values {
  * Converts drafts for another variant. Values that the user changed are kept if the new variant has
  * them, and the rest take its defaults.
  */
-export function draftsFor(
+export function migrateDraftsToVariant(
   next: readonly ParamSpec[],
   before: readonly ParamSpec[],
-  drafts: Drafts,
-): Drafts {
-  const values = valuesOf(before, drafts);
+  drafts: ParamDrafts,
+): ParamDrafts {
+  const values = paramDraftsToValues(before, drafts);
   const kept: { [name: string]: Json } = {};
   for (const spec of before) {
     const value = values[spec.name];
-    if (value !== undefined && !sameValue(spec, value, spec.default)) kept[spec.name] = value;
+    if (value !== undefined && !isSameParamValue(spec, value, spec.default)) kept[spec.name] = value;
   }
-  return draftsOf(next, kept);
+  return paramValuesToDrafts(next, kept);
 }
 
 /** Returns the values that differ from `before`. */
-export function changesOf(specs: readonly ParamSpec[], before: Values, after: Values): Values {
+export function getChangedParams(specs: readonly ParamSpec[], before: ParamValues, after: ParamValues): ParamValues {
   const changed: { [name: string]: Json } = {};
   for (const spec of specs) {
     const [was, is] = [before[spec.name] ?? null, after[spec.name] ?? null];
-    if (!sameValue(spec, was, is)) changed[spec.name] = is;
+    if (!isSameParamValue(spec, was, is)) changed[spec.name] = is;
   }
   return changed;
 }
 
 /** Returns the minimal `params` for a scenario, omitting default values and the default variant. */
-export function sayParams(
+export function toScenarioParams(
   specs: readonly ParamSpec[],
-  values: Values,
+  values: ParamValues,
   variant: string | null,
   variants: readonly string[],
-): Values {
-  const usual = Object.fromEntries(specs.map((spec) => [spec.name, spec.default]));
+): ParamValues {
+  const defaults = Object.fromEntries(specs.map((spec) => [spec.name, spec.default]));
   return {
     ...(variant !== null && variant !== variants[0] && { variant }),
-    ...changesOf(specs, usual, values),
+    ...getChangedParams(specs, defaults, values),
   };
 }

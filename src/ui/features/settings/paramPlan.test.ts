@@ -4,16 +4,16 @@
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import { loadWithWorkload } from '../../../scenario/withWorkload';
-import { filled } from '../../../workloads/withWorkload';
+import { loadAlgorithmWithWorkload } from '../../../scenario/withWorkload';
+import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import { loadWorkload } from '../../../workloads/registry';
 import type { Json } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { variantFace } from '../../../scenario/variants';
-import { paramsNow } from '../../../session/paramsNow';
+import { getVariantFormSpec } from '../../../scenario/variants';
+import { getCurrentParams } from '../../../session/paramsNow';
 import { createSession } from '../../../session/createSession';
-import type { Plan } from './paramPlan';
-import { planOf } from './paramPlan';
+import type { SettingsPlan } from './paramPlan';
+import { planSettingsChange } from './paramPlan';
 
 const RAFT: Scenario = {
   v: 2,
@@ -28,16 +28,16 @@ async function plan(
   scenario: Scenario,
   change: { readonly [name: string]: Json },
   variant?: string,
-): Promise<Plan> {
-  const whole = (await loadAlgorithm(scenario.algorithm))!;
-  const session = createSession(scenario, whole, undefined, () => []);
-  const before = paramsNow(session);
+): Promise<SettingsPlan> {
+  const algorithm = (await loadAlgorithm(scenario.algorithm))!;
+  const session = createSession(scenario, algorithm, undefined, () => []);
+  const before = getCurrentParams(session);
   const wanted = variant ?? (before['variant'] as string | undefined) ?? null;
-  const { params: specs } = variantFace(whole, wanted);
-  const usual = Object.fromEntries(specs.map((spec) => [spec.name, spec.default]));
-  const kept = variant === undefined ? before : usual;
+  const { params: specs } = getVariantFormSpec(algorithm, wanted);
+  const defaults = Object.fromEntries(specs.map((spec) => [spec.name, spec.default]));
+  const kept = variant === undefined ? before : defaults;
   const after = { ...kept, ...change };
-  return planOf(scenario, whole, {
+  return planSettingsChange(scenario, algorithm, {
     before,
     after,
     specs,
@@ -106,19 +106,19 @@ async function planWith(
   kind: string | null,
   change: { readonly [name: string]: Json },
   more: Partial<Scenario> = {},
-): Promise<Plan> {
+): Promise<SettingsPlan> {
   const scenario: Scenario = { ...RAFT, ...more };
-  const whole = (await loadAlgorithm('raft'))!;
-  const on = (await loadWithWorkload('raft', scenario.workload?.kind))!;
-  const before = paramsNow(createSession(scenario, on, undefined, () => []));
+  const algorithm = (await loadAlgorithm('raft'))!;
+  const on = (await loadAlgorithmWithWorkload('raft', scenario.workload?.kind))!;
+  const before = getCurrentParams(createSession(scenario, on, undefined, () => []));
   const of = kind === null ? null : await loadWorkload(kind);
-  return planOf(scenario, whole, {
+  return planSettingsChange(scenario, algorithm, {
     before,
     after: before,
-    specs: whole.params,
+    specs: algorithm.params,
     variant: null,
     setup: null,
-    workload: of && { of, values: { ...filled(of, scenario.workload), ...change } },
+    workload: of && { of, values: { ...fillWorkloadDefaults(of, scenario.workload), ...change } },
   });
 }
 
@@ -126,8 +126,8 @@ describe("a workload", () => {
   const PAID = { workload: { kind: 'payments', customers: 1 } };
 
   it("is added without its defaults, keeping the nodes, seed, parameters and script", async () => {
-    const { live, anew, unscripted } = await planWith('payments', { fence: 'bank', customers: 2 });
-    expect([live, unscripted]).toEqual([null, false]);
+    const { live, anew, dropsScript } = await planWith('payments', { fence: 'bank', customers: 2 });
+    expect([live, dropsScript]).toEqual([null, false]);
     expect(anew).toEqual({ ...RAFT, workload: { kind: 'payments', fence: 'bank' } });
   });
 
@@ -138,7 +138,7 @@ describe("a workload", () => {
   });
 
   it("is removed along with the clocks, links and commands of its nodes", async () => {
-    const { anew, unscripted } = await planWith(
+    const { anew, dropsScript } = await planWith(
       null,
       {},
       {
@@ -148,7 +148,7 @@ describe("a workload", () => {
         commands: [{ atMs: 100, do: 'crash', node: 'b1' }],
       },
     );
-    expect(unscripted).toBe(true);
+    expect(dropsScript).toBe(true);
     expect(anew).toEqual({
       v: 2,
       algorithm: 'raft',
@@ -175,14 +175,14 @@ describe("a workload", () => {
 
 describe('the parameters at the playhead', () => {
   it("follow set commands when seeking forward and backward", async () => {
-    const whole = (await loadAlgorithm('raft'))!;
-    const session = createSession(RAFT, whole, undefined, () => []);
-    expect(paramsNow(session)).toMatchObject({ heartbeatMs: 40, electionTimeoutMs: [150, 300] });
+    const algorithm = (await loadAlgorithm('raft'))!;
+    const session = createSession(RAFT, algorithm, undefined, () => []);
+    expect(getCurrentParams(session)).toMatchObject({ heartbeatMs: 40, electionTimeoutMs: [150, 300] });
     session.seekUs(150_000);
-    expect(paramsNow(session)).toMatchObject({ heartbeatMs: 45 });
+    expect(getCurrentParams(session)).toMatchObject({ heartbeatMs: 45 });
     session.act({ do: 'set', params: { electionTimeoutMs: 200 } });
-    expect(paramsNow(session)).toMatchObject({ electionTimeoutMs: [200, 200], heartbeatMs: 45 });
+    expect(getCurrentParams(session)).toMatchObject({ electionTimeoutMs: [200, 200], heartbeatMs: 45 });
     session.seekUs(50_000);
-    expect(paramsNow(session)).toMatchObject({ heartbeatMs: 40, electionTimeoutMs: [150, 300] });
+    expect(getCurrentParams(session)).toMatchObject({ heartbeatMs: 40, electionTimeoutMs: [150, 300] });
   });
 });

@@ -6,10 +6,10 @@
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Json, ParamSpec } from '../../../engine/protocol';
-import { paramBounds } from '../../../scenario/fitting';
-import { number } from '../../../i18n/format';
+import { getParamBounds } from '../../../scenario/fitting';
+import { formatNumber } from '../../../i18n/format';
 
-export interface ParamWords {
+export interface ParamFormatter {
   unit(unit: ParamSpec['unit']): string;
   value(spec: ParamSpec, value: Json): string;
   /** Describes the allowed range, or returns null for non-numeric parameters. */
@@ -23,48 +23,48 @@ type Texts = { readonly [key: string]: string };
 const HOUR_MS = 3_600_000;
 
 /** For example, `chang-roberts` becomes "Chang-Roberts". */
-function nameOf(id: string): string {
-  const words = id.split('-').map((word) => word.slice(0, 1).toUpperCase() + word.slice(1));
-  return words.join('-');
+function toTitleCase(id: string): string {
+  const formatter = id.split('-').map((word) => word.slice(0, 1).toUpperCase() + word.slice(1));
+  return formatter.join('-');
 }
 
-export function useParamWords(texts: Texts): ParamWords {
+export function useParamFormatter(texts: Texts): ParamFormatter {
   const { t, i18n } = useTranslation();
   const { language } = i18n;
   return useMemo(() => {
-    const figure = (value: number): string => number(value, 6, language);
+    const formatValue = (value: number): string => formatNumber(value, 6, language);
     const time = (ms: number): string =>
       ms >= HOUR_MS && ms % HOUR_MS === 0
-        ? t('params.hours', { hours: figure(ms / HOUR_MS) })
-        : `${figure(ms)} ${t('unit.ms')}`;
-    const sized = (unit: ParamSpec['unit'], value: number): string =>
-      unit === 'ms' ? time(value) : figure(value);
-    const words: ParamWords = {
+        ? t('params.hours', { hours: formatValue(ms / HOUR_MS) })
+        : `${formatValue(ms)} ${t('unit.ms')}`;
+    const withUnit = (unit: ParamSpec['unit'], value: number): string =>
+      unit === 'ms' ? time(value) : formatValue(value);
+    const formatter: ParamFormatter = {
       unit: (unit) => (unit === 'ms' ? t('unit.ms') : ''),
       choice: ({ help }, choice) =>
         choice === '' ? t('params.nodes') : (texts[`${help}.${choice}`] ?? choice),
-      variant: (id) => texts[`variant.${id}`] ?? nameOf(id),
+      variant: (id) => texts[`variant.${id}`] ?? toTitleCase(id),
       bounds: (spec) => {
         if (!['number', 'range', 'numberOrNull', 'numbers'].includes(spec.shape)) return null;
-        const { min, max } = paramBounds(spec);
-        return t('params.bounds', { low: sized(spec.unit, min), high: sized(spec.unit, max) });
+        const { min, max } = getParamBounds(spec);
+        return t('params.bounds', { low: withUnit(spec.unit, min), high: withUnit(spec.unit, max) });
       },
       value: (spec, value) => {
         if (value === null) return t('params.off');
         if (typeof value === 'boolean') return t(value ? 'params.on' : 'params.off');
-        if (typeof value === 'number') return sized(spec.unit, value);
-        if (typeof value === 'string') return words.choice(spec, value);
+        if (typeof value === 'number') return withUnit(spec.unit, value);
+        if (typeof value === 'string') return formatter.choice(spec, value);
         if (!Array.isArray(value)) return JSON.stringify(value);
         const parts = (value as readonly Json[]).map((one) =>
-          typeof one === 'number' ? figure(one) : String(one),
+          typeof one === 'number' ? formatValue(one) : String(one),
         );
         const all =
           spec.shape === 'range'
             ? t('params.range', { low: parts[0], high: parts[1] })
             : parts.join(', ');
-        return `${all} ${spec.shape === 'choiceOrNodes' ? '' : words.unit(spec.unit)}`.trim();
+        return `${all} ${spec.shape === 'choiceOrNodes' ? '' : formatter.unit(spec.unit)}`.trim();
       },
     };
-    return words;
+    return formatter;
   }, [t, language, texts]);
 }

@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../scenario/types';
-import { edited } from '../../state/player/edits';
-import { setupFields, setupOf } from './setupForm';
+import { editScenario } from '../../state/player/edits';
+import { scenarioToSetupFields, parseSetupFields } from './setupForm';
 
 const ids = ['n1', 'n2'];
 const plain: Scenario = { v: 2, algorithm: 'raft', nodes: 2, seed: '7' };
-const odd: Scenario = {
+const customized: Scenario = {
   ...plain,
   network: { loss: 0.1, crashedInbox: 'kept' },
   disk: { writeMs: [1, 4] },
@@ -19,7 +19,7 @@ const odd: Scenario = {
 
 describe("the settings form", () => {
   it("shows the scenario's values", () => {
-    expect(setupFields(odd, ids)).toEqual({
+    expect(scenarioToSetupFields(customized, ids)).toEqual({
       crashedInbox: 'kept',
       writeFrom: '1',
       writeTo: '4',
@@ -29,24 +29,24 @@ describe("the settings form", () => {
   });
 
   it("returns the same scenario when nothing is changed", () => {
-    for (const scenario of [plain, odd]) {
-      const setup = setupOf(setupFields(scenario, ids), scenario.clocks);
+    for (const scenario of [plain, customized]) {
+      const setup = parseSetupFields(scenarioToSetupFields(scenario, ids), scenario.clocks);
       if ('refused' in setup) throw new Error(setup.refused);
-      expect(edited(scenario, { setup })).toEqual(scenario);
+      expect(editScenario(scenario, { setup })).toEqual(scenario);
     }
   });
 
   it("writes the changed values", () => {
     const fields = {
-      ...setupFields(plain, ids),
+      ...scenarioToSetupFields(plain, ids),
       crashedInbox: 'kept' as const,
       writeFrom: '2',
       writeTo: '2',
       clocks: { n1: '10', n2: '0' },
     };
-    const setup = setupOf(fields, undefined);
+    const setup = parseSetupFields(fields, undefined);
     if ('refused' in setup) throw new Error(setup.refused);
-    expect(edited(plain, { setup })).toEqual({
+    expect(editScenario(plain, { setup })).toEqual({
       ...plain,
       network: { crashedInbox: 'kept' },
       disk: { writeMs: 2 },
@@ -55,9 +55,9 @@ describe("the settings form", () => {
   });
 
   it("rejects clock drift above 50 percent and an inverted write latency range", () => {
-    const fields = setupFields(plain, ids);
-    expect(setupOf({ ...fields, clocks: { n1: '51' } }, undefined)).toHaveProperty('refused');
-    expect(setupOf({ ...fields, writeFrom: '3', writeTo: '2' }, undefined)).toHaveProperty(
+    const fields = scenarioToSetupFields(plain, ids);
+    expect(parseSetupFields({ ...fields, clocks: { n1: '51' } }, undefined)).toHaveProperty('refused');
+    expect(parseSetupFields({ ...fields, writeFrom: '3', writeTo: '2' }, undefined)).toHaveProperty(
       'refused',
     );
   });

@@ -1,9 +1,9 @@
 /** Converts a scenario's disk, clock, timer and inbox settings to form fields and back. */
 import type { NodeId } from '../../../engine/protocol';
-import type { Range, Scenario } from '../../../scenario/types';
-import type { Setup } from '../../state/player/edits';
+import type { NumberOrRange, Scenario } from '../../../scenario/types';
+import type { RunSetup } from '../../state/player/edits';
 import { getOwn } from '../../../lib/getOwn';
-import { figureIn } from '../../../scenario/figure';
+import { parseTypedNumber } from '../../../scenario/figure';
 
 export interface SetupFields {
   readonly crashedInbox: 'lost' | 'kept';
@@ -14,12 +14,12 @@ export interface SetupFields {
   readonly clocks: { readonly [node: NodeId]: string };
 }
 
-const MOST_MS = 14_400_000;
-const MOST_PERCENT = 50;
-const PPM = 10_000;
+const MAX_WRITE_MS = 14_400_000;
+const MAX_DRIFT_PERCENT = 50;
+const PPM_PER_PERCENT = 10_000;
 
-export function setupFields(scenario: Scenario, ids: readonly NodeId[]): SetupFields {
-  const write: Range = scenario.disk?.writeMs ?? 0;
+export function scenarioToSetupFields(scenario: Scenario, ids: readonly NodeId[]): SetupFields {
+  const write: NumberOrRange = scenario.disk?.writeMs ?? 0;
   const [from, to] = typeof write === 'number' ? [write, write] : write;
   return {
     crashedInbox: scenario.network?.crashedInbox ?? 'lost',
@@ -27,31 +27,31 @@ export function setupFields(scenario: Scenario, ids: readonly NodeId[]): SetupFi
     writeTo: String(to),
     timers: scenario.initial?.timers ?? 'fresh',
     clocks: Object.fromEntries(
-      ids.map((id) => [id, String((getOwn(scenario.clocks, id)?.ppm ?? 0) / PPM)]),
+      ids.map((id) => [id, String((getOwn(scenario.clocks, id)?.ppm ?? 0) / PPM_PER_PERCENT)]),
     ),
   };
 }
 
 /** Rounds to `decimals` places. Returns null if the text is not a number within the range. */
-function figure(text: string, least: number, most: number, decimals: number): number | null {
-  const value = figureIn(text) ?? NaN;
-  return value >= least && value <= most ? Number(value.toFixed(decimals)) : null;
+function parseNumberInRange(text: string, min: number, max: number, decimals: number): number | null {
+  const value = parseTypedNumber(text) ?? NaN;
+  return value >= min && value <= max ? Number(value.toFixed(decimals)) : null;
 }
 
 /** Returns the settings, or the i18n key of a validation error. */
-export function setupOf(
+export function parseSetupFields(
   fields: SetupFields,
   before: Scenario['clocks'],
-): Setup | { readonly refused: string } {
-  const from = figure(fields.writeFrom, 0, MOST_MS, 3);
-  const to = figure(fields.writeTo, 0, MOST_MS, 3);
+): RunSetup | { readonly refused: string } {
+  const from = parseNumberInRange(fields.writeFrom, 0, MAX_WRITE_MS, 3);
+  const to = parseNumberInRange(fields.writeTo, 0, MAX_WRITE_MS, 3);
   if (from === null || to === null || from > to) return { refused: 'setup.refused.write' };
   const clocks: { [node: NodeId]: { ppm?: number; offsetMs?: number } } = {};
   for (const [node, text] of Object.entries(fields.clocks)) {
-    const percent = figure(text, -MOST_PERCENT, MOST_PERCENT, 4);
+    const percent = parseNumberInRange(text, -MAX_DRIFT_PERCENT, MAX_DRIFT_PERCENT, 4);
     if (percent === null) return { refused: 'setup.refused.clock' };
     const offsetMs = getOwn(before, node)?.offsetMs;
-    const ppm = Math.round(percent * PPM);
+    const ppm = Math.round(percent * PPM_PER_PERCENT);
     if (ppm === 0 && offsetMs === undefined) continue;
     clocks[node] = { ...(ppm !== 0 && { ppm }), ...(offsetMs !== undefined && { offsetMs }) };
   }

@@ -5,129 +5,129 @@
 import { useEffect, useMemo, useState } from 'react';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm } from '../../../engine/protocol';
-import type { VariantFace } from '../../../scenario/variants';
-import { variantFace } from '../../../scenario/variants';
-import { paramsNow } from '../../../session/paramsNow';
-import { filled } from '../../../workloads/withWorkload';
+import type { VariantFormSpec } from '../../../scenario/variants';
+import { getVariantFormSpec } from '../../../scenario/variants';
+import { getCurrentParams } from '../../../session/paramsNow';
+import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import type { WorkloadEntry } from '../../../workloads/registry';
-import { workloads } from '../../../workloads/registry';
+import { workloadRegistry } from '../../../workloads/registry';
 import type { Workload } from '../../../workloads/types';
 import { useApp } from '../../state/context/app';
-import type { Drafts } from './paramForm';
-import { draftsFor, draftsOf, sameValue, valuesOf } from './paramForm';
-import type { Plan, WantedWorkload } from './paramPlan';
-import { planOf } from './paramPlan';
+import type { ParamDrafts } from './paramForm';
+import { migrateDraftsToVariant, paramValuesToDrafts, isSameParamValue, paramDraftsToValues } from './paramForm';
+import type { SettingsPlan, RequestedWorkload } from './paramPlan';
+import { planSettingsChange } from './paramPlan';
 import type { SetupFields } from './setupForm';
-import { setupFields, setupOf } from './setupForm';
+import { scenarioToSetupFields, parseSetupFields } from './setupForm';
 
-export type OfferedWorkload = Pick<WorkloadEntry, 'name'> & { readonly of: Workload };
+export type WorkloadOption = Pick<WorkloadEntry, 'name'> & { readonly of: Workload };
 
 /** The current algorithm without its workload, and all available workloads. */
-export interface Offered {
-  readonly whole: Algorithm;
-  readonly workloads: readonly OfferedWorkload[];
+export interface SettingsOptions {
+  readonly baseAlgorithm: Algorithm;
+  readonly workloads: readonly WorkloadOption[];
 }
 
-async function loadOffered(id: string): Promise<Offered | null> {
+async function loadSettingsOptions(id: string): Promise<SettingsOptions | null> {
   const [whole, found] = await Promise.all([
     // The session holds only one variant of the algorithm, but the form offers all of them.
     loadAlgorithm(id),
-    Promise.all(workloads.map(async ({ name, load }) => ({ name, of: (await load()).workload }))),
+    Promise.all(workloadRegistry.map(async ({ name, load }) => ({ name, of: (await load()).workload }))),
   ]);
-  return whole && { whole, workloads: found };
+  return whole && { baseAlgorithm: whole, workloads: found };
 }
 
 /** Returns null while loading. */
-export function useOffered(id: string): Offered | 'failed' | null {
-  const [offered, setOffered] = useState<Offered | 'failed' | null>(null);
+export function useSettingsOptions(id: string): SettingsOptions | 'failed' | null {
+  const [options, setOptions] = useState<SettingsOptions | 'failed' | null>(null);
   useEffect(() => {
-    let isHere = true;
-    const tell = (found: Offered | null): void => {
-      if (isHere) setOffered(found ?? 'failed');
+    let isMounted = true;
+    const handleLoaded = (found: SettingsOptions | null): void => {
+      if (isMounted) setOptions(found ?? 'failed');
     };
-    loadOffered(id).then(tell, () => tell(null));
+    loadSettingsOptions(id).then(handleLoaded, () => handleLoaded(null));
     return () => {
-      isHere = false;
+      isMounted = false;
     };
   }, [id]);
-  return offered;
+  return options;
 }
 
-export interface FormState {
+export interface SettingsFormState {
   readonly variant: string | null;
-  readonly drafts: Drafts;
+  readonly drafts: ParamDrafts;
   /** The workload's kind, or null for no workload. */
   readonly workload: string | null;
   /** Field contents for every workload, including the unselected ones. */
-  readonly above: { readonly [kind: string]: Drafts };
+  readonly workloadDrafts: { readonly [kind: string]: ParamDrafts };
   readonly fields: SetupFields;
 }
 
 /**
  * Captures the values when the form opens, so that a run that keeps playing does not change them.
  */
-function useBeginning({ whole, workloads: all }: Offered) {
+function useInitialFormState({ baseAlgorithm, workloads: all }: SettingsOptions) {
   const { session } = useApp();
   return useState(() => {
     const { scenario } = session;
-    const values = paramsNow(session);
+    const values = getCurrentParams(session);
     const variant = typeof values['variant'] === 'string' ? values['variant'] : null;
-    const state: FormState = {
+    const state: SettingsFormState = {
       variant,
-      drafts: draftsOf(variantFace(whole, variant).params, values),
+      drafts: paramValuesToDrafts(getVariantFormSpec(baseAlgorithm, variant).params, values),
       workload: scenario.workload?.kind ?? null,
-      above: Object.fromEntries(
+      workloadDrafts: Object.fromEntries(
         all.map(({ of }) => {
           const given = of.id === scenario.workload?.kind ? scenario.workload : undefined;
-          return [of.id, draftsOf(of.params, filled(of, given))];
+          return [of.id, paramValuesToDrafts(of.params, fillWorkloadDefaults(of, given))];
         }),
       ),
-      fields: setupFields(scenario, session.world.ids),
+      fields: scenarioToSetupFields(scenario, session.world.ids),
     };
     return { values, state };
   })[0];
 }
 
-export interface SetupForm {
-  readonly state: FormState;
-  readonly change: (part: Partial<FormState>) => void;
-  readonly choose: (variant: string) => void;
-  readonly face: VariantFace;
-  readonly isUsual: boolean;
-  readonly chosen: WantedWorkload | null;
-  readonly setup: ReturnType<typeof setupOf>;
-  readonly plan: Plan;
+export interface SettingsFormModel {
+  readonly state: SettingsFormState;
+  readonly change: (part: Partial<SettingsFormState>) => void;
+  readonly selectVariant: (variant: string) => void;
+  readonly presentation: VariantFormSpec;
+  readonly isDefault: boolean;
+  readonly chosen: RequestedWorkload | null;
+  readonly setup: ReturnType<typeof parseSetupFields>;
+  readonly plan: SettingsPlan;
 }
 
-export function useForm(offered: Offered): SetupForm {
-  const { whole } = offered;
+export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
+  const { baseAlgorithm } = options;
   const { session } = useApp();
   const { scenario } = session;
-  const before = useBeginning(offered);
-  const [state, setState] = useState<FormState>(before.state);
-  const { variant, drafts, fields, above } = state;
-  const face = useMemo(() => variantFace(whole, variant), [whole, variant]);
-  const setup = setupOf(fields, scenario.clocks);
-  const isSetup = JSON.stringify(fields) !== JSON.stringify(before.state.fields);
-  const values = valuesOf(face.params, drafts);
-  const of = offered.workloads.find((one) => one.of.id === state.workload)?.of;
-  const chosen = of ? { of, values: valuesOf(of.params, above[of.id] ?? {}) } : null;
-  const plan = planOf(scenario, whole, {
+  const before = useInitialFormState(options);
+  const [state, setState] = useState<SettingsFormState>(before.state);
+  const { variant, drafts, fields, workloadDrafts } = state;
+  const face = useMemo(() => getVariantFormSpec(baseAlgorithm, variant), [baseAlgorithm, variant]);
+  const setup = parseSetupFields(fields, scenario.clocks);
+  const isSetupChanged = JSON.stringify(fields) !== JSON.stringify(before.state.fields);
+  const values = paramDraftsToValues(face.params, drafts);
+  const of = options.workloads.find((one) => one.of.id === state.workload)?.of;
+  const chosen = of ? { of, values: paramDraftsToValues(of.params, workloadDrafts[of.id] ?? {}) } : null;
+  const plan = planSettingsChange(scenario, baseAlgorithm, {
     before: before.values,
     after: values,
     specs: face.params,
     variant,
     workload: chosen,
-    setup: isSetup && !('refused' in setup) ? setup : null,
+    setup: isSetupChanged && !('refused' in setup) ? setup : null,
   });
-  const change: SetupForm['change'] = (part) => setState({ ...state, ...part });
+  const change: SettingsFormModel['change'] = (part) => setState({ ...state, ...part });
   const choose = (next: string): void =>
     change({
       variant: next,
-      drafts: draftsFor(variantFace(whole, next).params, face.params, drafts),
+      drafts: migrateDraftsToVariant(getVariantFormSpec(baseAlgorithm, next).params, face.params, drafts),
     });
   const isUsual = face.params.every((spec) =>
-    sameValue(spec, values[spec.name] ?? null, spec.default),
+    isSameParamValue(spec, values[spec.name] ?? null, spec.default),
   );
-  return { state, change, choose, face, isUsual, chosen, setup, plan };
+  return { state, change, selectVariant: choose, presentation: face, isDefault: isUsual, chosen, setup, plan };
 }

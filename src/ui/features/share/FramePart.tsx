@@ -6,57 +6,57 @@ import { Check, Copy } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { figureIn } from '../../../scenario/figure';
-import type { FrameLook, FrameTheme } from '../../../scenario/frameLink';
-import { FRAME_THEMES, USUAL_LOOK, frameLink, readFrameLink } from '../../../scenario/frameLink';
-import { untilUsOf } from '../../../scenario/shift';
-import { isOneFile, isOwnMachine } from '../../lib/host';
+import { parseTypedNumber } from '../../../scenario/figure';
+import type { EmbedOptions, EmbedTheme } from '../../../scenario/frameLink';
+import { EMBED_THEMES, DEFAULT_EMBED_OPTIONS, formatEmbedLink, parseEmbedLink } from '../../../scenario/frameLink';
+import { getRunEndUs } from '../../../scenario/shift';
+import { isSingleFileBuild, isLocalhost } from '../../lib/host';
 import { useApp } from '../../state/context/app';
-import { copyFrom } from '../../lib/copying';
-import { Press } from '../../components/Press';
-import { frameTexts } from '../../../i18n/en/frame';
+import { copyFieldToClipboard } from '../../lib/copying';
+import { Button } from '../../components/Press';
+import { embedTexts } from '../../../i18n/en/frame';
 import { addPageTexts } from '../../../i18n/words';
-import { frameCode } from './frameCode';
+import { buildEmbedCode } from './frameCode';
 import './framePart.css';
 
-addPageTexts(frameTexts);
+addPageTexts(embedTexts);
 
 /** The start and end times as typed, in ms. */
-interface Typed {
+interface TimeRangeInput {
   readonly from: string;
   readonly to: string;
 }
 
 /** Defaults the embed's time range to the loop marked on the leader bar. */
-function useMarked(): Typed {
+function useLoopRange(): TimeRangeInput {
   const { stores } = useApp();
   const [marked] = useState(() => {
     const { fromUs, toUs } = stores.time.getState().loop;
-    const written = (us: number | null): string => (us === null ? '' : String(us / 1000));
-    return { from: written(fromUs), to: written(toUs) };
+    const formatMs = (us: number | null): string => (us === null ? '' : String(us / 1000));
+    return { from: formatMs(fromUs), to: formatMs(toUs) };
   });
   return marked;
 }
 
-export function FramePart({ link }: { readonly link: string }): ReactNode {
+export function EmbedSection({ link }: { readonly link: string }): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const marked = useMarked();
-  const [typed, type] = useState(marked);
-  const [look, setLook] = useState({ ...USUAL_LOOK, loop: marked.to !== '' });
-  const change = (part: Partial<FrameLook>): void => setLook({ ...look, ...part });
-  if (isOneFile) return null;
-  const wrong = [typed.from, typed.to].find((text) => text !== '' && figureIn(text) === null);
-  const whole = frameLink(link, {
-    ...look,
-    fromMs: figureIn(typed.from),
-    toMs: figureIn(typed.to),
+  const marked = useLoopRange();
+  const [typed, setTyped] = useState(marked);
+  const [options, setOptions] = useState({ ...DEFAULT_EMBED_OPTIONS, loop: marked.to !== '' });
+  const change = (part: Partial<EmbedOptions>): void => setOptions({ ...options, ...part });
+  if (isSingleFileBuild) return null;
+  const invalidText = [typed.from, typed.to].find((text) => text !== '' && parseTypedNumber(text) === null);
+  const embedLink = formatEmbedLink(link, {
+    ...options,
+    fromMs: parseTypedNumber(typed.from),
+    toMs: parseTypedNumber(typed.to),
   });
-  const read = readFrameLink(whole);
-  const isEndless = look.loop && typed.to === '' && untilUsOf(session.scenario) === null;
+  const read = parseEmbedLink(embedLink);
+  const isEndless = options.loop && typed.to === '' && getRunEndUs(session.scenario) === null;
   const problem =
-    wrong !== undefined
-      ? t('frame.noTime', { text: wrong })
+    invalidText !== undefined
+      ? t('frame.noTime', { text: invalidText })
       : !read.ok
         ? read.problems.map((one) => one.problem).join(' ')
         : isEndless
@@ -68,7 +68,7 @@ export function FramePart({ link }: { readonly link: string }): ReactNode {
         <h3>{t('frame.title')}</h3>
       </summary>
       <p>{t('frame.intro')}</p>
-      {isOwnMachine() && <p className="share__note">{t('frame.ownMachine')}</p>}
+      {isLocalhost() && <p className="share__note">{t('frame.ownMachine')}</p>}
       <div className="frame-part__look">
         {(['from', 'to'] as const).map((name) => (
           <label key={name}>
@@ -79,7 +79,7 @@ export function FramePart({ link }: { readonly link: string }): ReactNode {
               autoComplete="off"
               placeholder={t(name === 'from' ? 'frame.fromStart' : 'frame.toEnd')}
               value={typed[name]}
-              onChange={(event) => type({ ...typed, [name]: event.target.value })}
+              onChange={(event) => setTyped({ ...typed, [name]: event.target.value })}
             />
             {t('frame.ms')}
           </label>
@@ -88,10 +88,10 @@ export function FramePart({ link }: { readonly link: string }): ReactNode {
           {t('frame.theme')}
           <select
             className="field"
-            value={look.theme}
-            onChange={(event) => change({ theme: event.target.value as FrameTheme })}
+            value={options.theme}
+            onChange={(event) => change({ theme: event.target.value as EmbedTheme })}
           >
-            {FRAME_THEMES.map((theme) => (
+            {EMBED_THEMES.map((theme) => (
               <option key={theme} value={theme}>
                 {t(`frame.theme.${theme}`)}
               </option>
@@ -102,25 +102,25 @@ export function FramePart({ link }: { readonly link: string }): ReactNode {
           <label key={name}>
             <input
               type="checkbox"
-              checked={look[name]}
+              checked={options[name]}
               onChange={(event) => change({ [name]: event.target.checked })}
             />
             {t(`frame.${name}`)}
           </label>
         ))}
       </div>
-      {problem === null ? <Code link={whole} /> : <p role="alert">{problem}</p>}
+      {problem === null ? <EmbedCode link={embedLink} /> : <p role="alert">{problem}</p>}
     </details>
   );
 }
 
-function Code({ link }: { readonly link: string }): ReactNode {
+function EmbedCode({ link }: { readonly link: string }): ReactNode {
   const { t } = useTranslation();
   const field = useRef<HTMLTextAreaElement>(null);
   const [copied, setCopied] = useState<{ readonly link: string; readonly done: boolean }>();
-  const code = frameCode(new URL(`./embed.html${link}`, location.href).href, document.title);
+  const code = buildEmbedCode(new URL(`./embed.html${link}`, location.href).href, document.title);
   const now = copied?.link === link ? copied : undefined;
-  const copy = async (): Promise<void> => setCopied({ link, done: await copyFrom(field.current) });
+  const copy = async (): Promise<void> => setCopied({ link, done: await copyFieldToClipboard(field.current) });
   return (
     <>
       <textarea
@@ -133,7 +133,7 @@ function Code({ link }: { readonly link: string }): ReactNode {
         onFocus={(event) => event.target.select()}
       />
       <div className="share__buttons">
-        <Press
+        <Button
           className="button--outlined"
           label={t('frame.copy')}
           icon={now?.done === true ? Check : Copy}
@@ -141,7 +141,7 @@ function Code({ link }: { readonly link: string }): ReactNode {
           onPress={() => void copy()}
         >
           {now?.done === true ? t('share.copied') : t('frame.copy')}
-        </Press>
+        </Button>
         <p className="share__note" role="status">
           {now?.done === false && t('frame.copyByHand')}
         </p>

@@ -8,33 +8,33 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Result } from '../../../scenario/types';
-import { finishInvitation } from '../../state/stores/guideStore';
+import { markSuggestionDone } from '../../state/stores/guideStore';
 import { useApp } from '../../state/context/app';
-import { ActButton } from '../actions/ActButton';
-import { addressOf, copyFrom } from '../../lib/copying';
-import { Press } from '../../components/Press';
-import { instant } from '../../../i18n/format';
-import { FramePart } from './FramePart';
-import { openFile } from './openText';
+import { ActionButton } from '../actions/ActButton';
+import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/copying';
+import { Button } from '../../components/Press';
+import { formatTime } from '../../../i18n/format';
+import { EmbedSection } from './FramePart';
+import { openScenarioOrLessonFile } from './openText';
 
-export function ShareSheet(): ReactNode {
+export function ShareDialog(): ReactNode {
   const { t, i18n } = useTranslation();
-  const { session, ways, controls, stores } = useApp();
+  const { session, runAccess, controls, stores } = useApp();
   const [link, setLink] = useState<Result<string> | null>(null);
   useEffect(() => {
     // A share link points to one event, so pause while the dialog is open and resume afterward.
     const { playing } = stores.player.getState();
     if (playing) controls.pause();
-    finishInvitation('share');
+    markSuggestionDone('share');
     let wanted = true;
-    void ways.link().then((made) => wanted && setLink(made));
+    void runAccess.link().then((result) => wanted && setLink(result));
     const { scenario, playhead } = session;
     return () => {
       wanted = false;
       const isSame = session.scenario === scenario && session.playhead.event === playhead.event;
       if (playing && isSame) controls.play();
     };
-  }, [session, stores, ways, controls]);
+  }, [session, stores, runAccess, controls]);
   useStore(stores.player, (state) => state.tick);
   const { event } = session.playhead;
   // The link opens at the event's own timestamp, which may be earlier than the playhead.
@@ -43,12 +43,12 @@ export function ShareSheet(): ReactNode {
     <div className="share">
       <p className="dialog__intro">{t('share.intro')}</p>
       <p className="share__place">
-        {t('share.place', { event, time: instant(us, i18n.language) })}
+        {t('share.place', { event, time: formatTime(us, i18n.language) })}
       </p>
       {link === null && <p>{t('share.making')}</p>}
       {link?.ok === true && (
         <>
-          <LinkField address={addressOf(link.value)} />
+          <LinkField address={getUrlWithFragment(link.value)} />
           {(link.notes ?? []).map(({ problem, hint }) => (
             <p key={problem} className="share__note">
               {problem} {hint}
@@ -62,10 +62,10 @@ export function ShareSheet(): ReactNode {
             {problem} {hint}
           </p>
         ))}
-      {link?.ok === true && <FramePart link={link.value} />}
-      <Files />
+      {link?.ok === true && <EmbedSection link={link.value} />}
+      <FileSection />
       <div className="share__buttons">
-        <ActButton act="export" named className="button--outlined" />
+        <ActionButton action="export" showLabel className="button--outlined" />
       </div>
     </div>
   );
@@ -76,7 +76,7 @@ function LinkField({ address }: { readonly address: string }): ReactNode {
   const field = useRef<HTMLInputElement>(null);
   const [state, setState] = useState<'fresh' | 'copied' | 'refused'>('fresh');
   const copy = async (): Promise<void> =>
-    setState((await copyFrom(field.current)) ? 'copied' : 'refused');
+    setState((await copyFieldToClipboard(field.current)) ? 'copied' : 'refused');
   const length = address.length.toLocaleString(i18n.language);
   return (
     <div className="share__link">
@@ -88,7 +88,7 @@ function LinkField({ address }: { readonly address: string }): ReactNode {
         readOnly
         onFocus={(event) => event.target.select()}
       />
-      <Press
+      <Button
         className="button--strong"
         label={t('share.copy')}
         icon={state === 'copied' ? Check : Copy}
@@ -96,7 +96,7 @@ function LinkField({ address }: { readonly address: string }): ReactNode {
         onPress={() => void copy()}
       >
         {state === 'copied' ? t('share.copied') : t('share.copy')}
-      </Press>
+      </Button>
       <p className="share__length" role="status">
         {state === 'refused'
           ? t('share.copyByHand')
@@ -106,26 +106,26 @@ function LinkField({ address }: { readonly address: string }): ReactNode {
   );
 }
 
-function Files(): ReactNode {
+function FileSection(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { ways } = app;
+  const { runAccess } = app;
   const picker = useRef<HTMLInputElement>(null);
   return (
     <section className="share__files">
       <h3>{t('share.file')}</h3>
       <p>{t('share.fileIntro')}</p>
       <div className="share__buttons">
-        <Press
+        <Button
           className="button--outlined"
           label={t('share.save')}
           icon={Download}
           iconSize={18}
-          onPress={ways.saveFile}
+          onPress={runAccess.saveFile}
         >
           {t('share.save')}
-        </Press>
-        <Press
+        </Button>
+        <Button
           className="button--outlined"
           label={t('share.open')}
           icon={FolderOpen}
@@ -133,7 +133,7 @@ function Files(): ReactNode {
           onPress={() => picker.current?.click()}
         >
           {t('share.open')}
-        </Press>
+        </Button>
         <input
           ref={picker}
           hidden
@@ -142,7 +142,7 @@ function Files(): ReactNode {
           onChange={(event) => {
             const file = event.target.files?.[0];
             event.target.value = '';
-            if (file !== undefined) void openFile(app, file);
+            if (file !== undefined) void openScenarioOrLessonFile(app, file);
           }}
         />
       </div>

@@ -3,15 +3,15 @@
 /** Tall enough for the cluster view, caption, leader bar and buttons at any width. */
 const HEIGHT_PX = 560;
 
-const MARKS: Readonly<Record<string, string>> = { '&': '&amp;', '"': '&quot;', '<': '&lt;' };
+const HTML_ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '"': '&quot;', '<': '&lt;' };
 
-const inQuotes = (text: string): string => text.replaceAll(/[&"<]/g, (mark) => MARKS[mark] ?? mark);
+const escapeAttribute = (text: string): string => text.replaceAll(/[&"<]/g, (character) => HTML_ESCAPES[character] ?? character);
 
 /** `title` is the iframe's accessible name. */
-export function frameCode(address: string, title: string): string {
+export function buildEmbedCode(url: string, title: string): string {
   const attributes = [
-    `src="${inQuotes(address)}"`,
-    `title="${inQuotes(title)}"`,
+    `src="${escapeAttribute(url)}"`,
+    `title="${escapeAttribute(title)}"`,
     `width="100%" height="${HEIGHT_PX}" style="border: 0" loading="lazy"`,
   ];
   return `<iframe ${attributes.join(' ')}></iframe>`;

@@ -1,19 +1,19 @@
 /** Opens scenario and lesson files. Read and validation errors are shown on the error page. */
-import type { Trouble } from '../../state/stores/pageStore';
+import type { LoadError } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
-import { loadLessons } from '../lesson/learning';
+import { loadLessonPlayer } from '../lesson/learning';
 import { loadLinkCodec } from '../../state/persistence/opening';
 
 /** Opens a file that was picked or dropped onto the page. */
-export async function openFile(app: App, file: File): Promise<void> {
-  let problems: Trouble['problems'];
+export async function openScenarioOrLessonFile(app: App, file: File): Promise<void> {
+  let problems: LoadError['problems'];
   try {
-    const { isLessonText, textOfFile } = await loadLinkCodec();
-    const text = await textOfFile(file);
+    const { isLessonText, readUploadedFile } = await loadLinkCodec();
+    const text = await readUploadedFile(file);
     if (text.ok) {
-      if (!isLessonText(text.value)) await app.ways.openFile(text.value);
-      else await (await loadLessons()).openLessonText(app, text.value);
+      if (!isLessonText(text.value)) await app.runAccess.openFile(text.value);
+      else await (await loadLessonPlayer()).openLessonText(app, text.value);
       return;
     }
     ({ problems } = text);
@@ -23,18 +23,18 @@ export async function openFile(app: App, file: File): Promise<void> {
     problems = [{ path: '', problem, hint: '' }];
   }
   app.controls.pause();
-  pageStore.setState({ trouble: { from: 'file', problems }, dialog: null });
+  pageStore.setState({ loadError: { from: 'file', problems }, dialog: null });
 }
 
 /**
  * Opens files dropped anywhere on the page, and share links found in text pasted outside a field.
  * Dragged text is left to the browser.
  */
-export function bindDrop(app: App): void {
+export function bindFileDropAndPaste(app: App): void {
   window.addEventListener('paste', ({ target, clipboardData }) => {
     const isField = target instanceof Element && target.closest('input, textarea') !== null;
     const text = clipboardData?.getData('text') ?? '';
-    if (!isField && /(#|%23)s/.test(text)) void app.ways.openFile(text);
+    if (!isField && /(#|%23)s/.test(text)) void app.runAccess.openFile(text);
   });
   const hasFile = ({ dataTransfer }: DragEvent): boolean =>
     dataTransfer?.types.includes('Files') === true;
@@ -45,6 +45,6 @@ export function bindDrop(app: App): void {
     if (!hasFile(event)) return;
     event.preventDefault();
     const file = event.dataTransfer?.files[0];
-    if (file !== undefined) void openFile(app, file);
+    if (file !== undefined) void openScenarioOrLessonFile(app, file);
   });
 }

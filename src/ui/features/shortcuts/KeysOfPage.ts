@@ -1,16 +1,16 @@
 /** Binds the app's global keyboard shortcuts. */
 import { tinykeys } from 'tinykeys';
 import { pageStore } from '../../state/stores/pageStore';
-import { pageActs } from '../../state/actions/pageActs';
+import { pageActionList } from '../../state/actions/pageActs';
 import type { App } from '../../state/context/app';
-import { besideStore } from '../../state/context/beside';
-import { bindings, keysRest } from '../../lib/keys';
+import { comparisonStore } from '../../state/context/beside';
+import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/keys';
 
 /**
  * Reenables shortcuts after a choice in a `<select>`. A mouse choice blurs it. A keyboard choice
  * keeps focus, but only Up and Down still control the list.
  */
-function followLists(): void {
+function releaseSelectsAfterChange(): void {
   document.addEventListener('change', ({ target }) => {
     if (!(target instanceof HTMLSelectElement) || target.closest('[role=dialog]')) return;
     if (target.matches(':focus-visible')) target.dataset['chosen'] = 'true';
@@ -29,28 +29,28 @@ function followLists(): void {
 }
 
 /** Returns a function that unbinds the shortcuts. */
-export function bindKeys(app: App): () => void {
-  const rests = (event: KeyboardEvent): boolean => {
+export function bindShortcuts(app: App): () => void {
+  const shouldIgnore = (event: KeyboardEvent): boolean => {
     // The user may start typing before a dialog has finished loading.
     if (pageStore.getState().dialog !== null) return true;
     const { target } = event;
-    return keysRest({
+    return shouldIgnoreShortcut({
       key: event.key,
       defaultPrevented: event.defaultPrevented,
       isComposing: event.isComposing,
-      within: (selector) => target instanceof Element && target.closest(selector) !== null,
+      isFocusWithin: (selector) => target instanceof Element && target.closest(selector) !== null,
     });
   };
-  const singles = (): boolean => pageStore.getState().singleKeys;
+  const areSingleKeysEnabled = (): boolean => pageStore.getState().singleKeys;
   const unbind = tinykeys(
     window,
-    bindings(
-      pageActs,
-      (act, binding) => act.go(besideStore.getState().now?.keyed() ?? app, binding),
-      rests,
-      singles,
+    createKeyBindingMap(
+      pageActionList,
+      (action, binding) => action.go(comparisonStore.getState().now?.getShortcutTarget() ?? app, binding),
+      shouldIgnore,
+      areSingleKeysEnabled,
     ),
   );
-  followLists();
+  releaseSelectsAfterChange();
   return unbind;
 }

@@ -4,13 +4,13 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
-import type { KeyGroup } from '../../state/actions/pageActs';
-import { pageActs } from '../../state/actions/pageActs';
-import { isSingle, shortcutOf } from '../../lib/keys';
-import { StripKey } from '../playback/StripKey';
+import type { ShortcutGroup } from '../../state/actions/pageActs';
+import { pageActionList } from '../../state/actions/pageActs';
+import { isSingleKeyShortcut, formatShortcut } from '../../lib/keys';
+import { LeaderBarLegend } from '../playback/StripKey';
 import { TIMELINE_KEYS } from '../timeline/keys';
 
-const GROUPS: readonly KeyGroup[] = ['time', 'nodes', 'network', 'timeline', 'page'];
+const GROUPS: readonly ShortcutGroup[] = ['time', 'nodes', 'network', 'timeline', 'page'];
 
 /** Pointer gestures. Each has two texts: how to perform it and what it does. */
 const GESTURES = [
@@ -25,7 +25,7 @@ const GESTURES = [
   'finer',
 ] as const;
 
-interface Line {
+interface ShortcutRow {
   readonly id: string;
   readonly keys: readonly string[];
   readonly words: string;
@@ -33,7 +33,7 @@ interface Line {
   readonly single: boolean;
 }
 
-function linesOf(group: KeyGroup, t: TFunction): readonly Line[] {
+function getShortcutRows(group: ShortcutGroup, t: TFunction): readonly ShortcutRow[] {
   if (group === 'timeline') {
     return TIMELINE_KEYS.map(({ id, shown, words }) => ({
       id,
@@ -42,29 +42,29 @@ function linesOf(group: KeyGroup, t: TFunction): readonly Line[] {
       single: false,
     }));
   }
-  return pageActs
-    .filter((act) => act.group === group && act.keys.length > 0)
-    .map((act) => {
-      const { shown, also } = shortcutOf(act);
-      const keys = also === '' ? [shown] : [shown, also];
+  return pageActionList
+    .filter((action) => action.group === group && action.keys.length > 0)
+    .map((action) => {
+      const { shown, alternative } = formatShortcut(action);
+      const keys = alternative === '' ? [shown] : [shown, alternative];
       return {
-        id: act.id,
+        id: action.id,
         keys,
-        words: t(`key.${act.id}`),
-        single: act.keys.slice(0, 1).some(isSingle),
+        words: t(`key.${action.id}`),
+        single: action.keys.slice(0, 1).some(isSingleKeyShortcut),
       };
     });
 }
 
-export function KeysSheet(): ReactNode {
+export function ShortcutsDialog(): ReactNode {
   const { t } = useTranslation();
-  const singles = useStore(pageStore, (state) => state.singleKeys);
+  const singleKeysEnabled = useStore(pageStore, (state) => state.singleKeys);
   return (
     <div className="keys">
       <label className="keys__switch">
         <input
           type="checkbox"
-          checked={singles}
+          checked={singleKeysEnabled}
           onChange={(event) => pageStore.setState({ singleKeys: event.target.checked })}
         />
         {t('keys.singles')}
@@ -74,8 +74,8 @@ export function KeysSheet(): ReactNode {
           <section key={group}>
             <h3>{t(`keys.${group}`)}</h3>
             <dl>
-              {linesOf(group, t).map(({ id, keys, words, single }) => (
-                <div key={id} className={single && !singles ? 'keys__off' : undefined}>
+              {getShortcutRows(group, t).map(({ id, keys, words, single }) => (
+                <div key={id} className={single && !singleKeysEnabled ? 'keys__off' : undefined}>
                   <dt>
                     {keys.map((key) => (
                       <kbd key={key}>{key}</kbd>
@@ -101,7 +101,7 @@ export function KeysSheet(): ReactNode {
       </div>
       <section className="keys__strip">
         <h3>{t('keys.strip')}</h3>
-        <StripKey />
+        <LeaderBarLegend />
       </section>
       <p className="keys__rest">{t('keys.rest')}</p>
     </div>

@@ -3,9 +3,9 @@
  * it.
  */
 import { expect, it } from 'vitest';
-import { pageActs } from '../../state/actions/pageActs';
+import { pageActionList } from '../../state/actions/pageActs';
 import { dialogTexts } from '../../../i18n/en/dialogs';
-import { shortcutOf } from '../../lib/keys';
+import { formatShortcut } from '../../lib/keys';
 import { TIMELINE_KEYS } from '../timeline/keys';
 
 const GROUPS = ['time', 'nodes', 'network', 'timeline', 'page'] as const;
@@ -13,11 +13,11 @@ const GROUPS = ['time', 'nodes', 'network', 'timeline', 'page'] as const;
 function formatRows(group: (typeof GROUPS)[number]): string[] {
   if (group === 'timeline')
     return TIMELINE_KEYS.map(({ shown, words }) => `| \`${shown}\` | ${words} |`);
-  return pageActs
+  return pageActionList
     .filter((act) => act.group === group && act.keys.length > 0)
     .map((act) => {
-      const { shown, also } = shortcutOf(act);
-      return `| \`${shown}\`${also === '' ? '' : ` or \`${also}\``} | ${act.words} |`;
+      const { shown, alternative } = formatShortcut(act);
+      return `| \`${shown}\`${alternative === '' ? '' : ` or \`${alternative}\``} | ${act.words} |`;
     });
 }
 

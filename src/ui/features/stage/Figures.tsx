@@ -5,18 +5,18 @@
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useStore } from 'zustand';
-import type { Figure } from '../../../scene/figures';
-import { figuresAt } from '../../../scene/figures';
-import type { SceneView } from '../../../scene/types';
+import type { WorkloadMetricLabel } from '../../../scene/figures';
+import { getWorkloadMetricLabels } from '../../../scene/figures';
+import type { SceneViewOptions } from '../../../scene/types';
 import { useApp } from '../../state/context/app';
 
 /** The largest fraction of wall-clock time to spend on computing metrics. */
-const SHARE = 1 / 20;
+const TIME_BUDGET_FRACTION = 1 / 20;
 
-interface Kept {
-  readonly figures: readonly Figure[];
+interface CachedMetrics {
+  readonly figures: readonly WorkloadMetricLabel[];
   readonly us: number;
-  readonly of: unknown;
+  readonly algorithm: unknown;
   /** The earliest wall-clock time to recompute. Long histories are slow to evaluate. */
   readonly nextMs: number;
 }
@@ -24,27 +24,27 @@ interface Kept {
 /**
  * Updates whenever the legend renders. During playback, updates are throttled to the time budget.
  */
-export function Figures({ words }: { readonly words: SceneView['words'] }): ReactNode {
+export function WorkloadMetrics({ words }: { readonly words: SceneViewOptions['words'] }): ReactNode {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
-  const kept = useRef<Kept | null>(null);
+  const cache = useRef<CachedMetrics | null>(null);
   const { us } = session.playhead;
   const startMs = performance.now();
-  const last = kept.current;
-  const isNew = last === null || last.of !== session.algorithm;
+  const last = cache.current;
+  const isNew = last === null || last.algorithm !== session.algorithm;
   if (isNew || !playing || (last.us !== us && startMs >= last.nextMs)) {
-    const figures = figuresAt(session, words);
+    const figures = getWorkloadMetricLabels(session, words);
     const endMs = performance.now();
-    const nextMs = endMs + (endMs - startMs) / SHARE;
-    kept.current = { figures, us, of: session.algorithm, nextMs };
+    const nextMs = endMs + (endMs - startMs) / TIME_BUDGET_FRACTION;
+    cache.current = { figures, us, algorithm: session.algorithm, nextMs };
   }
-  const { figures } = kept.current ?? { figures: [] };
+  const { figures } = cache.current ?? { figures: [] };
   if (figures.length === 0) return null;
   return (
     <li className="figures">
-      {figures.map(({ name, words: said, alarm }) => (
+      {figures.map(({ name, words: text, alarm }) => (
         <b key={name} className={alarm ? 'is-alarm' : ''}>
-          {said}
+          {text}
         </b>
       ))}
     </li>

@@ -8,11 +8,11 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
 
 /** Returns the nodes named by the last hold command, or null if the hold applies to all nodes. */
-function heldAt({ commands, playhead }: RunView): readonly NodeId[] | null {
+function getHeldNodes({ commands, playhead }: RunView): readonly NodeId[] | null {
   const last = commands.findLast(
     ({ command, outcome }) =>
       command.do === 'hold' && outcome?.effect === 'done' && outcome.event < playhead.event,
@@ -21,17 +21,17 @@ function heldAt({ commands, playhead }: RunView): readonly NodeId[] | null {
   return named ? (last.outcome?.targets ?? null) : null;
 }
 
-export function HeldLine(): ReactNode {
+export function HoldBanner(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
-  const seated = useStore(stores.view, ({ panel }) => panel === 'choosing');
-  useTick();
+  const isChoicePanelOpen = useStore(stores.view, ({ panel }) => panel === 'choosing');
+  useSessionTick();
   const { holding } = session.world;
   if (holding.length === 0) return null;
-  const nodes = heldAt(session);
+  const nodes = getHeldNodes(session);
   const kinds = holding.map((kind) => t(`choosing.kind.${kind}`)).join(', ');
   return (
-    <div className={seated ? 'held-line is-seated' : 'held-line'}>
+    <div className={isChoicePanelOpen ? 'held-line is-seated' : 'held-line'}>
       <Hourglass size={16} aria-hidden />
       <p>
         {nodes !== null
@@ -40,14 +40,14 @@ export function HeldLine(): ReactNode {
             ? t('choosing.stage')
             : t('choosing.stagePart', { kinds })}
       </p>
-      {!seated && (
-        <Press
+      {!isChoicePanelOpen && (
+        <Button
           className="button--outlined"
           label={t('choosing.show')}
           onPress={() => stores.view.setState({ panel: 'choosing' })}
         >
           {t('choosing.choose')}
-        </Press>
+        </Button>
       )}
     </div>
   );

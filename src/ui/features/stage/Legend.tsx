@@ -6,33 +6,33 @@
 import type { ReactNode, RefObject } from 'react';
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Drawing } from '../../../render/Drawing';
+import { LegendIcon } from '../../../render/Drawing';
 import { useApp } from '../../state/context/app';
-import { WithTerms } from '../glossary/WithTerms';
+import { GlossaryText } from '../glossary/WithTerms';
 import type { LegendEntry } from '../../../scene/legend';
-import { legendOf } from '../../../scene/legend';
-import { fitEntries } from '../../../scene/legendFit';
-import { entryWords } from '../../../scene/legendWords';
+import { buildLegend } from '../../../scene/legend';
+import { layoutLegendEntries } from '../../../scene/legendFit';
+import { formatLegendEntry } from '../../../scene/legendWords';
 import { legendTexts } from '../../../i18n/en/legend';
 import { addPageTexts } from '../../../i18n/words';
-import { Figures } from './Figures';
-import { useEntries } from './legendEntries';
-import type { Scene, SceneView } from '../../../scene/types';
+import { WorkloadMetrics } from './Figures';
+import { useLegendEntries } from './legendEntries';
+import type { Scene, SceneViewOptions } from '../../../scene/types';
 
 addPageTexts(legendTexts);
 
 interface LegendProps {
   readonly scene: Scene;
   /** Translates the algorithm's own texts. */
-  readonly words: SceneView['words'];
+  readonly words: SceneViewOptions['words'];
 }
 
-const MORE_PX = 80;
+const MORE_BUTTON_WIDTH_PX = 80;
 
 /**
  * Returns the line on which each entry fits, or -1 if it does not fit. Entries are never truncated.
  */
-function linesOf(list: HTMLElement): readonly number[] {
+function measureEntryLines(list: HTMLElement): readonly number[] {
   const items = [...list.querySelectorAll<HTMLElement>('.figures, [data-entry]')];
   // An empty legend has no entry to take the line height from.
   if (items.length === 0) return [];
@@ -43,13 +43,13 @@ function linesOf(list: HTMLElement): readonly number[] {
   const linePx = Math.min(...items.map((one) => one.offsetHeight)) || 1;
   const [isFirstTall, ...areTall] = items.map((one) => one.offsetHeight > linePx + 1);
   const lines = Math.round(list.clientHeight / linePx) - Number(isFirstTall);
-  const fitted = fitEntries(
+  const fitted = layoutLegendEntries(
     items.map((one, at) => (areTall[at - 1] === true ? Infinity : one.offsetWidth + 1)),
     {
       width: list.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight),
       lines: Math.max(1, lines),
       gap: parseFloat(columnGap),
-      morePx: MORE_PX,
+      morePx: MORE_BUTTON_WIDTH_PX,
     },
   );
   return items.map((_, at) => fitted.find(({ index }) => index === at)?.line ?? -1).slice(before);
@@ -59,7 +59,7 @@ function linesOf(list: HTMLElement): readonly number[] {
  * Measures again whenever the list or an entry is resized. Keeps the last result while the legend
  * is expanded.
  */
-function useLines(
+function useEntryLines(
   list: RefObject<HTMLUListElement | null>,
   shown: string,
   open: boolean,
@@ -76,7 +76,7 @@ function useLines(
     element.style.marginTop = '';
     const measure = (): void => {
       closedPx.current = element.clientHeight;
-      const now = linesOf(element);
+      const now = measureEntryLines(element);
       setLines((was) => (was.join() === now.join() ? was : now));
     };
     measure();
@@ -91,25 +91,25 @@ function useLines(
 
 export function Legend({ scene, words }: LegendProps): ReactNode {
   const { t } = useTranslation();
-  const of = useMemo(() => legendOf(scene), [scene]);
+  const of = useMemo(() => buildLegend(scene), [scene]);
   const dots = scene.messages.some(({ form }) => form === 'dot');
   const now = of.legend;
-  const entries = useEntries(of);
+  const entries = useLegendEntries(of);
   const { session } = useApp();
-  const wordsOf = ({ key, of: last }: LegendEntry): string =>
-    entryWords(key, last, session.algorithm, (id, values = {}) => t(id, values), words);
+  const getEntryLabel = ({ key, of: last }: LegendEntry): string =>
+    formatLegendEntry(key, last, session.algorithm, (id, values = {}) => t(id, values), words);
   // Hide a lingering entry if a current entry has the same label.
   const shown = entries.filter(
-    (one) => now.includes(one.key) || !now.some((key) => wordsOf({ key, of }) === wordsOf(one)),
+    (one) => now.includes(one.key) || !now.some((key) => getEntryLabel({ key, of }) === getEntryLabel(one)),
   );
   const list = useRef<HTMLUListElement>(null);
-  const [wanted, want] = useState(false);
-  const lines = useLines(list, shown.map(({ key }) => key).join(), wanted);
-  const left = lines.filter((line) => line < 0).length;
-  const open = wanted && left > 0;
+  const [isExpanded, setExpanded] = useState(false);
+  const lines = useEntryLines(list, shown.map(({ key }) => key).join(), isExpanded);
+  const hiddenCount = lines.filter((line) => line < 0).length;
+  const open = isExpanded && hiddenCount > 0;
   return (
     <ul ref={list} className={open ? 'legend is-open' : 'legend'} aria-label={t('legend.region')}>
-      <Figures words={words} />
+      <WorkloadMetrics words={words} />
       {shown.map((one, at) => (
         <li
           key={one.key}
@@ -117,16 +117,16 @@ export function Legend({ scene, words }: LegendProps): ReactNode {
           className={lines[at] === -1 && !open ? 'is-left-out' : ''}
           style={{ order: open ? 0 : lines[at] }}
         >
-          <Drawing of={one.key} initial={one.of.legendInitials[one.key]} dots={dots} />
+          <LegendIcon of={one.key} initial={one.of.legendInitials[one.key]} dots={dots} />
           <span>
-            <WithTerms text={wordsOf(one)} />
+            <GlossaryText text={getEntryLabel(one)} />
           </span>
         </li>
       ))}
-      {left > 0 && (
+      {hiddenCount > 0 && (
         <li className="legend__more">
-          <button type="button" aria-expanded={open} onClick={() => want(!open)}>
-            {open ? t('legend.fewer') : t('legend.more', { count: left })}
+          <button type="button" aria-expanded={open} onClick={() => setExpanded(!open)}>
+            {open ? t('legend.fewer') : t('legend.more', { count: hiddenCount })}
           </button>
         </li>
       )}

@@ -7,23 +7,23 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import { ofMessage } from '../../../scene/placeBox';
+import { createMessageAnchor } from '../../../scene/placeBox';
 import type { Point, Scene } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 import { selectMessage } from '../../state/stores/selectionStore';
-import { useApp, useTick } from '../../state/context/app';
-import { MessageActs } from '../actions/MessageActs';
-import { usePlaced } from '../../components/placed';
-import { Press } from '../../components/Press';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { MessageActions } from '../actions/MessageActs';
+import { usePopoverPlacement } from '../../components/placed';
+import { Button } from '../../components/Press';
 
 /** Formats arrays and objects as compact JSON. */
-function shown(value: unknown, none: string): string {
+function formatFieldValue(value: unknown, none: string): string {
   if (value === null || value === undefined) return none;
   return typeof value === 'object' ? JSON.stringify(value) : String(value);
 }
 
 /** The anchor for a message that has no mark: halfway between its sender and receiver. */
-function middle(scene: Scene, from: NodeId, to: NodeId): Point {
+function getMidpoint(scene: Scene, from: NodeId, to: NodeId): Point {
   const [a, b] = [from, to].map((id) => scene.nodes.find((node) => node.id === id));
   return a === undefined || b === undefined
     ? scene.table
@@ -34,13 +34,13 @@ function middle(scene: Scene, from: NodeId, to: NodeId): Point {
  * True once a frame has been painted with the selection. Until then, a hidden message has no mark
  * to anchor the card to.
  */
-function useDrawn(): boolean {
+function useHasPainted(): boolean {
   const { frames } = useApp();
-  const [drawn, note] = useState(false);
+  const [drawn, setDrawn] = useState(false);
   useEffect(() => {
     const off = frames.on('after', () => {
       off();
-      note(true);
+      setDrawn(true);
     });
     frames.invalidate();
     return off;
@@ -60,7 +60,7 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
   const { stores } = useApp();
   const { t } = useTranslation();
   const card = useRef<HTMLElement>(null);
-  useTick();
+  useSessionTick();
   // The card loses its action buttons when the message arrives or is lost, and must then be
   // repositioned.
   const [height, setHeight] = useState(0);
@@ -71,20 +71,20 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
     observer.observe(element);
     return () => observer.disconnect();
   }, [sent]);
-  const drawn = useDrawn();
+  const drawn = useHasPainted();
   useEffect(() => {
     if (drawn && stores.selection.getState().byKey) card.current?.focus();
   }, [drawn, stores.selection]);
-  usePlaced(card, {
+  usePopoverPlacement(card, {
     scene,
     width,
-    subject: drawn ? String(sent) : '',
-    inside: String(height),
-    scrolls: false,
-    belongs: (now) => {
+    anchorKey: drawn ? String(sent) : '',
+    contentKey: String(height),
+    canScroll: false,
+    getAnchor: (now) => {
       const { from, to } = run.trace.sent(sent);
       const mark = now.messages.find((one) => one.sent === sent);
-      return ofMessage(now, mark ?? middle(now, from, to), from, to);
+      return createMessageAnchor(now, mark ?? getMidpoint(now, from, to), from, to);
     },
   });
   if (sent >= run.trace.sends) return null;
@@ -97,7 +97,7 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
     [t('stage.card.from'), record.from],
     [t('stage.card.to'), record.to],
     [t('stage.card.sent'), t('stage.card.ms', { ms: record.sentUs / 1000 })],
-    ...fields.map(([name, value]) => [name, shown(value, t('stage.card.none'))] as const),
+    ...fields.map(([name, value]) => [name, formatFieldValue(value, t('stage.card.none'))] as const),
   ];
   return (
     <section
@@ -107,7 +107,7 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
       aria-label={t('stage.card', { name: record.name })}
     >
       <h2>{record.type}</h2>
-      <Press
+      <Button
         label={t('stage.card.close')}
         icon={X}
         iconSize={18}
@@ -121,7 +121,7 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
           </div>
         ))}
       </dl>
-      <MessageActs key={sent} sent={sent} />
+      <MessageActions key={sent} sent={sent} />
     </section>
   );
 }

@@ -7,14 +7,14 @@ import { Ellipsis } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import { ofNode, placeBox } from '../../../scene/placeBox';
-import type { PlacedBox } from '../../../scene/placeBox';
+import { createNodeAnchor, placePopover } from '../../../scene/placeBox';
+import type { PopoverPosition } from '../../../scene/placeBox';
 import type { Scene } from '../../../scene/types';
-import { shortcut, shownKeys } from '../../state/actions/pageActs';
-import { freeWidth } from '../../components/placed';
+import { getActionShortcut, formatShortcutSequence } from '../../state/actions/pageActs';
+import { getAvailableWidth } from '../../components/placed';
 import { Toolbar } from '../../components/Toolbar';
-import { useApp, useTick } from '../../state/context/app';
-import { INTERVENTIONS } from '../../state/player/interventions';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { QUICK_ACTIONS } from '../../state/player/interventions';
 
 export interface NodeToolbarProps {
   readonly node: NodeId;
@@ -32,7 +32,7 @@ export interface NodeToolbarProps {
 /**
  * Toolbar layouts, from most to least informative. `handicap` is added to the cost of a placement.
  */
-const SHAPES = [
+const LAYOUTS = [
   { name: 'is-column', handicap: 0 },
   { name: 'is-row', handicap: 60 },
   { name: 'is-icons', handicap: 160 },
@@ -42,21 +42,21 @@ const BELOW_PX = 48;
 const NARROW_PX = 560;
 
 /** Chooses the layout and position that cover the least of the scene. */
-function settle(bar: HTMLElement, scene: Scene, id: NodeId, width: number): void {
+function positionToolbar(bar: HTMLElement, scene: Scene, id: NodeId, width: number): void {
   if (!scene.nodes.some((one) => one.id === id)) return;
-  const belongs = ofNode(scene, id);
+  const anchor = createNodeAnchor(scene, id);
   const narrow = width < NARROW_PX;
-  const room = {
-    width: freeWidth(scene, width),
+  const bounds = {
+    width: getAvailableWidth(scene, width),
     height: scene.height + (narrow ? BELOW_PX : 0),
   };
-  let best: (PlacedBox & { readonly name: string }) | null = null;
-  for (const { name, handicap } of SHAPES) {
+  let best: (PopoverPosition & { readonly name: string }) | null = null;
+  for (const { name, handicap } of LAYOUTS) {
     if (narrow && name !== 'is-icons') continue;
     bar.className = `node-toolbar ${name}`;
     const size = { w: bar.offsetWidth, h: bar.offsetHeight };
-    if (size.w > room.width || size.h > room.height) continue;
-    const place = placeBox(scene, belongs, size, room);
+    if (size.w > bounds.width || size.h > bounds.height) continue;
+    const place = placePopover(scene, anchor, size, bounds);
     const cost = place.cost + handicap;
     if (best === null || cost < best.cost) best = { ...place, cost, name };
   }
@@ -68,7 +68,7 @@ function settle(bar: HTMLElement, scene: Scene, id: NodeId, width: number): void
 }
 
 /** Closes the toolbar when the partition groups change, because the nodes then move. */
-function useLeftBehind(groups: readonly (readonly NodeId[])[], onClose: () => void): void {
+function useCloseOnRegroup(groups: readonly (readonly NodeId[])[], onClose: () => void): void {
   const now = groups.map((ids) => ids.join(' ')).join('|');
   const opened = useRef(now);
   useEffect(() => {
@@ -80,23 +80,23 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
   const { node, scene, width, focus, onClose, onMore } = props;
   const { t } = useTranslation();
   const { session, controls } = useApp();
-  useTick();
+  useSessionTick();
   const bar = useRef<HTMLDivElement>(null);
   const [isColumn, setIsColumn] = useState(true);
-  const offered = INTERVENTIONS.filter(
+  const available = QUICK_ACTIONS.filter(
     (one) => session.world.ids.includes(node) && one.appliesTo(session, node),
   );
-  const count = offered.length;
-  const more = shortcut('acts');
+  const count = available.length;
+  const more = getActionShortcut('acts');
 
   useLayoutEffect(() => {
     const now = scene();
     if (bar.current === null || now === null) return;
-    settle(bar.current, now, node, width);
+    positionToolbar(bar.current, now, node, width);
     setIsColumn(bar.current.classList.contains('is-column'));
   }, [node, scene, width, count]);
 
-  useLeftBehind(session.world.groups, onClose);
+  useCloseOnRegroup(session.world.groups, onClose);
 
   useEffect(() => {
     if (focus) bar.current?.querySelector('button')?.focus();
@@ -110,8 +110,8 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
       orientation={isColumn ? 'vertical' : 'horizontal'}
       onEscape={onClose}
     >
-      {offered.map((one) => {
-        const keys = shownKeys(one);
+      {available.map((one) => {
+        const keys = formatShortcutSequence(one);
         return (
           <button
             key={one.id}

@@ -7,24 +7,24 @@ import { Suspense, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { NodeId } from '../../../engine/protocol';
-import type { StrokeMark } from '../../../scene/types';
-import { closeActs, openActs } from '../../state/stores/actStore';
-import { meantByKnife, selectNode } from '../../state/stores/selectionStore';
+import type { PartitionStrokePreview } from '../../../scene/types';
+import { closeActionMenu, openActionMenu } from '../../state/stores/actStore';
+import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
 import { useApp } from '../../state/context/app';
-import { ActButton } from '../actions/ActButton';
-import { useDocked } from '../../state/context/docked';
-import { Part } from '../../components/ErrorBoundary';
-import { arrivals, lazyPart } from '../../components/lazyPart';
-import { HeldLine } from './HeldLine';
+import { ActionButton } from '../actions/ActButton';
+import { useIsPanelOpen } from '../../state/context/docked';
+import { SectionBoundary } from '../../components/ErrorBoundary';
+import { lazyLoadStore, createLazyComponent } from '../../components/lazyPart';
+import { HoldBanner } from './HeldLine';
 import { MessageCard } from './MessageCard';
 import { NodeToolbar } from './NodeToolbar';
-import { nodeElementOf, nodeOf } from './gestures';
-import { useGestures } from './useGestures';
-import { useSpot } from './useSpot';
+import { findNodeElement, findNodeId } from './gestures';
+import { useStageGestures } from './useGestures';
+import { useCaptionHighlight } from './useSpot';
 import type { StageHandles } from './useStage';
-import { reserveOf, useStage } from './useStage';
-import { bringIntoSight } from '../../state/actions/zoomGestures';
-import { Words } from './StageLegend';
+import { getReservedPanelWidth, useStage } from './useStage';
+import { panNodeIntoView } from '../../state/actions/zoomGestures';
+import { StageLegend } from './StageLegend';
 import '../../../styles/stage.css';
 import '../../../styles/messages.css';
 import '../../../styles/nodes.css';
@@ -32,12 +32,12 @@ import '../../../styles/rings.css';
 import './overlays.css';
 
 export const loadActMenu = () => import('../actions/ActMenu');
-const ActMenu = lazyPart(async () => (await loadActMenu()).ActMenu);
+const ActMenu = createLazyComponent(async () => (await loadActMenu()).ActionMenu);
 
 /**
  * Keeps exactly one node in the tab order: the focused node, else the selected one, else the first.
  */
-function useRovingNode({ picture, told }: StageHandles, selected: NodeId | null): void {
+function useRovingTabIndex({ renderer, told }: StageHandles, selected: NodeId | null): void {
   const app = useApp();
   const ids = useStore(told, ({ scene }) => scene?.nodes.map((node) => node.id).join(' ') ?? '');
   const last = useRef<NodeId | null>(null);
@@ -45,7 +45,7 @@ function useRovingNode({ picture, told }: StageHandles, selected: NodeId | null)
     const all = ids === '' ? [] : ids.split(' ');
     const set = (id: NodeId): void => {
       for (const one of all) {
-        picture.current?.nodeElement(one)?.setAttribute('tabindex', one === id ? '0' : '-1');
+        renderer.current?.nodeElement(one)?.setAttribute('tabindex', one === id ? '0' : '-1');
       }
       last.current = id;
     };
@@ -53,19 +53,19 @@ function useRovingNode({ picture, told }: StageHandles, selected: NodeId | null)
     const first = selected !== null && all.includes(selected) ? selected : keep;
     if (first !== undefined) set(first);
     const onFocus = (event: FocusEvent): void => {
-      const id = nodeOf(event.target);
+      const id = findNodeId(event.target);
       // In a comparison, another stage may have a node with the same ID.
-      if (id === null || picture.current?.nodeElement(id) !== nodeElementOf(event.target)) return;
+      if (id === null || renderer.current?.nodeElement(id) !== findNodeElement(event.target)) return;
       set(id);
-      if (app.stores.view.getState().zoom !== null) bringIntoSight(app, id);
+      if (app.stores.view.getState().zoom !== null) panNodeIntoView(app, id);
     };
     document.addEventListener('focusin', onFocus);
     return () => document.removeEventListener('focusin', onFocus);
-  }, [app, ids, selected, picture]);
+  }, [app, ids, selected, renderer]);
 }
 
-interface KnifeLineProps {
-  readonly stroke: StrokeMark | null;
+interface PartitionToolHintProps {
+  readonly stroke: PartitionStrokePreview | null;
   readonly gathered: readonly NodeId[];
 }
 
@@ -73,7 +73,7 @@ interface KnifeLineProps {
  * Previews the Partition tool: a hint, the selected group of nodes, or the links that the stroke
  * crosses.
  */
-function KnifeLine({ stroke, gathered }: KnifeLineProps): ReactNode {
+function PartitionToolHint({ stroke, gathered }: PartitionToolHintProps): ReactNode {
   const { t } = useTranslation();
   if (stroke === null || stroke.points.length < 2) {
     const nodes = gathered.join(', ');
@@ -96,12 +96,12 @@ function KnifeLine({ stroke, gathered }: KnifeLineProps): ReactNode {
 }
 
 /** Explains the arrow keys while a node is moved by keyboard. */
-function MoveLine({ node }: { readonly node: NodeId }): ReactNode {
+function MoveNodeHint({ node }: { readonly node: NodeId }): ReactNode {
   const { t } = useTranslation();
   return <p className="knife-line">{t('stage.moving', { node })}</p>;
 }
 
-function HandLine({ told }: Pick<StageHandles, 'told'>): ReactNode {
+function ToolHints({ told }: Pick<StageHandles, 'told'>): ReactNode {
   const { stores } = useApp();
   const { tool, moving } = useStore(stores.tool);
   const selection = useStore(stores.selection);
@@ -109,20 +109,20 @@ function HandLine({ told }: Pick<StageHandles, 'told'>): ReactNode {
   return (
     <>
       {(tool === 'knife' || stroke !== null) && (
-        <KnifeLine stroke={stroke} gathered={meantByKnife(selection)} />
+        <PartitionToolHint stroke={stroke} gathered={getNodesToPartition(selection)} />
       )}
-      {moving !== null && <MoveLine node={moving} />}
+      {moving !== null && <MoveNodeHint node={moving} />}
     </>
   );
 }
 
-function WholePicture(): ReactNode {
+function ResetZoomButton(): ReactNode {
   const { stores } = useApp();
-  const closer = useStore(stores.view, ({ zoom }) => zoom !== null);
-  if (!closer) return null;
+  const isZoomed = useStore(stores.view, ({ zoom }) => zoom !== null);
+  if (!isZoomed) return null;
   return (
     <div className="whole-picture">
-      <ActButton act="zoom" named className="button--outlined" iconSize={18} />
+      <ActionButton action="zoom" showLabel className="button--outlined" iconSize={18} />
     </div>
   );
 }
@@ -132,15 +132,15 @@ function WholePicture(): ReactNode {
  */
 function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   const { session, stores } = useApp();
-  const { told, scene, toolbar, openToolbar, picture } = stage;
+  const { told, scene, toolbar, openToolbar, renderer } = stage;
   const { node: selected, message } = useStore(stores.selection);
-  const isDocked = useDocked();
+  const isDocked = useIsPanelOpen();
   const width = useStore(told, (state) => state.width);
   const unit = useStore(told, (state) => state.unit);
-  const room = width - (isDocked ? reserveOf(width) : 0);
+  const availableWidth = width - (isDocked ? getReservedPanelWidth(width) : 0);
 
   const subject = useStore(stores.acts, (acts) => acts.subject);
-  useStore(arrivals);
+  useStore(lazyLoadStore);
 
   useEffect(() => {
     if (toolbar !== null && toolbar.node !== selected) openToolbar(null);
@@ -152,21 +152,21 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   useEffect(() => {
     const open = stores.acts.getState().subject;
     const other = open?.of === 'node' && open.node !== selected;
-    if (other || (open !== null && message !== null)) closeActs(stores.acts);
+    if (other || (open !== null && message !== null)) closeActionMenu(stores.acts);
   }, [selected, message, stores.acts]);
-  const leaveMenu = (): void => {
+  const closeMenu = (): void => {
     const { subject: left, byKey } = stores.acts.getState();
-    closeActs(stores.acts);
+    closeActionMenu(stores.acts);
     const node = left?.of === 'node' ? left.node : left?.of === 'link' ? left.from : null;
-    if (byKey && node !== null) picture.current?.nodeElement(node)?.focus();
+    if (byKey && node !== null) renderer.current?.nodeElement(node)?.focus();
   };
   const close = (): void => {
-    if (toolbar?.byKey === true) picture.current?.nodeElement(toolbar.node)?.focus();
+    if (toolbar?.byKey === true) renderer.current?.nodeElement(toolbar.node)?.focus();
     openToolbar(null);
   };
-  const putAway = (): void => {
+  const dismissOverlays = (): void => {
     openToolbar(null);
-    closeActs(stores.acts);
+    closeActionMenu(stores.acts);
     selectNode(stores.selection, null);
   };
   return (
@@ -175,30 +175,30 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
       data-large={unit !== 1}
       style={{ '--unit': unit } as CSSProperties}
     >
-      <HandLine told={told} />
-      <WholePicture />
-      <Part name="overlay" onClose={putAway}>
+      <ToolHints told={told} />
+      <ResetZoomButton />
+      <SectionBoundary name="overlay" onClose={dismissOverlays}>
         {toolbar !== null && (
           <NodeToolbar
             key={toolbar.node}
             node={toolbar.node}
             scene={scene}
-            width={room}
+            width={availableWidth}
             focus={toolbar.byKey}
             onClose={close}
-            onMore={() => openActs(stores.acts, { of: 'node', node: toolbar.node }, toolbar.byKey)}
+            onMore={() => openActionMenu(stores.acts, { of: 'node', node: toolbar.node }, toolbar.byKey)}
           />
         )}
         {subject !== null && (
           <Suspense fallback={null}>
-            <ActMenu scene={scene} width={room} onClose={leaveMenu} />
+            <ActMenu scene={scene} width={availableWidth} onClose={closeMenu} />
           </Suspense>
         )}
         {message !== null && (
-          <MessageCard key={message} run={session} sent={message} scene={scene} width={room} />
+          <MessageCard key={message} run={session} sent={message} scene={scene} width={availableWidth} />
         )}
-        <HeldLine />
-      </Part>
+        <HoldBanner />
+      </SectionBoundary>
     </div>
   );
 }
@@ -209,14 +209,14 @@ export function Stage(): ReactNode {
   const { t } = useTranslation();
   const stage = useStage(svg);
   const { told } = stage;
-  const knife = useStore(stores.tool, (store) => store.tool === 'knife');
+  const isPartitionTool = useStore(stores.tool, (store) => store.tool === 'knife');
   const selected = useStore(stores.selection, (store) => store.node);
-  useRovingNode(stage, selected);
-  useGestures(svg, stage);
-  useSpot(svg, stage);
+  useRovingTabIndex(stage, selected);
+  useStageGestures(svg, stage);
+  useCaptionHighlight(svg, stage);
 
   return (
-    <div className={knife ? 'stage is-knife' : 'stage'}>
+    <div className={isPartitionTool ? 'stage is-knife' : 'stage'}>
       <div className="stage-frame">
         <svg
           ref={svg}
@@ -226,7 +226,7 @@ export function Stage(): ReactNode {
         />
         <Overlays stage={stage} />
       </div>
-      <Words told={told} words={stage.words} />
+      <StageLegend told={told} words={stage.words} />
     </div>
   );
 }

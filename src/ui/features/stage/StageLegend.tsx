@@ -2,19 +2,19 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
-import { Part } from '../../components/ErrorBoundary';
+import { SectionBoundary } from '../../components/ErrorBoundary';
 import { Legend } from './Legend';
 import type { StageHandles } from './useStage';
 
 /** Rerenders a few times per second at most. */
-export function Words({ told, words }: Pick<StageHandles, 'told' | 'words'>): ReactNode {
+export function StageLegend({ told, words }: Pick<StageHandles, 'told' | 'words'>): ReactNode {
   const { session, stores } = useApp();
   useStore(stores.player, (state) => state.opened);
   // Ignore a scene left over from the previous algorithm, whose marks have no labels in this one.
   const scene = useStore(told, (now) => (now.algorithm === session.algorithm ? now.scene : null));
   return (
-    <Part name="words">
+    <SectionBoundary name="words">
       {scene === null ? <div className="legend" /> : <Legend scene={scene} words={words} />}
-    </Part>
+    </SectionBoundary>
   );
 }

@@ -9,66 +9,66 @@ import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { WorldView } from '../../../engine/protocol';
-import { sidesOf } from '../../../lib/groups';
-import { networkRulesNow } from '../../../scene/networkRules';
-import { story } from '../../../narration/story';
-import { looksOf } from '../../../scene/messageLooks';
+import { getPartitionSides } from '../../../lib/groups';
+import { getCurrentNetworkRules } from '../../../scene/networkRules';
+import { isNotableMessage } from '../../../narration/story';
+import { getMessageAppearance } from '../../../scene/messageLooks';
 import { formatMessageLabel } from '../../../narration/messageName';
-import type { Flight, RunView } from '../../../session/types';
-import { useApp, useTick } from '../../state/context/app';
-import { instant } from '../../../i18n/format';
-import { twinTexts } from '../../../i18n/en/twin';
+import type { InFlightMessage, RunView } from '../../../session/types';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { formatTime } from '../../../i18n/format';
+import { textAlternativeTexts } from '../../../i18n/en/twin';
 import { addPageTexts } from '../../../i18n/words';
-import { nodesTold } from './nodesTold';
-import { faceWords, nodeWords } from './words';
+import { getNodeSummaries } from './nodesTold';
+import { createAlgorithmTranslator, describeNode } from './words';
 
-addPageTexts(twinTexts);
+addPageTexts(textAlternativeTexts);
 
 /** Maximum lines per list. The rest are summarized as a count. */
-const MOST = 40;
+const MAX_LINES = 40;
 
 interface Props {
-  readonly seen?: boolean;
+  readonly visible?: boolean;
   /** Names the cluster when several are shown. */
-  readonly of?: string;
+  readonly clusterName?: string;
 }
 
-export function TextTwin({ seen = false, of }: Props): ReactNode {
+export function StageTextAlternative({ visible = false, clusterName }: Props): ReactNode {
   const { t, i18n } = useTranslation();
   const { session, stores } = useApp();
-  const words = useMemo(() => faceWords(t, () => session.algorithm), [t, session]);
+  const words = useMemo(() => createAlgorithmTranslator(t, () => session.algorithm), [t, session]);
   const playing = useStore(stores.player, (state) => state.playing);
   const messages = useStore(stores.view, (state) => state.messages);
-  useTick();
+  useSessionTick();
   const { playhead, world, ended } = session;
-  const leaders = world.seats.map(({ node }) => node).join(', ');
-  const time = instant(playhead.us, i18n.language);
+  const leaders = world.leaderships.map(({ node }) => node).join(', ');
+  const time = formatTime(playhead.us, i18n.language);
   const held = world.holding.length > 0;
   const over = ended !== null && ended.reason !== 'held' && playhead.us >= ended.us;
   const state = held ? 'heldTime' : over ? 'ended' : playing ? 'plays' : 'paused';
   return (
     <section
-      className={seen ? 'twin' : 'visually-hidden'}
-      aria-label={[t('stage.twin.region'), of].filter(Boolean).join(': ')}
+      className={visible ? 'twin' : 'visually-hidden'}
+      aria-label={[t('stage.twin.region'), clusterName].filter(Boolean).join(': ')}
     >
       <p>
         {t('stage.twin.now', { time, event: playhead.event })} {t(`stage.twin.${state}`)}{' '}
         {leaders === ''
           ? t('stage.twin.leaderless')
-          : t('stage.twin.leaders', { nodes: leaders, count: world.seats.length })}
+          : t('stage.twin.leaders', { nodes: leaders, count: world.leaderships.length })}
       </p>
       <ul aria-label={t('stage.twin')}>
-        {nodesTold(session).map((node) => (
-          <li key={node.id}>{nodeWords(t, words, node)}</li>
+        {getNodeSummaries(session).map((node) => (
+          <li key={node.id}>{describeNode(t, words, node)}</li>
         ))}
       </ul>
       <ul aria-label={t('stage.twin.messages')}>
-        {messagesTold(session, t, messages === 'all').map((line) => (
+        {describeMessages(session, t, messages === 'all').map((line) => (
           <li key={line}>{line}</li>
         ))}
       </ul>
       <ul aria-label={t('stage.twin.links')}>
-        {linksTold(session, t).map((line) => (
+        {describeLinks(session, t).map((line) => (
           <li key={line}>{line}</li>
         ))}
       </ul>
@@ -79,32 +79,32 @@ export function TextTwin({ seen = false, of }: Props): ReactNode {
 /**
  * Lists the significant messages in flight and only counts the routine ones, unless `all` is set.
  */
-function messagesTold(run: RunView, t: TFunction, all: boolean): readonly string[] {
+function describeMessages(run: RunView, t: TFunction, all: boolean): readonly string[] {
   const held = run.world.holding.includes('messages');
   const flights = run.flights().filter(({ from, to }) => from !== to);
-  const isListed = (flight: Flight): boolean => all || held || story(run, flight);
-  const told = flights.filter(isListed);
-  const lines = told.slice(0, MOST).map((flight) => {
+  const isListed = (flight: InFlightMessage): boolean => all || held || isNotableMessage(run, flight);
+  const listed = flights.filter(isListed);
+  const lines = listed.slice(0, MAX_LINES).map((flight) => {
     const { from, to, message } = flight;
-    const word = formatMessageLabel(looksOf(run, message));
+    const word = formatMessageLabel(getMessageAppearance(run, message));
     const late = flight.held && flight.arrivesUs <= run.playhead.us;
     return t(late ? 'stage.twin.held' : 'stage.twin.message', { from, to, word });
   });
-  const more = told.length - lines.length;
-  const quiet = flights.filter((flight) => !isListed(flight));
-  const types = [...new Set(quiet.map(({ message }) => message.type))];
+  const more = listed.length - lines.length;
+  const routine = flights.filter((flight) => !isListed(flight));
+  const types = [...new Set(routine.map(({ message }) => message.type))];
   return [
-    ...counted(lines, t),
+    ...collapseDuplicates(lines, t),
     ...(more > 0 ? [t('stage.twin.more', { count: more })] : []),
-    ...(quiet.length > 0
-      ? [t('stage.twin.quiet', { count: quiet.length, types: types.join(', ') })]
+    ...(routine.length > 0
+      ? [t('stage.twin.quiet', { count: routine.length, types: types.join(', ') })]
       : []),
     ...(flights.length === 0 ? [t('stage.twin.noMessage')] : []),
   ];
 }
 
 /** Merges identical lines into one line with a count. */
-function counted(lines: readonly string[], t: TFunction): readonly string[] {
+function collapseDuplicates(lines: readonly string[], t: TFunction): readonly string[] {
   const times = new Map<string, number>();
   for (const line of lines) times.set(line, (times.get(line) ?? 0) + 1);
   return [...times].map(([line, count]) =>
@@ -116,15 +116,15 @@ function counted(lines: readonly string[], t: TFunction): readonly string[] {
  * Describes partitions, cut links, blocked message types and altered link settings, or says that
  * all links are up.
  */
-function linksTold(run: RunView, t: TFunction): readonly string[] {
+function describeLinks(run: RunView, t: TFunction): readonly string[] {
   const { world } = run;
-  const { links, everywhere, blocked } = networkRulesNow(run);
+  const { links, everywhere, blocked } = getCurrentNetworkRules(run);
   const types = new Set(blocked.flatMap((block) => block.types));
   const altered = [...links.keys()];
   const lines = [
-    ...cuts(world, t),
+    ...describeLinkFailures(world, t),
     ...(altered.length > 0
-      ? [t('stage.twin.altered', { links: altered.slice(0, MOST).join(', ') })]
+      ? [t('stage.twin.altered', { links: altered.slice(0, MAX_LINES).join(', ') })]
       : []),
     ...(Object.keys(everywhere).length > 0 ? [t('stage.twin.alteredAll')] : []),
     ...(types.size > 0 ? [t('stage.twin.blocked', { types: [...types].join(', ') })] : []),
@@ -132,10 +132,10 @@ function linksTold(run: RunView, t: TFunction): readonly string[] {
   return lines.length > 0 ? lines : [t('stage.twin.whole')];
 }
 
-function cuts(world: WorldView, t: TFunction): readonly string[] {
+function describeLinkFailures(world: WorldView, t: TFunction): readonly string[] {
   const { groups, ids } = world;
   if (groups.length > 1) {
-    const { sides, between } = sidesOf(groups);
+    const { sides, between } = getPartitionSides(groups);
     const list = sides.map((side) => side.join(' ')).join(' | ');
     const cut = t('stage.twin.groups', { count: sides.length, list });
     return between.length === 0
@@ -145,12 +145,12 @@ function cuts(world: WorldView, t: TFunction): readonly string[] {
   const lines: string[] = [];
   ids.forEach((a, index) => {
     for (const b of ids.slice(index + 1)) {
-      const [there, back] = [world.linked(a, b), world.linked(b, a)];
-      if (!there && !back) lines.push(t('stage.twin.cut', { a, b }));
-      else if (!there) lines.push(t('stage.twin.oneWay', { from: b, to: a }));
-      else if (!back) lines.push(t('stage.twin.oneWay', { from: a, to: b }));
+      const [forward, backward] = [world.linked(a, b), world.linked(b, a)];
+      if (!forward && !backward) lines.push(t('stage.twin.cut', { a, b }));
+      else if (!forward) lines.push(t('stage.twin.oneWay', { from: b, to: a }));
+      else if (!backward) lines.push(t('stage.twin.oneWay', { from: a, to: b }));
     }
   });
-  const more = lines.length - MOST;
-  return more > 0 ? [...lines.slice(0, MOST), t('stage.twin.more', { count: more })] : lines;
+  const more = lines.length - MAX_LINES;
+  return more > 0 ? [...lines.slice(0, MAX_LINES), t('stage.twin.more', { count: more })] : lines;
 }

@@ -4,16 +4,16 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { Point } from '../../../scene/types';
-import { openActs } from '../../state/stores/actStore';
-import { meantByKnife, selectNode } from '../../state/stores/selectionStore';
-import { holdTool } from '../../state/stores/toolStore';
+import { openActionMenu } from '../../state/stores/actStore';
+import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
+import { selectTool } from '../../state/stores/toolStore';
 import type { App } from '../../state/context/app';
-import type { Stores } from '../../state/stores/stores';
-import { moveKey } from '../../state/actions/moveGestures';
-import type { PointerMachine } from './pointer';
-import { pointerOf } from './stageGestures';
+import type { RunStores } from '../../state/stores/stores';
+import { handleMoveKey } from '../../state/actions/moveGestures';
+import type { PointerStateMachine } from './pointer';
+import { createStagePointer } from './stageGestures';
 import type { StageHandles } from './useStage';
-import { wheel } from '../../state/actions/zoomGestures';
+import { handleWheelZoom } from '../../state/actions/zoomGestures';
 
 /** A touch held for this long opens the action menu. */
 const LONG_PRESS_MS = 500;
@@ -26,16 +26,16 @@ const ARROWS: { readonly [key: string]: number } = {
 };
 
 /** Returns the node's SVG element that contains `target`. */
-export function nodeElementOf(target: EventTarget | null): Element | null {
+export function findNodeElement(target: EventTarget | null): Element | null {
   return target instanceof Element ? target.closest('[data-node]') : null;
 }
 
 /** Returns the ID of the node that contains `target`. */
-export function nodeOf(target: EventTarget | null): NodeId | null {
-  return nodeElementOf(target)?.getAttribute('data-node') ?? null;
+export function findNodeId(target: EventTarget | null): NodeId | null {
+  return findNodeElement(target)?.getAttribute('data-node') ?? null;
 }
 
-function pointOf(event: MouseEvent, svg: SVGSVGElement): Point {
+function toScenePoint(event: MouseEvent, svg: SVGSVGElement): Point {
   const at = new DOMPoint(event.clientX, event.clientY);
   const { x, y } = at.matrixTransform(svg.getScreenCTM()?.inverse());
   return { x, y };
@@ -46,7 +46,7 @@ function pointOf(event: MouseEvent, svg: SVGSVGElement): Point {
  * the toolbar.
  */
 function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
-  const node = nodeOf(event.target);
+  const node = findNodeId(event.target);
   if (node === null || event.ctrlKey || event.metaKey || event.altKey) return;
   const { key, shiftKey } = event;
   const step = ARROWS[key];
@@ -55,7 +55,7 @@ function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
     if (step === undefined && key !== 'Enter' && key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
-    moveKey(app, node, key, shiftKey);
+    handleMoveKey(app, node, key, shiftKey);
     return;
   }
   if (shiftKey) return;
@@ -63,10 +63,10 @@ function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
     const ids = stage.scene()?.nodes.map((one) => one.id) ?? [];
     const next = ids[(ids.indexOf(node) + step + ids.length) % ids.length];
     event.preventDefault();
-    if (next !== undefined) stage.picture.current?.nodeElement(next)?.focus();
+    if (next !== undefined) stage.renderer.current?.nodeElement(next)?.focus();
   }
-  const cuts = tool === 'knife' && meantByKnife(app.stores.selection.getState()).length > 0;
-  if (key === 'Enter' && !cuts) {
+  const confirmsPartition = tool === 'knife' && getNodesToPartition(app.stores.selection.getState()).length > 0;
+  if (key === 'Enter' && !confirmsPartition) {
     event.preventDefault();
     selectNode(app.stores.selection, node);
     stage.openToolbar({ node, byKey: true });
@@ -75,53 +75,53 @@ function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
 
 /** Handles one or two pointers, and long presses. */
 function listenToPointers(
-  stores: Stores,
+  stores: RunStores,
   svg: SVGSVGElement,
   { hover }: StageHandles,
-  pointer: PointerMachine,
+  pointer: PointerStateMachine,
   stop: AbortSignal,
 ): void {
-  let resting = 0;
+  let longPressTimer = 0;
   const on = <E extends keyof SVGSVGElementEventMap>(
     name: E,
-    heard: (event: SVGSVGElementEventMap[E]) => void,
-  ): void => svg.addEventListener(name, heard, { signal: stop });
+    listener: (event: SVGSVGElementEventMap[E]) => void,
+  ): void => svg.addEventListener(name, listener, { signal: stop });
   on('pointerdown', (event) => {
-    window.clearTimeout(resting);
+    window.clearTimeout(longPressTimer);
     const touch = event.pointerType !== 'mouse';
     if (event.button !== 0 || (!touch && !event.isPrimary)) return;
     svg.setPointerCapture(event.pointerId);
     const knife = stores.tool.getState().tool === 'knife' || event.altKey;
-    pointer.down(event.pointerId, pointOf(event, svg), { knife, touch });
-    if (pointer.waits) resting = window.setTimeout(() => pointer.held(), LONG_PRESS_MS);
+    pointer.down(event.pointerId, toScenePoint(event, svg), { partitionTool: knife, touch });
+    if (pointer.awaitsLongPress) longPressTimer = window.setTimeout(() => pointer.longPress(), LONG_PRESS_MS);
   });
   on('pointermove', (event) => {
-    const at = pointOf(event, svg);
+    const at = toScenePoint(event, svg);
     if (pointer.busy) {
       pointer.move(event.pointerId, at);
-      if (!pointer.waits) window.clearTimeout(resting);
+      if (!pointer.awaitsLongPress) window.clearTimeout(longPressTimer);
     } else if (event.pointerType === 'mouse' && stores.tool.getState().tool === 'hand') {
-      const ground = stores.view.getState().zoom === null ? '' : 'grab';
-      const over = pointer.over(at);
-      svg.style.cursor = over.of === 'ground' ? ground : 'pointer';
+      const backgroundCursor = stores.view.getState().zoom === null ? '' : 'grab';
+      const over = pointer.hitTest(at);
+      svg.style.cursor = over.of === 'ground' ? backgroundCursor : 'pointer';
       hover(over.of === 'node' ? over.node : null);
     }
   });
   on('pointerup', (event) => {
-    window.clearTimeout(resting);
-    if (pointer.busy) pointer.up(event.pointerId, pointOf(event, svg));
+    window.clearTimeout(longPressTimer);
+    if (pointer.busy) pointer.up(event.pointerId, toScenePoint(event, svg));
   });
   on('pointerleave', () => hover(null));
   on('pointercancel', () => {
-    window.clearTimeout(resting);
+    window.clearTimeout(longPressTimer);
     pointer.abort();
   });
-  stop.addEventListener('abort', () => window.clearTimeout(resting));
+  stop.addEventListener('abort', () => window.clearTimeout(longPressTimer));
 }
 
 /** Returns a function that removes the listeners. */
-export function listen(app: App, svg: SVGSVGElement, stage: StageHandles): () => void {
-  const pointer = pointerOf(app, stage.gestures);
+export function addStageListeners(app: App, svg: SVGSVGElement, stage: StageHandles): () => void {
+  const pointer = createStagePointer(app, stage.gestures);
   const stop = new AbortController();
   const { signal } = stop;
   listenToPointers(app.stores, svg, stage, pointer, signal);
@@ -130,15 +130,15 @@ export function listen(app: App, svg: SVGSVGElement, stage: StageHandles): () =>
     'contextmenu',
     (event) => {
       event.preventDefault();
-      const node = nodeOf(event.target);
+      const node = findNodeId(event.target);
       // The context menu key reports no mouse button. A long press fires this event while the
       // pointer is still down.
       if (event.button !== 2 && !pointer.busy && node !== null) {
         selectNode(app.stores.selection, node);
         stage.openToolbar(null);
-        openActs(app.stores.acts, { of: 'node', node }, true);
-      } else if (pointer.busy) pointer.held();
-      else pointer.menuAt(pointOf(event, svg));
+        openActionMenu(app.stores.acts, { of: 'node', node }, true);
+      } else if (pointer.busy) pointer.longPress();
+      else pointer.menuAt(toScenePoint(event, svg));
     },
     { signal },
   );
@@ -146,9 +146,9 @@ export function listen(app: App, svg: SVGSVGElement, stage: StageHandles): () =>
     'wheel',
     (event) => {
       event.preventDefault();
-      const at = pointOf(event, svg);
-      stage.away();
-      wheel(app, at, event);
+      const at = toScenePoint(event, svg);
+      stage.closeOverlays();
+      handleWheelZoom(app, at, event);
     },
     { signal, passive: false },
   );
@@ -157,7 +157,7 @@ export function listen(app: App, svg: SVGSVGElement, stage: StageHandles): () =>
     'keydown',
     (event) => {
       if (event.key !== 'Escape' || !pointer.abort()) return;
-      holdTool(app.stores.tool, 'hand');
+      selectTool(app.stores.tool, 'hand');
       event.preventDefault();
       event.stopPropagation();
     },

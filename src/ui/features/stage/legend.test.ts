@@ -2,53 +2,53 @@
  * Tests that in common states the legend explains every mark and fits on two lines on a desktop.
  */
 import { describe, expect, it } from 'vitest';
-import { legendOf } from '../../../scene/legend';
+import { buildLegend } from '../../../scene/legend';
 import { buildScene } from '../../../scene/buildScene';
-import { textWidth } from '../../../scene/fontMetrics';
-import { sessionOf, viewOf } from '../../../scene/testing/runs';
+import { estimateTextWidth } from '../../../scene/fontMetrics';
+import { createTestSession, createTestViewOptions } from '../../../scene/testing/runs';
 import type { Algorithm } from '../../../engine/protocol';
 import type { LegendKey } from '../../../scene/legendKey';
-import { entryWords } from '../../../scene/legendWords';
-import { fill } from '../../../narration/testing/plainly';
-import type { Scene, SceneView } from '../../../scene/types';
+import { formatLegendEntry } from '../../../scene/legendWords';
+import { fillTemplate } from '../../../narration/testing/plainly';
+import type { Scene, SceneViewOptions } from '../../../scene/types';
 import type { Command } from '../../../scenario/types';
 import { legendTexts } from '../../../i18n/en/legend';
-import { isWhole } from '../../../lib/testing/amount';
+import { isFullTestRun } from '../../../lib/testing/amount';
 
 const TEXT_PX = 14;
 /** Widths of the icon, the gap before its label and the gap between entries. */
-const DRAWING = 28;
-const GAP = 4;
-const BETWEEN = 12;
+const ICON_PX = 28;
+const ICON_GAP_PX = 4;
+const ENTRY_GAP_PX = 12;
 /** A 1280 px page minus its margins. */
-const DESK = 1280 - 48;
+const DESKTOP_WIDTH_PX = 1280 - 48;
 
 /**
  * These entries come last and are self-explanatory, so they may be hidden when the legend is full.
  */
-const PLAIN: readonly string[] = ['asking', 'waiting', 'crashed', 'paused', 'routine', 'tick'];
+const SELF_EXPLANATORY_KEYS: readonly string[] = ['asking', 'waiting', 'crashed', 'paused', 'routine', 'tick'];
 
 const CRASH: Command = { atMs: 2000, do: 'crash', node: 'leader' };
-const TEAR: Command = { atMs: 2000, do: 'partition', groups: [['leader', 'any'], ['rest']] };
+const PARTITION: Command = { atMs: 2000, do: 'partition', groups: [['leader', 'any'], ['rest']] };
 const CUT: Command = { atMs: 2000, do: 'cut', from: 'n1', to: 'n3', oneWay: true };
-const HOLD: Command = { atMs: 2000, do: 'pause', node: 'any' };
+const PAUSE: Command = { atMs: 2000, do: 'pause', node: 'any' };
 
 const texts: { readonly [key: string]: string } = legendTexts;
 
-function wordsOf(key: LegendKey, scene: Scene, algorithm: Algorithm): string {
-  const page: SceneView['words'] = (id, values = {}) =>
-    fill(texts[`${id}_${algorithm.mandate}`] ?? texts[id] ?? '', values);
-  return entryWords(
+function getEntryLabel(key: LegendKey, scene: Scene, algorithm: Algorithm): string {
+  const page: SceneViewOptions['words'] = (id, values = {}) =>
+    fillTemplate(texts[`${id}_${algorithm.leadershipRule}`] ?? texts[id] ?? '', values);
+  return formatLegendEntry(
     key,
-    legendOf(scene),
+    buildLegend(scene),
     algorithm,
     page,
-    (id) => algorithm.face.texts.en[id] ?? id,
+    (id) => algorithm.presentation.texts.en[id] ?? id,
   );
 }
 
 /** Returns the legend key of every mark in the scene. */
-function marksOf(scene: Scene): Set<string> {
+function getDrawnMarks(scene: Scene): Set<string> {
   const marks = new Set<string>();
   for (const node of scene.nodes) {
     if (!node.up) marks.add('crashed');
@@ -91,32 +91,32 @@ describe.each(['raft', 'bully', 'ring'])('the legend of %s', (algorithm) => {
     ['in an election', 5, [CRASH]],
     ['in an election', 9, [CRASH]],
     ['in an election', 25, [CRASH]],
-    ['torn', 5, [TEAR]],
+    ['torn', 5, [PARTITION]],
     ['cut one way', 5, [CUT]],
-    ['paused', 5, [HOLD]],
+    ['paused', 5, [PAUSE]],
   ] as const)('explains every mark %s with %i nodes, on two lines', async (_, nodes, commands) => {
-    const session = await sessionOf({ algorithm, nodes, seed: '3', commands });
-    for (let us = 1_990_000; us < 2_600_000; us += isWhole ? 7000 : 21_000) {
+    const session = await createTestSession({ algorithm, nodes, seed: '3', commands });
+    for (let us = 1_990_000; us < 2_600_000; us += isFullTestRun ? 7000 : 21_000) {
       session.seekUs(us);
-      const scene = buildScene(session, viewOf());
-      const marks = marksOf(scene);
-      for (const mark of marks) expect(legendOf(scene).legend).toContain(mark);
+      const scene = buildScene(session, createTestViewOptions());
+      const marks = getDrawnMarks(scene);
+      for (const mark of marks) expect(buildLegend(scene).legend).toContain(mark);
       let lines = 1;
-      let wide = 0;
-      for (const key of legendOf(scene).legend) {
-        if (PLAIN.includes(key)) continue;
-        const words = wordsOf(key, scene, session.algorithm);
+      let lineWidth = 0;
+      for (const key of buildLegend(scene).legend) {
+        if (SELF_EXPLANATORY_KEYS.includes(key)) continue;
+        const words = getEntryLabel(key, scene, session.algorithm);
         expect(words, key).not.toBe('');
-        const initial = legendOf(scene).legendInitials[key] ?? '';
-        const drawing = initial === '' ? DRAWING : DRAWING + 10;
-        const entry = drawing + GAP + textWidth(words, TEXT_PX);
-        if (wide + entry > DESK) {
+        const initial = buildLegend(scene).legendInitials[key] ?? '';
+        const drawing = initial === '' ? ICON_PX : ICON_PX + 10;
+        const entry = drawing + ICON_GAP_PX + estimateTextWidth(words, TEXT_PX);
+        if (lineWidth + entry > DESKTOP_WIDTH_PX) {
           lines++;
-          wide = 0;
+          lineWidth = 0;
         }
-        wide += entry + BETWEEN;
+        lineWidth += entry + ENTRY_GAP_PX;
       }
-      expect(lines, legendOf(scene).legend.join(' ')).toBeLessThanOrEqual(2);
+      expect(lines, buildLegend(scene).legend.join(' ')).toBeLessThanOrEqual(2);
     }
   });
 });

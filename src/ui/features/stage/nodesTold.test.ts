@@ -5,9 +5,9 @@
 import { describe, expect, it } from 'vitest';
 import type { TFunction } from 'i18next';
 import { buildScene } from '../../../scene/buildScene';
-import { EVENTFUL, sessionOf, viewOf } from '../../../scene/testing/runs';
-import { nodesTold } from './nodesTold';
-import { nodeWords, toldOf } from './words';
+import { CRASH_AND_PARTITION_SCENARIO, createTestSession, createTestViewOptions } from '../../../scene/testing/runs';
+import { getNodeSummaries } from './nodesTold';
+import { describeNode, nodeMarkToSummary } from './words';
 
 /** A fake translator that returns the key and its values. */
 const t = ((key: string, values?: object) =>
@@ -16,19 +16,19 @@ const t = ((key: string, values?: object) =>
 for (const algorithm of ['raft', 'bully']) {
   describe(`node descriptions for ${algorithm}`, () => {
     it("match the scene throughout the run", async () => {
-      const session = await sessionOf({ ...EVENTFUL, algorithm });
-      const view = viewOf();
+      const session = await createTestSession({ ...CRASH_AND_PARTITION_SCENARIO, algorithm });
+      const view = createTestViewOptions();
       session.seekUs(3_500_000);
       const { length } = session.trace;
       const seen = new Set<string>();
       for (let event = 0; event < length; event += 7) {
         session.seekEvent(event);
-        const words = nodesTold(session).map((node) => nodeWords(t, view.words, node));
-        const picture = buildScene(session, view).nodes.map((node) =>
-          nodeWords(t, view.words, toldOf(node)),
+        const fromWorld = getNodeSummaries(session).map((node) => describeNode(t, view.words, node));
+        const fromScene = buildScene(session, view).nodes.map((node) =>
+          describeNode(t, view.words, nodeMarkToSummary(node)),
         );
-        expect(words, `event ${event}`).toEqual(picture);
-        for (const line of words) seen.add(line);
+        expect(fromWorld, `event ${event}`).toEqual(fromScene);
+        for (const line of fromWorld) seen.add(line);
       }
       const all = [...seen].join('\n');
       expect(all).toContain('stage.node.down');

@@ -3,38 +3,38 @@
  * directly, so that it works without a scene.
  */
 import type { NodeView } from '../../../engine/protocol';
-import { isWiped } from '../../../scene/nodeMarks';
+import { isDiskWiped } from '../../../scene/nodeMarks';
 import type { NodeMark } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
-import type { Told } from './words';
+import type { NodeSummary } from './words';
 
-export function nodesTold(run: RunView): readonly Told[] {
-  return run.world.ids.map((id) => told(run, run.world.node(id)));
+export function getNodeSummaries(run: RunView): readonly NodeSummary[] {
+  return run.world.ids.map((id) => summarizeNode(run, run.world.node(id)));
 }
 
-function told(run: RunView, node: NodeView): Told {
+function summarizeNode(run: RunView, node: NodeView): NodeSummary {
   const { world, algorithm, playhead } = run;
-  const { face } = algorithm;
+  const { presentation } = algorithm;
   const { id, up } = node;
-  const seated = up && world.seats.some((seat) => seat.node === id);
-  const badge = up ? (face.kinds?.[node.kind]?.badge ?? face.badge)(node.state) : null;
+  const seated = up && world.leaderships.some((leadership) => leadership.node === id);
+  const badge = up ? (presentation.kinds?.[node.kind]?.badge ?? presentation.badge)(node.state) : null;
   const voters =
     up && !seated
-      ? face.ornaments(node.state, world, id).find((one) => one.kind === 'voters')
+      ? presentation.decorations(node.state, world, id).find((one) => one.kind === 'voters')
       : undefined;
   const overdue = node.timers.some(({ dueUs }) => dueUs < playhead.us);
   return {
     id,
     up,
-    wiped: isWiped(run, node),
+    wiped: isDiskWiped(run, node),
     seated,
     belief: up ? node.belief.leader : null,
-    roleWord: face.roles[node.role]?.word ?? '',
+    roleWord: presentation.roles[node.role]?.word ?? '',
     badge: badge === null ? null : { word: badge.word, value: badge.value },
     paused: up && node.paused,
     writing: up && node.writingUntilUs !== null,
     diskStuck: up && node.diskStuck,
-    clock: clockOf(node),
+    clock: getClockDrift(node),
     heldTimer: up && !node.paused && world.holding.includes('timers') && overdue,
     votes:
       voters === undefined
@@ -47,7 +47,7 @@ function told(run: RunView, node: NodeView): Told {
   };
 }
 
-function clockOf({ up, clock }: NodeView): NodeMark['clock'] {
+function getClockDrift({ up, clock }: NodeView): NodeMark['clock'] {
   if (!up || clock.ppm === 0) return null;
   return clock.ppm > 0 ? 'fast' : 'slow';
 }

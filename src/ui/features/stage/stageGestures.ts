@@ -3,22 +3,22 @@
  * nodes and partitioning the network.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { deedOf, strokeMark } from '../../../scene/stroke';
-import { positionAt } from '../../../scene/positions';
-import type { Point, Scene, SceneView } from '../../../scene/types';
-import { wholePoint } from '../../../scene/zoom';
-import { closeActs, openActs } from '../../state/stores/actStore';
+import { getCommandForStroke, previewPartitionStroke } from '../../../scene/stroke';
+import { toRelativeStagePosition } from '../../../scene/positions';
+import type { Point, Scene, SceneViewOptions } from '../../../scene/types';
+import { toUnzoomedPoint } from '../../../scene/zoom';
+import { closeActionMenu, openActionMenu } from '../../state/stores/actStore';
 import { selectMessage, selectNode } from '../../state/stores/selectionStore';
-import { holdTool } from '../../state/stores/toolStore';
-import { placeNode } from '../../state/stores/viewStore';
+import { selectTool } from '../../state/stores/toolStore';
+import { setNodePosition } from '../../state/stores/viewStore';
 import type { App } from '../../state/context/app';
-import type { StageGestures, Under } from './pointer';
-import { PointerMachine } from './pointer';
-import { EDGE_MARGIN } from '../../state/actions/moveGestures';
-import { closeIn, needsCloser, pan, pinch } from '../../state/actions/zoomGestures';
+import type { StageGestureHandlers, HitTarget } from './pointer';
+import { PointerStateMachine } from './pointer';
+import { NODE_EDGE_MARGIN_PX } from '../../state/actions/moveGestures';
+import { zoomToTap, shouldZoomOnTap, panStage, handlePinchZoom } from '../../state/actions/zoomGestures';
 
 /** With more nodes than this, an ambiguous tap zooms in instead of selecting. */
-const EASY_FOR_A_FINGER = 15;
+const MAX_NODES_FOR_DIRECT_TAP = 15;
 
 /** The node whose toolbar is open, and whether it was opened by keyboard. */
 export interface OpenToolbar {
@@ -26,8 +26,8 @@ export interface OpenToolbar {
   readonly byKey: boolean;
 }
 
-export interface GesturesPort {
-  readonly size: () => Pick<SceneView, 'width' | 'height' | 'reserveRight'>;
+export interface StageGestureContext {
+  readonly size: () => Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight'>;
   readonly scene: () => Scene | null;
   readonly openToolbar: (open: OpenToolbar | null) => void;
   readonly stroke: (points: readonly Point[] | null) => void;
@@ -41,62 +41,62 @@ function finishStroke(
 ): void {
   if (scene === null) return;
   const positions = new Map<NodeId, Point>(scene.nodes.map((node) => [node.id, node]));
-  const deed = deedOf(session.world, strokeMark(session.world, positions, points));
-  if (deed === null) return;
-  holdTool(stores.tool, 'hand');
-  controls.act(deed);
+  const command = getCommandForStroke(session.world, previewPartitionStroke(session.world, positions, points));
+  if (command === null) return;
+  selectTool(stores.tool, 'hand');
+  controls.act(command);
 }
 
 /**
  * Returns a handler that opens the target's toolbar or card, or its action menu if `fullMenu` is
  * set.
  */
-function opening(app: App, { openToolbar }: GesturesPort) {
-  return (what: Under, at: Point, whole: boolean): void => {
+function createOpenHandler(app: App, { openToolbar }: StageGestureContext) {
+  return (target: HitTarget, at: Point, fullMenu: boolean): void => {
     openToolbar(null);
-    closeActs(app.stores.acts);
-    switch (what.of) {
+    closeActionMenu(app.stores.acts);
+    switch (target.of) {
       case 'node':
-        selectNode(app.stores.selection, what.node);
-        if (whole) openActs(app.stores.acts, { of: 'node', node: what.node }, false);
-        else openToolbar({ node: what.node, byKey: false });
+        selectNode(app.stores.selection, target.node);
+        if (fullMenu) openActionMenu(app.stores.acts, { of: 'node', node: target.node }, false);
+        else openToolbar({ node: target.node, byKey: false });
         return;
       case 'message':
-        selectMessage(app.stores.selection, what.sent);
+        selectMessage(app.stores.selection, target.sent);
         return;
       case 'link': {
-        const ends: readonly NodeId[] = [what.a, what.b];
-        const [from = what.a, to = what.b] = app.session.world.ids.filter((id) =>
+        const ends: readonly NodeId[] = [target.a, target.b];
+        const [from = target.a, to = target.b] = app.session.world.ids.filter((id) =>
           ends.includes(id),
         );
         selectNode(app.stores.selection, null);
-        openActs(app.stores.acts, { of: 'link', from, to }, false, null, at);
+        openActionMenu(app.stores.acts, { of: 'link', from, to }, false, null, at);
         return;
       }
       case 'ground':
         selectNode(app.stores.selection, null);
-        if (whole) openActs(app.stores.acts, { of: 'network' }, false, null, at);
+        if (fullMenu) openActionMenu(app.stores.acts, { of: 'network' }, false, null, at);
     }
   };
 }
 
 /** Handlers for the gestures that only change the view: moving nodes, panning and pinching. */
-function looking(
+function createViewHandlers(
   app: App,
-  port: GesturesPort,
-): Pick<StageGestures, 'moveNode' | 'dropNode' | 'pans' | 'pan' | 'pinch'> {
+  context: StageGestureContext,
+): Pick<StageGestureHandlers, 'moveNode' | 'dropNode' | 'pans' | 'pan' | 'pinch'> {
   /** Node positions before the current drag, or null if no drag is in progress. */
-  let before: SceneView['positions'] | null = null;
-  const away = (): void => {
-    port.openToolbar(null);
-    closeActs(app.stores.acts);
+  let before: SceneViewOptions['positions'] | null = null;
+  const closeOverlays = (): void => {
+    context.openToolbar(null);
+    closeActionMenu(app.stores.acts);
   };
   return {
     moveNode: (node, to) => {
-      away();
+      closeOverlays();
       const { positions, zoom } = app.stores.view.getState();
       before ??= positions;
-      placeNode(app.stores.view, node, positionAt(wholePoint(to, zoom), port.size(), EDGE_MARGIN));
+      setNodePosition(app.stores.view, node, toRelativeStagePosition(toUnzoomedPoint(to, zoom), context.size(), NODE_EDGE_MARGIN_PX));
     },
     dropNode: (stays) => {
       if (stays) app.controls.nodeMoved();
@@ -105,29 +105,29 @@ function looking(
     },
     pans: () => app.stores.view.getState().zoom !== null,
     pan: (dx, dy) => {
-      away();
-      pan(app, dx, dy);
+      closeOverlays();
+      panStage(app, dx, dy);
     },
     pinch: (from, to) => {
-      away();
-      pinch(app, from, to);
+      closeOverlays();
+      handlePinchZoom(app, from, to);
     },
   };
 }
 
-export function pointerOf(app: App, port: GesturesPort): PointerMachine {
-  const open = opening(app, port);
-  return new PointerMachine({
-    scene: port.scene,
-    press: (what, at, touch) => {
-      const scene = port.scene();
-      const crowd = touch && scene !== null && scene.nodes.length > EASY_FOR_A_FINGER;
-      if (crowd && needsCloser(app, scene, at)) closeIn(app, at);
-      else open(what, at, false);
+export function createStagePointer(app: App, context: StageGestureContext): PointerStateMachine {
+  const open = createOpenHandler(app, context);
+  return new PointerStateMachine({
+    scene: context.scene,
+    press: (target, at, touch) => {
+      const scene = context.scene();
+      const isCrowded = touch && scene !== null && scene.nodes.length > MAX_NODES_FOR_DIRECT_TAP;
+      if (isCrowded && shouldZoomOnTap(app, scene, at)) zoomToTap(app, at);
+      else open(target, at, false);
     },
-    menu: (what, at) => open(what, at, true),
-    ...looking(app, port),
-    stroke: port.stroke,
-    cut: (points) => finishStroke(app, port.scene(), points),
+    menu: (target, at) => open(target, at, true),
+    ...createViewHandlers(app, context),
+    stroke: context.stroke,
+    cut: (points) => finishStroke(app, context.scene(), points),
   });
 }

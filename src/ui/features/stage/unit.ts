@@ -3,23 +3,23 @@
  * with an enlarged browser font. The whole scene is scaled at once, so all proportions are kept.
  */
 import { pageStore } from '../../state/stores/pageStore';
-import { textScale } from '../../lib/pageWidth';
+import { getTextScale } from '../../lib/pageWidth';
 
 /**
  * From look.md: in presentation mode, pill text grows from 14 to 22 px, and node names from 18 to
  * 28 px.
  */
-export const PRESENT_UNIT = 22 / 14;
+export const PRESENTATION_SCALE = 22 / 14;
 
 /**
  * Above this screen size the content scales up, because more pixels do not make it more readable
  * from the back row.
  */
-const ROOM_PX = [1600, 900] as const;
+const REFERENCE_SCREEN_PX = [1600, 900] as const;
 
 /** Returns the extra magnification in presentation mode that is due to the screen size. */
-export function roomScale(): number {
-  return Math.max(1, Math.min(window.innerWidth / ROOM_PX[0], window.innerHeight / ROOM_PX[1]));
+export function getPresentationScreenScale(): number {
+  return Math.max(1, Math.min(window.innerWidth / REFERENCE_SCREEN_PX[0], window.innerHeight / REFERENCE_SCREEN_PX[1]));
 }
 
 /**
@@ -27,18 +27,18 @@ export function roomScale(): number {
  * size, down to `MIN_NARROW_SCALE`.
  */
 const NARROW_PX = 760;
-const NARROW_LEAST = 0.75;
+const MIN_NARROW_SCALE = 0.75;
 
-function presentUnit(widthPx: number): number {
-  const scale = roomScale();
-  const share = widthPx / scale / NARROW_PX;
-  return PRESENT_UNIT * scale * Math.min(1, Math.max(NARROW_LEAST, share));
+function getPresentationScale(widthPx: number): number {
+  const scale = getPresentationScreenScale();
+  const fraction = widthPx / scale / NARROW_PX;
+  return PRESENTATION_SCALE * scale * Math.min(1, Math.max(MIN_NARROW_SCALE, fraction));
 }
 
 /**
  * Returns CSS px per scene unit. A larger browser font magnifies the stage, but a smaller one never
  * shrinks it.
  */
-export function stageUnit(widthPx: number): number {
-  return Math.max(pageStore.getState().present ? presentUnit(widthPx) : 1, textScale());
+export function getStageScale(widthPx: number): number {
+  return Math.max(pageStore.getState().present ? getPresentationScale(widthPx) : 1, getTextScale());
 }

@@ -2,15 +2,15 @@
 import type { RefObject } from 'react';
 import { useEffect } from 'react';
 import { useApp } from '../../state/context/app';
-import { listen } from './gestures';
+import { addStageListeners } from './gestures';
 import type { StageHandles } from './useStage';
 
-export function useGestures(svg: RefObject<SVGSVGElement | null>, stage: StageHandles): void {
+export function useStageGestures(svg: RefObject<SVGSVGElement | null>, stage: StageHandles): void {
   const app = useApp();
-  const { gestures, scene, picture, openToolbar, away, hover } = stage;
+  const { gestures, scene, renderer, openToolbar, closeOverlays, hover } = stage;
   useEffect(() => {
     const element = svg.current;
-    return element === null ? undefined : listen(app, element, stage);
+    return element === null ? undefined : addStageListeners(app, element, stage);
     // oxlint-disable-next-line react/exhaustive-deps -- what is read of a `stage` ever new
-  }, [app, svg, gestures, scene, picture, openToolbar, away, hover]);
+  }, [app, svg, gestures, scene, renderer, openToolbar, closeOverlays, hover]);
 }

@@ -5,7 +5,7 @@ import { useApp } from '../../state/context/app';
 import type { StageHandles } from './useStage';
 
 /** Updates the DOM directly, because React does not render the labels. */
-export function useSpot(svg: RefObject<SVGSVGElement | null>, { told }: StageHandles): void {
+export function useCaptionHighlight(svg: RefObject<SVGSVGElement | null>, { told }: StageHandles): void {
   const { stores } = useApp();
   useEffect(() => {
     const mark = (): void => {
@@ -16,9 +16,9 @@ export function useSpot(svg: RefObject<SVGSVGElement | null>, { told }: StageHan
     };
     mark();
     const onView = stores.view.subscribe(({ spot }, before) => spot !== before.spot && mark());
-    const stops = [onView, told.subscribe(mark)];
+    const cleanups = [onView, told.subscribe(mark)];
     return () => {
-      for (const stop of stops) stop();
+      for (const stop of cleanups) stop();
     };
   }, [svg, told, stores]);
 }

@@ -8,36 +8,36 @@ import { useTranslation } from 'react-i18next';
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm, NodeId } from '../../../engine/protocol';
-import type { NodeMark, Point, Scene, SceneView } from '../../../scene/types';
-import { closeActs } from '../../state/stores/actStore';
+import type { NodeMark, Point, Scene, SceneViewOptions } from '../../../scene/types';
+import { closeActionMenu } from '../../state/stores/actStore';
 import { pageStore } from '../../state/stores/pageStore';
-import { countMessages } from '../../state/stores/viewStore';
+import { setMessageCounts } from '../../state/stores/viewStore';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
-import { besideStore } from '../../state/context/beside';
-import { useFail } from '../../components/ErrorBoundary';
-import type { Stores } from '../../state/stores/stores';
-import type { LookPort } from '../../state/context/hands';
-import { Picture } from './picture';
-import type { View } from './picture';
-import type { GesturesPort, OpenToolbar } from './stageGestures';
-import { stageUnit } from './unit';
-import { faceWords, nodeWords, toldOf } from './words';
-import { bringIntoSight, fitLook } from '../../state/actions/zoomGestures';
+import { comparisonStore } from '../../state/context/beside';
+import { useThrowToBoundary } from '../../components/ErrorBoundary';
+import type { RunStores } from '../../state/stores/stores';
+import type { StageHandle } from '../../state/context/hands';
+import { StageRenderer } from './picture';
+import type { StageRendererView } from './picture';
+import type { StageGestureContext, OpenToolbar } from './stageGestures';
+import { getStageScale } from './unit';
+import { createAlgorithmTranslator, describeNode, nodeMarkToSummary } from './words';
+import { panNodeIntoView, clampZoomToStage } from '../../state/actions/zoomGestures';
 
 /**
  * The panel covers this much of the stage's right side, on screens at least `PANEL_BREAKPOINT_PX`
  * wide.
  */
 const PANEL_PX = 360;
-const PANEL_FROM_PX = 900;
+const PANEL_BREAKPOINT_PX = 900;
 /** Minimum wall-clock time between scene updates to React. */
-const TELL_MS = 250;
+const PUBLISH_INTERVAL_MS = 250;
 /**
  * A shorter interval while a partition stroke is drawn, so that its link count keeps up with the
  * pointer.
  */
-const TELL_STROKE_MS = 60;
+const STROKE_PUBLISH_INTERVAL_MS = 60;
 
 /** React's throttled snapshot of the stage. The scene can be up to 250 ms old. */
 export interface StageState {
@@ -60,55 +60,55 @@ export interface StageHandles {
   readonly toolbar: OpenToolbar | null;
   readonly openToolbar: (open: OpenToolbar | null) => void;
   /** Closes the toolbar and action menu before their anchor moves. */
-  readonly away: () => void;
+  readonly closeOverlays: () => void;
   /** Sets the hovered node, whose label is then shown even in a large cluster. */
   readonly hover: (node: NodeId | null) => void;
-  readonly picture: RefObject<Picture | null>;
-  readonly gestures: GesturesPort;
-  readonly words: SceneView['words'];
+  readonly renderer: RefObject<StageRenderer | null>;
+  readonly gestures: StageGestureContext;
+  readonly words: SceneViewOptions['words'];
 }
 
 /** State that changes between frames without going through React or a store. */
-interface Loose {
+interface MutableStageState {
   /** The stage size in scene units. `unit` is CSS px per scene unit. */
   width: number;
   height: number;
   unit: number;
   stroke: readonly Point[] | null;
   hovered: NodeId | null;
-  toldMs: number;
+  publishedMs: number;
 }
 
 /**
  * Returns the width kept free so that opening the panel moves no nodes. Zero in presentation mode,
  * comparisons and embeds.
  */
-export function reserveOf(width: number): number {
-  const { present, framed } = pageStore.getState();
-  const hasPanel = besideStore.getState().now === null && !present && !framed;
-  return width >= PANEL_FROM_PX && hasPanel ? PANEL_PX : 0;
+export function getReservedPanelWidth(width: number): number {
+  const { present, isEmbedded } = pageStore.getState();
+  const hasPanel = comparisonStore.getState().now === null && !present && !isEmbedded;
+  return width >= PANEL_BREAKPOINT_PX && hasPanel ? PANEL_PX : 0;
 }
 
-function viewNow(stores: Stores, loose: Loose, words: SceneView['words']): View {
+function getCurrentView(stores: RunStores, mutable: MutableStageState, words: SceneViewOptions['words']): StageRendererView {
   const { messages, positions, zoom, named } = stores.view.getState();
   const { present, plainLabels } = pageStore.getState();
-  const { node, gathered, message, pointed } = stores.selection.getState();
+  const { node, partitionGroup, message, pointed } = stores.selection.getState();
   const { subject } = stores.acts.getState();
   return {
-    width: loose.width,
-    height: loose.height,
-    reserveRight: reserveOf(loose.width),
+    width: mutable.width,
+    height: mutable.height,
+    reserveRight: getReservedPanelWidth(mutable.width),
     messages,
     plainLabels,
     positions,
     zoom,
-    named: loose.hovered === null ? named : [...named, loose.hovered],
+    named: mutable.hovered === null ? named : [...named, mutable.hovered],
     present,
     selected: node,
-    gathered,
+    gathered: partitionGroup,
     pickedMessage: message ?? pointed ?? (subject?.of === 'message' ? subject.sent : null),
     pickedLink: subject?.of === 'link' ? [subject.from, subject.to] : null,
-    stroke: loose.stroke,
+    stroke: mutable.stroke,
     words,
   };
 }
@@ -117,142 +117,142 @@ function viewNow(stores: Stores, loose: Loose, words: SceneView['words']): View 
 function startPainting(
   app: App,
   svg: SVGSVGElement,
-  picture: Picture,
-  loose: Loose,
-  words: SceneView['words'],
-  tell: (state: StageState) => void,
+  renderer: StageRenderer,
+  mutable: MutableStageState,
+  words: SceneViewOptions['words'],
+  publish: (state: StageState) => void,
   fail: (error: unknown) => void,
 ): () => void {
   const { session, frames, stores } = app;
   const measure = (): void => {
-    const unit = stageUnit(svg.clientWidth);
-    loose.unit = unit;
-    loose.width = svg.clientWidth / unit;
-    loose.height = svg.clientHeight / unit;
-    if (stores.view.getState().zoom !== null) fitLook(app);
+    const unit = getStageScale(svg.clientWidth);
+    mutable.unit = unit;
+    mutable.width = svg.clientWidth / unit;
+    mutable.height = svg.clientHeight / unit;
+    if (stores.view.getState().zoom !== null) clampZoomToStage(app);
     frames.invalidate();
   };
   const size = new ResizeObserver(measure);
   size.observe(svg);
   /** Returns true if the update was postponed and needs another frame. */
-  const tellSometimes = (scene: Scene, wallMs: number): boolean => {
-    const rest = scene.stroke === null ? TELL_MS : TELL_STROKE_MS;
-    if (wallMs - loose.toldMs < rest) return true;
-    loose.toldMs = wallMs;
-    tell({ scene, algorithm: session.algorithm, width: loose.width, unit: loose.unit });
+  const publishThrottled = (scene: Scene, wallMs: number): boolean => {
+    const rest = scene.stroke === null ? PUBLISH_INTERVAL_MS : STROKE_PUBLISH_INTERVAL_MS;
+    if (wallMs - mutable.publishedMs < rest) return true;
+    mutable.publishedMs = wallMs;
+    publish({ scene, algorithm: session.algorithm, width: mutable.width, unit: mutable.unit });
     return false;
   };
   const off = frames.on(
     'picture',
     ({ wallMs }) => {
-      const again = picture.paint(session, viewNow(stores, loose, words), wallMs);
+      const again = renderer.paint(session, getCurrentView(stores, mutable, words), wallMs);
       // Not throttled: a message can be sent and delivered between two updates of the legend.
-      if (picture.scene !== null) countMessages(stores.view, picture.scene.counts);
-      const untold = picture.scene !== null && tellSometimes(picture.scene, wallMs);
-      return again || untold;
+      if (renderer.scene !== null) setMessageCounts(stores.view, renderer.scene.counts);
+      const isPublishPending = renderer.scene !== null && publishThrottled(renderer.scene, wallMs);
+      return again || isPublishPending;
     },
     fail,
   );
   const wake = (): void => frames.invalidate();
   const { selection, view, tool, acts } = stores;
-  const looks = [selection, view, tool, acts, pageStore] as const;
-  const stops = looks.map((store) => store.subscribe(wake));
+  const viewStores = [selection, view, tool, acts, pageStore] as const;
+  const cleanups = viewStores.map((store) => store.subscribe(wake));
   const remeasure = pageStore.subscribe(({ present }, before) => {
     if (present !== before.present) measure();
   });
   return () => {
     off();
     size.disconnect();
-    for (const stop of [...stops, remeasure]) stop();
+    for (const stop of [...cleanups, remeasure]) stop();
     svg.replaceChildren();
   };
 }
 
-function sizeOf({ width, height }: Loose): ReturnType<GesturesPort['size']> {
-  return { width, height, reserveRight: reserveOf(width) };
+function getStageSize({ width, height }: MutableStageState): ReturnType<StageGestureContext['size']> {
+  return { width, height, reserveRight: getReservedPanelWidth(width) };
 }
 
 /**
  * Resets the zoom when another run opens, and keeps the selected node in view. Returns a function
  * that stops tracking.
  */
-function startLooking(app: App, port: LookPort): () => void {
-  const { stores, hands } = app;
-  hands.port = port;
-  const stops = [
+function startZoomTracking(app: App, port: StageHandle): () => void {
+  const { stores, gestures } = app;
+  gestures.port = port;
+  const cleanups = [
     stores.player.subscribe(({ opened }, before) => {
       if (opened !== before.opened) stores.view.setState({ zoom: null });
     }),
     stores.selection.subscribe(({ node }, before) => {
-      const closer = stores.view.getState().zoom !== null;
-      if (closer && node !== null && node !== before.node) bringIntoSight(app, node);
+      const isZoomed = stores.view.getState().zoom !== null;
+      if (isZoomed && node !== null && node !== before.node) panNodeIntoView(app, node);
     }),
   ];
   return () => {
-    hands.port = null;
-    for (const stop of stops) stop();
+    gestures.port = null;
+    for (const stop of cleanups) stop();
   };
 }
 
 export function useStage(svg: RefObject<SVGSVGElement | null>): StageHandles {
   const app = useApp();
   const { t } = useTranslation();
-  const words = useMemo(() => faceWords(t, () => app.session.algorithm), [t, app]);
-  const picture = useRef<Picture | null>(null);
-  const fail = useFail();
-  const [loose] = useState<Loose>(() => ({
+  const words = useMemo(() => createAlgorithmTranslator(t, () => app.session.algorithm), [t, app]);
+  const renderer = useRef<StageRenderer | null>(null);
+  const fail = useThrowToBoundary();
+  const [mutable] = useState<MutableStageState>(() => ({
     width: 0,
     height: 0,
     unit: 1,
     stroke: null,
     hovered: null,
-    toldMs: 0,
+    publishedMs: 0,
   }));
-  const [told] = useState(() =>
+  const [sceneStore] = useState(() =>
     createStore<StageState>(() => ({ scene: null, algorithm: null, width: 0, unit: 1 })),
   );
   const [toolbar, openToolbar] = useState<OpenToolbar | null>(null);
-  const [scene] = useState(() => () => picture.current?.scene ?? null);
-  const gestures = useMemo((): GesturesPort => {
+  const [scene] = useState(() => () => renderer.current?.scene ?? null);
+  const gestures = useMemo((): StageGestureContext => {
     const stroke = (points: readonly Point[] | null): void => {
-      loose.stroke = points;
+      mutable.stroke = points;
       app.frames.invalidate();
     };
-    return { size: () => sizeOf(loose), scene, openToolbar, stroke };
-  }, [app, loose, scene]);
+    return { size: () => getStageSize(mutable), scene, openToolbar, stroke };
+  }, [app, mutable, scene]);
 
   useEffect(() => {
     const element = svg.current;
     if (element === null) return;
-    const still = window.matchMedia('(prefers-reduced-motion: reduce)');
-    const describe = (node: NodeMark): string => nodeWords(t, words, toldOf(node));
-    const made = new Picture(element, describe, () => still.matches);
-    picture.current = made;
+    const reducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)');
+    const describe = (node: NodeMark): string => describeNode(t, words, nodeMarkToSummary(node));
+    const instance = new StageRenderer(element, describe, () => reducedMotion.matches);
+    renderer.current = instance;
     const { frames } = app;
-    const stop = startPainting(app, element, made, loose, words, told.setState, fail);
-    const size = (): ReturnType<GesturesPort['size']> => sizeOf(loose);
-    const stopLooking = startLooking(app, {
+    const stop = startPainting(app, element, instance, mutable, words, sceneStore.setState, fail);
+    const size = (): ReturnType<StageGestureContext['size']> => getStageSize(mutable);
+    const stopZoomTracking = startZoomTracking(app, {
       size,
       scene,
-      nodeElement: (node) => made.nodeElement(node),
+      nodeElement: (node) => instance.nodeElement(node),
       frames,
-      still: () => still.matches,
+      prefersReducedMotion: () => reducedMotion.matches,
     });
     return () => {
       stop();
-      stopLooking();
-      picture.current = null;
+      stopZoomTracking();
+      renderer.current = null;
     };
-  }, [svg, app, loose, words, told, scene, t, fail]);
+  }, [svg, app, mutable, words, sceneStore, scene, t, fail]);
 
-  const [away] = useState(() => () => {
+  const [closeOverlays] = useState(() => () => {
     openToolbar(null);
-    closeActs(app.stores.acts);
+    closeActionMenu(app.stores.acts);
   });
   const [hover] = useState(() => (node: NodeId | null) => {
-    if (loose.hovered === node) return;
-    loose.hovered = node;
+    if (mutable.hovered === node) return;
+    mutable.hovered = node;
     app.frames.invalidate();
   });
-  return { told, scene, toolbar, openToolbar, away, hover, picture, gestures, words };
+  return { told: sceneStore, scene, toolbar, openToolbar, closeOverlays, hover, renderer, gestures, words };
 }

@@ -4,29 +4,29 @@
  */
 import type { TFunction } from 'i18next';
 import type { Algorithm } from '../../../engine/protocol';
-import type { NodeMark, SceneView } from '../../../scene/types';
-import { spaceOf } from '../../../i18n/words';
+import type { NodeMark, SceneViewOptions } from '../../../scene/types';
+import { getAlgorithmNamespace } from '../../../i18n/words';
 
 type Values = { readonly [name: string]: string | number };
 
 /** Returns a lookup function for an algorithm's texts. Texts without values are cached. */
-export function faceWords(t: TFunction, algorithm: () => Algorithm): SceneView['words'] {
-  const known = new Map<string, string>();
+export function createAlgorithmTranslator(t: TFunction, algorithm: () => Algorithm): SceneViewOptions['words'] {
+  const cache = new Map<string, string>();
   return (key: string, values?: Values) => {
-    const ns = spaceOf(algorithm());
+    const ns = getAlgorithmNamespace(algorithm());
     if (values !== undefined) return t(key, { ns, ...values });
     const id = `${ns} ${key}`;
-    let words = known.get(id);
+    let words = cache.get(id);
     if (words === undefined) {
       words = t(key, { ns });
-      known.set(id, words);
+      cache.set(id, words);
     }
     return words;
   };
 }
 
 /** The data needed to describe a node, taken from either the world or a scene's node mark. */
-export type Told = Pick<
+export type NodeSummary = Pick<
   NodeMark,
   | 'id'
   | 'up'
@@ -48,7 +48,7 @@ export type Told = Pick<
   readonly votes: { readonly have: number; readonly need: number; readonly word: string } | null;
 };
 
-export function toldOf(node: NodeMark): Told {
+export function nodeMarkToSummary(node: NodeMark): NodeSummary {
   const { ring } = node;
   const votes =
     ring?.kind === 'voters' ? { have: ring.have, need: ring.need, word: ring.word } : null;
@@ -56,7 +56,7 @@ export function toldOf(node: NodeMark): Told {
 }
 
 /** Describes a node's role and belief in one line. A crashed node is only described as crashed. */
-export function nodeWords(t: TFunction, words: SceneView['words'], node: Told): string {
+export function describeNode(t: TFunction, words: SceneViewOptions['words'], node: NodeSummary): string {
   if (!node.up) return t(node.wiped ? 'stage.node.wiped' : 'stage.node.down', { node: node.id });
   const belief = node.seated
     ? t('stage.node.seated')
@@ -76,7 +76,7 @@ export function nodeWords(t: TFunction, words: SceneView['words'], node: Told): 
     badge: badge === '' ? '' : t('stage.node.badge', { badge }),
     belief,
     state: [
-      node.votes === null ? '' : votesWords(t, words, node.votes),
+      node.votes === null ? '' : describeVotes(t, words, node.votes),
       node.writing ? t('stage.node.writing') : '',
       node.diskStuck ? t('stage.node.diskStuck') : '',
       node.heldTimer ? t('stage.node.held') : '',
@@ -86,10 +86,10 @@ export function nodeWords(t: TFunction, words: SceneView['words'], node: Told): 
   });
 }
 
-function votesWords(
+function describeVotes(
   t: TFunction,
-  words: SceneView['words'],
-  { have, need, word }: NonNullable<Told['votes']>,
+  words: SceneViewOptions['words'],
+  { have, need, word }: NonNullable<NodeSummary['votes']>,
 ): string {
   const what = word === '' ? t('stage.node.ballots') : words(word);
   return t('stage.node.votes', { have, need, what });

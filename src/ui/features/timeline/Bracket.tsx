@@ -7,21 +7,21 @@ import type { PointerEvent, ReactNode, RefCallback } from 'react';
 import { useRef } from 'react';
 import { useApp } from '../../state/context/app';
 import { getViewportRect } from '../../lib/cssZoom';
-import type { TimelineDriver } from './driver';
+import type { TimelineController } from './driver';
 
-type Part = 'whole' | 'from' | 'to';
+type GripKind = 'whole' | 'from' | 'to';
 
-const PARTS: readonly Part[] = ['whole', 'from', 'to'];
+const GRIP_KINDS: readonly GripKind[] = ['whole', 'from', 'to'];
 
-interface BracketProps {
-  readonly driver: TimelineDriver;
+interface TimelineRangeBracketProps {
+  readonly driver: TimelineController;
   readonly place: RefCallback<HTMLElement>;
 }
 
-export function Bracket({ driver, place }: BracketProps): ReactNode {
+export function TimelineRangeBracket({ driver, place }: TimelineRangeBracketProps): ReactNode {
   return (
     <div ref={place} className="timeline-bracket" aria-hidden="true" hidden>
-      {PARTS.map((part) => (
+      {GRIP_KINDS.map((part) => (
         <Grip key={part} part={part} driver={driver} />
       ))}
     </div>
@@ -32,20 +32,20 @@ function Grip({
   part,
   driver,
 }: {
-  readonly part: Part;
-  readonly driver: TimelineDriver;
+  readonly part: GripKind;
+  readonly driver: TimelineController;
 }): ReactNode {
   const { stores } = useApp();
   const lastX = useRef<number | null>(null);
   const move = (event: PointerEvent<HTMLElement>): void => {
-    const strip = event.currentTarget.closest('.strip');
-    if (lastX.current === null || strip === null) return;
+    const leaderBar = event.currentTarget.closest('.strip');
+    if (lastX.current === null || leaderBar === null) return;
     const px = event.clientX - lastX.current;
     lastX.current = event.clientX;
-    const { width } = getViewportRect(strip);
+    const { width } = getViewportRect(leaderBar);
     driver.shift(part, (px / Math.max(1, width)) * stores.span.getState().us);
   };
-  const letGo = (): void => {
+  const endDrag = (): void => {
     lastX.current = null;
   };
   return (
@@ -60,8 +60,8 @@ function Grip({
         lastX.current = event.clientX;
       }}
       onPointerMove={move}
-      onPointerUp={letGo}
-      onPointerCancel={letGo}
+      onPointerUp={endDrag}
+      onPointerCancel={endDrag}
     />
   );
 }

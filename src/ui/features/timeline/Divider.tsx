@@ -10,61 +10,61 @@ import { useApp } from '../../state/context/app';
 import { getCssZoom } from '../../lib/cssZoom';
 
 /** Below this height the lanes are unreadable. */
-export const LEAST_PX = 176;
+export const MIN_TIMELINE_HEIGHT_PX = 176;
 const STEP_PX = 24;
-const DEFAULT_SHARE = 0.46;
+const DEFAULT_HEIGHT_FRACTION = 0.46;
 
 /** The timeline's maximum height in its own pixels, within the area that it shares with the stage and the caption. */
-export function mostPx(region: HTMLElement | null): number {
-  const room = region?.parentElement;
-  if (!room) return LEAST_PX;
+export function getMaxTimelineHeight(region: HTMLElement | null): number {
+  const container = region?.parentElement;
+  if (!container) return MIN_TIMELINE_HEIGHT_PX;
   let taken = 0;
-  for (const other of room.children) {
+  for (const other of container.children) {
     if (other.classList.contains('caption-row')) taken += other.getBoundingClientRect().height;
   }
-  return Math.max(LEAST_PX, Math.round((room.clientHeight - taken) / getCssZoom(region)));
+  return Math.max(MIN_TIMELINE_HEIGHT_PX, Math.round((container.clientHeight - taken) / getCssZoom(region)));
 }
 
 /** Clamps the requested height to the available space. Null requests the default height. */
-export function heightPx(wanted: number | null, most: number, zoom = 1): number {
+export function clampTimelineHeight(requested: number | null, maxHeight: number, zoom = 1): number {
   // A zoomed timeline takes a larger share by default, so that as many lanes fit.
-  const height = wanted ?? Math.max(220, most * DEFAULT_SHARE * zoom);
-  return Math.round(Math.min(most, Math.max(LEAST_PX, height)));
+  const height = requested ?? Math.max(220, maxHeight * DEFAULT_HEIGHT_FRACTION * zoom);
+  return Math.round(Math.min(maxHeight, Math.max(MIN_TIMELINE_HEIGHT_PX, height)));
 }
 
-export interface DividerProps {
+export interface TimelineDividerProps {
   readonly region: RefObject<HTMLElement | null>;
   readonly height: number;
-  readonly most: number;
+  readonly maxHeight: number;
 }
 
-export function Divider({ region, height, most }: DividerProps): ReactNode {
+export function TimelineDivider({ region, height, maxHeight }: TimelineDividerProps): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const grab = useRef<{ readonly y: number; readonly height: number } | null>(null);
-  const wanted = useStore(stores.timeline, (state) => state.heightPx);
+  const requested = useStore(stores.timeline, (state) => state.heightPx);
   const set = (px: number): void => {
-    stores.timeline.setState({ heightPx: heightPx(px, mostPx(region.current)) });
+    stores.timeline.setState({ heightPx: clampTimelineHeight(px, getMaxTimelineHeight(region.current)) });
   };
   const onKey = (event: KeyboardEvent): void => {
-    const goals: { readonly [key: string]: number } = {
+    const heightByKey: { readonly [key: string]: number } = {
       ArrowUp: height + STEP_PX,
       ArrowDown: height - STEP_PX,
       PageUp: height + 4 * STEP_PX,
       PageDown: height - 4 * STEP_PX,
-      Home: LEAST_PX,
-      End: most,
+      Home: MIN_TIMELINE_HEIGHT_PX,
+      End: maxHeight,
     };
-    const goal = goals[event.key];
-    if (goal === undefined) return;
+    const target = heightByKey[event.key];
+    if (target === undefined) return;
     event.preventDefault();
-    set(goal);
+    set(target);
   };
   const onMove = (event: PointerEvent): void => {
     if (grab.current === null) return;
     set(grab.current.height + (grab.current.y - event.clientY) / getCssZoom(region.current));
   };
-  const letGo = (): void => {
+  const endDrag = (): void => {
     grab.current = null;
   };
   return (
@@ -76,8 +76,8 @@ export function Divider({ region, height, most }: DividerProps): ReactNode {
       aria-orientation="horizontal"
       aria-controls="timeline"
       aria-valuenow={height}
-      aria-valuemin={LEAST_PX}
-      aria-valuemax={most}
+      aria-valuemin={MIN_TIMELINE_HEIGHT_PX}
+      aria-valuemax={maxHeight}
       onKeyDown={onKey}
       onPointerDown={(event) => {
         if (event.button !== 0) return;
@@ -85,10 +85,10 @@ export function Divider({ region, height, most }: DividerProps): ReactNode {
         grab.current = { y: event.clientY, height };
       }}
       onPointerMove={onMove}
-      onPointerUp={letGo}
-      onPointerCancel={letGo}
+      onPointerUp={endDrag}
+      onPointerCancel={endDrag}
       onDoubleClick={() =>
-        stores.timeline.setState({ heightPx: wanted !== null && height === most ? null : most })
+        stores.timeline.setState({ heightPx: requested !== null && height === maxHeight ? null : maxHeight })
       }
     />
   );

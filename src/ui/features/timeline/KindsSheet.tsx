@@ -3,25 +3,25 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Kind } from '../../../scene/timeline/messageKinds';
-import type { LineEnd } from '../../../scene/timeline/types';
-import { LINE_ENDS } from '../../../scene/timeline/types';
-import { LINE_END_PATHS, shapePath } from '../../../render/timeline/looks';
+import type { TimelineMessageKind } from '../../../scene/timeline/messageKinds';
+import type { MessageLineEnd } from '../../../scene/timeline/types';
+import { MESSAGE_LINE_ENDS } from '../../../scene/timeline/types';
+import { MESSAGE_END_ICON_PATHS, getMessageShapePath } from '../../../render/timeline/looks';
 import { useApp } from '../../state/context/app';
-import { showKind } from '../../state/stores/timelineStore';
-import { spaceOf } from '../../../i18n/words';
+import { setMessageKindVisible } from '../../state/stores/timelineStore';
+import { getAlgorithmNamespace } from '../../../i18n/words';
 
-const LOOKS = ['leads', 'claims', 'stands', 'plain', 'down', 'paused'] as const;
+const LANE_STYLES = ['leads', 'claims', 'stands', 'plain', 'down', 'paused'] as const;
 
-export function KindsSheet({ onClose }: { readonly onClose: () => void }): ReactNode {
+export function MessageFilterDialog({ onClose }: { readonly onClose: () => void }): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
   const kinds = useStore(stores.timeline, (state) => state.kinds);
-  const sheet = useRef<HTMLDivElement>(null);
-  useEffect(() => sheet.current?.querySelector('input')?.focus(), []);
+  const dialog = useRef<HTMLDivElement>(null);
+  useEffect(() => dialog.current?.querySelector('input')?.focus(), []);
   return (
     <div
-      ref={sheet}
+      ref={dialog}
       className="timeline__sheet"
       data-scrolls
       onKeyDown={(event) => {
@@ -34,13 +34,13 @@ export function KindsSheet({ onClose }: { readonly onClose: () => void }): React
         <legend>{t('timeline.kindsTitle')}</legend>
         {kinds.length === 0 && <p>{t('timeline.noKinds')}</p>}
         {kinds.map((kind) => (
-          <KindLine key={kind.key} kind={kind} />
+          <MessageKindRow key={kind.key} kind={kind} />
         ))}
       </fieldset>
       <div>
         <h3>{t('timeline.ends')}</h3>
         <ul>
-          {LINE_ENDS.map((end) => (
+          {MESSAGE_LINE_ENDS.map((end) => (
             <li key={end}>
               <EndGlyph end={end} />
               {t(`timeline.mark.${end}`)}
@@ -51,10 +51,10 @@ export function KindsSheet({ onClose }: { readonly onClose: () => void }): React
       <div>
         <h3>{t('timeline.along')}</h3>
         <ul>
-          {LOOKS.map((look) => (
-            <li key={look}>
-              <span className={`timeline__look timeline__look--${look}`} aria-hidden="true" />
-              {t(`timeline.look.${look}`)}
+          {LANE_STYLES.map((laneStyle) => (
+            <li key={laneStyle}>
+              <span className={`timeline__look timeline__look--${laneStyle}`} aria-hidden="true" />
+              {t(`timeline.look.${laneStyle}`)}
             </li>
           ))}
         </ul>
@@ -63,29 +63,29 @@ export function KindsSheet({ onClose }: { readonly onClose: () => void }): React
   );
 }
 
-function KindLine({ kind: { key, type, face } }: { readonly kind: Kind }): ReactNode {
+function MessageKindRow({ kind: { key, type, face: style } }: { readonly kind: TimelineMessageKind }): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const shown = useStore(stores.timeline, (state) => !state.hidden.has(key));
-  const word = face.word === '' ? '' : t(face.word, { ns: spaceOf(session.algorithm) });
+  const word = style.word === '' ? '' : t(style.word, { ns: getAlgorithmNamespace(session.algorithm) });
   return (
     <label className="timeline__kind">
       <input
         type="checkbox"
         checked={shown}
-        onChange={(event) => showKind(stores.timeline, key, event.target.checked)}
+        onChange={(event) => setMessageKindVisible(stores.timeline, key, event.target.checked)}
       />
       <svg width={24} height={18} viewBox="-12 -9 24 18" aria-hidden="true">
-        <path className={`dot dot--${face.shape} tone-${face.colour}`} d={shapePath(face.shape)} />
+        <path className={`dot dot--${style.shape} tone-${style.color}`} d={getMessageShapePath(style.shape)} />
       </svg>
-      <span>{face.initial === type ? type : `${type} (${face.initial})`}</span>
+      <span>{style.initial === type ? type : `${type} (${style.initial})`}</span>
       <span className="timeline__type">{word}</span>
     </label>
   );
 }
 
 /** A sample message line with the symbol for how the message ended. */
-function EndGlyph({ end }: { readonly end: LineEnd }): ReactNode {
+function EndGlyph({ end }: { readonly end: MessageLineEnd }): ReactNode {
   const isFilled = end === 'delivered';
   return (
     <svg width={40} height={20} viewBox="-26 -10 40 20" aria-hidden="true">
@@ -94,7 +94,7 @@ function EndGlyph({ end }: { readonly end: LineEnd }): ReactNode {
         className={
           isFilled ? 'timeline__end timeline__end--full' : `timeline__end timeline__end--${end}`
         }
-        d={LINE_END_PATHS[end]}
+        d={MESSAGE_END_ICON_PATHS[end]}
       />
     </svg>
   );

@@ -8,13 +8,13 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
 import { getCssZoom } from '../../lib/cssZoom';
-import { pageWidth } from '../../lib/pageWidth';
+import { getPageWidth } from '../../lib/pageWidth';
 import { addPageTexts } from '../../../i18n/words';
 import { timelineTexts } from '../../../i18n/en/timeline';
-import { Divider, heightPx, mostPx } from './Divider';
-import { TimelineDriver } from './driver';
-import { LaneFacts } from './TimelineFacts';
-import { TimelineHead } from './TimelineHead';
+import { TimelineDivider, clampTimelineHeight, getMaxTimelineHeight } from './Divider';
+import { TimelineController } from './driver';
+import { TimelineStatusBar } from './TimelineFacts';
+import { TimelineToolbar } from './TimelineHead';
 import { TimelineList } from './TimelineList';
 import { TimelinePlot } from './TimelinePlot';
 import './bracket.css';
@@ -23,22 +23,22 @@ import './timeline.css';
 addPageTexts(timelineTexts);
 
 /** On narrower pages the panel and the timeline cannot both be open. */
-const BOTH_FROM_PX = 640;
+const MIN_WIDTH_FOR_BOTH_PX = 640;
 /**
  * When the timeline takes more than this fraction of the height, its filter dialog opens downward.
  */
-const TALL_SHARE = 0.6;
+const TALL_FRACTION = 0.6;
 /** The stage is hidden if it would be shorter than this. */
-const LEAST_STAGE_PX = 130;
+const MIN_STAGE_HEIGHT_PX = 130;
 
 export function Timeline(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const region = useRef<HTMLElement>(null);
-  const [driver] = useState(() => new TimelineDriver(app));
-  const { height, most, zoom } = useHeight(region);
+  const [driver] = useState(() => new TimelineController(app));
+  const { height, most: maxHeight, zoom } = useHeight(region);
   const list = useStore(app.stores.timeline, (state) => state.list);
-  useOneSheet();
+  useExclusiveWithPanel();
   return (
     <section
       ref={region}
@@ -46,14 +46,14 @@ export function Timeline(): ReactNode {
       className="timeline"
       aria-label={t('timeline.region')}
       style={{ height }}
-      data-tall={height > TALL_SHARE * most}
-      data-full={(most - height) * zoom < LEAST_STAGE_PX}
+      data-tall={height > TALL_FRACTION * maxHeight}
+      data-full={(maxHeight - height) * zoom < MIN_STAGE_HEIGHT_PX}
     >
       <h2 className="visually-hidden">{t('timeline.title')}</h2>
-      <Divider region={region} height={height} most={most} />
-      <TimelineHead driver={driver}>
-        <LaneFacts driver={driver} />
-      </TimelineHead>
+      <TimelineDivider region={region} height={height} maxHeight={maxHeight} />
+      <TimelineToolbar driver={driver}>
+        <TimelineStatusBar driver={driver} />
+      </TimelineToolbar>
       <div className="timeline__body">
         <TimelinePlot driver={driver} />
         {list && <TimelineList driver={driver} />}
@@ -70,28 +70,28 @@ function useHeight(region: RefObject<HTMLElement | null>): {
 } {
   const { stores } = useApp();
   const wanted = useStore(stores.timeline, (state) => state.heightPx);
-  const [most, setMost] = useState(480);
+  const [maxHeight, setMaxHeight] = useState(480);
   const [zoom, setZoom] = useState(1);
   useLayoutEffect(() => {
-    const room = region.current?.parentElement;
-    if (!room) return;
+    const container = region.current?.parentElement;
+    if (!container) return;
     const measure = (): void => {
-      setMost(mostPx(region.current));
+      setMaxHeight(getMaxTimelineHeight(region.current));
       setZoom(getCssZoom(region.current));
     };
     const observer = new ResizeObserver(measure);
-    observer.observe(room);
+    observer.observe(container);
     measure();
     return () => observer.disconnect();
   }, [region]);
-  return { height: heightPx(wanted, most, zoom), most, zoom };
+  return { height: clampTimelineHeight(wanted, maxHeight, zoom), most: maxHeight, zoom };
 }
 
 /** On phones, opening the panel closes the timeline, and vice versa. */
-function useOneSheet(): void {
+function useExclusiveWithPanel(): void {
   const { stores } = useApp();
   useEffect(() => {
-    const isNarrow = (): boolean => pageWidth() < BOTH_FROM_PX;
+    const isNarrow = (): boolean => getPageWidth() < MIN_WIDTH_FOR_BOTH_PX;
     if (isNarrow() && stores.view.getState().panel !== null) stores.view.setState({ panel: null });
     return stores.view.subscribe(({ panel, timeline }) => {
       if (isNarrow() && panel !== null && timeline) stores.view.setState({ timeline: false });

@@ -6,58 +6,58 @@ import { ArrowLeftToLine, ArrowRightToLine, Crosshair, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { beatsOf } from '../../../narration/beats';
-import { useApp, useTick } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { chooseEvent, chooseMessage, followMessage, laneOf, letGo } from './acts';
-import type { TimelineDriver } from './driver';
-import type { Speech } from './words';
-import { messageFate, messageFields, messageWord, placeWords, useSpeech } from './words';
+import { getKeyEvents } from '../../../narration/beats';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Press';
+import { selectTimelineEvent, selectTimelineMessage, followMessage, getEventLane, clearTimelineSelection } from './acts';
+import type { TimelineController } from './driver';
+import type { TimelineTextContext } from './words';
+import { describeMessageFate, formatMessageFields, getTimelineMessageLabel, describeEventWithTime, useTimelineTextContext } from './words';
 
-const OFFERED = 3;
+const MAX_MESSAGE_BUTTONS = 3;
 
-interface FactsProps {
-  readonly driver: TimelineDriver;
+interface StatusBarProps {
+  readonly driver: TimelineController;
 }
 
-export function LaneFacts({ driver }: FactsProps): ReactNode {
+export function TimelineStatusBar({ driver }: StatusBarProps): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const pointed = useStore(stores.timeline, (state) => state.pointed);
   const event = useStore(stores.timeline, (state) => state.event);
   const dense = useStore(stores.timeline, (state) => state.dense);
-  const keyed = useStore(stores.timeline, (state) => state.keyed);
+  const keyed = useStore(stores.timeline, (state) => state.hasKeyboardFocus);
   const message = useStore(stores.selection, (state) => state.message);
-  useTick();
-  const speech = useSpeech(driver.kinds);
+  useSessionTick();
+  const context = useTimelineTextContext(driver.kinds);
   const { trace } = session;
   const isMark = pointed?.on === 'mark';
-  const beat = isMark ? beatsOf(session).all.find((one) => one.event === pointed.event) : undefined;
-  if (beat !== undefined) return <Line>{speech.say(beat.phrase)}</Line>;
+  const keyEvent = isMark ? getKeyEvents(session).all.find((one) => one.event === pointed.event) : undefined;
+  if (keyEvent !== undefined) return <StatusText>{context.say(keyEvent.phrase)}</StatusText>;
   if (pointed?.on === 'message' && pointed.sent < trace.sends) {
-    return <Line>{messageLine(speech, pointed.sent)}</Line>;
+    return <StatusText>{describeMessage(context, pointed.sent)}</StatusText>;
   }
   if (pointed?.on === 'event' && pointed.event < trace.length) {
-    return <Line>{placeWords(speech, pointed.event)}</Line>;
+    return <StatusText>{describeEventWithTime(context, pointed.event)}</StatusText>;
   }
   if (event !== null && event.event < trace.length) {
-    return <EventFacts driver={driver} speech={speech} event={event.event} />;
+    return <SelectedEventDetails driver={driver} context={context} event={event.event} />;
   }
   if (message !== null && message < trace.sends) {
-    return <MessageFacts driver={driver} speech={speech} sent={message} />;
+    return <SelectedMessageDetails driver={driver} context={context} sent={message} />;
   }
   const isTouch = window.matchMedia('(pointer: coarse), (width < 640px)').matches;
   const hint = isTouch ? 'timeline.hintTouch' : 'timeline.hint';
-  return <Line>{t(keyed ? 'timeline.hintKeys' : dense ? 'timeline.dense' : hint)}</Line>;
+  return <StatusText>{t(keyed ? 'timeline.hintKeys' : dense ? 'timeline.dense' : hint)}</StatusText>;
 }
 
-function messageLine(speech: Speech, sent: number): string {
-  const { from, to } = speech.run.trace.sent(sent);
-  const name = speech.t('timeline.theMessage', { word: messageWord(speech, sent), from, to });
-  return [name, ...messageFate(speech, sent)].join(', ');
+function describeMessage(context: TimelineTextContext, sent: number): string {
+  const { from, to } = context.run.trace.sent(sent);
+  const name = context.t('timeline.theMessage', { word: getTimelineMessageLabel(context, sent), from, to });
+  return [name, ...describeMessageFate(context, sent)].join(', ');
 }
 
-function Line({ children }: { readonly children: ReactNode }): ReactNode {
+function StatusText({ children }: { readonly children: ReactNode }): ReactNode {
   return (
     <div className="timeline__facts">
       <p className="timeline__said">{children}</p>
@@ -65,93 +65,93 @@ function Line({ children }: { readonly children: ReactNode }): ReactNode {
   );
 }
 
-interface Chosen extends FactsProps {
-  readonly speech: Speech;
+interface SelectionProps extends StatusBarProps {
+  readonly context: TimelineTextContext;
 }
 
 /** Describes the selected event, with buttons for the messages that it handled and sent. */
-function EventFacts({ driver, speech, event }: Chosen & { readonly event: number }): ReactNode {
+function SelectedEventDetails({ driver, context, event }: SelectionProps & { readonly event: number }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const record = speech.run.trace.event(event);
+  const record = context.run.trace.event(event);
   const messages = record.message === null ? [] : [record.message];
   for (let sent = record.sends[0]; sent < record.sends[1]; sent++) messages.push(sent);
-  const more = messages.length - OFFERED;
+  const more = messages.length - MAX_MESSAGE_BUTTONS;
   return (
     <div
       className="timeline__facts timeline__facts--chosen"
       role="group"
-      aria-label={placeWords(speech, event)}
+      aria-label={describeEventWithTime(context, event)}
     >
       <p className="timeline__said">
-        {placeWords(speech, event)} <span className="timeline__aside">{t('timeline.lit')}</span>
+        {describeEventWithTime(context, event)} <span className="timeline__aside">{t('timeline.lit')}</span>
       </p>
-      {messages.slice(0, OFFERED).map((sent) => {
-        const { from, to } = speech.run.trace.sent(sent);
-        const words = t('timeline.theMessage', { word: messageWord(speech, sent), from, to });
+      {messages.slice(0, MAX_MESSAGE_BUTTONS).map((sent) => {
+        const { from, to } = context.run.trace.sent(sent);
+        const words = t('timeline.theMessage', { word: getTimelineMessageLabel(context, sent), from, to });
         return (
-          <Press
+          <Button
             key={sent}
             className="timeline__message"
             label={words}
-            onPress={() => chooseMessage(app, sent)}
+            onPress={() => selectTimelineMessage(app, sent)}
           >
             {words}
-          </Press>
+          </Button>
         );
       })}
       {more > 0 && <span className="timeline__aside">{t('timeline.more', { count: more })}</span>}
-      <LetGo driver={driver} />
+      <ClearSelectionButton driver={driver} />
     </div>
   );
 }
 
 /** Describes the selected message from send to delivery or loss. */
-function MessageFacts({ driver, speech, sent }: Chosen & { readonly sent: number }): ReactNode {
+function SelectedMessageDetails({ driver, context, sent }: SelectionProps & { readonly sent: number }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { sentBy, endedBy, name } = speech.run.trace.sent(sent);
+  const { sentBy, endedBy, name } = context.run.trace.sent(sent);
   const go = (event: number) => () => {
-    const lane = laneOf(driver, event);
-    chooseEvent(app, driver, event, lane ?? 0);
-    chooseMessage(app, sent);
+    const lane = getEventLane(driver, event);
+    selectTimelineEvent(app, driver, event, lane ?? 0);
+    selectTimelineMessage(app, sent);
   };
-  const fields = messageFields(speech, sent).join(', ');
+  const fields = formatMessageFields(context, sent).join(', ');
   return (
     <div className="timeline__facts timeline__facts--chosen" role="group" aria-label={name}>
       <p className="timeline__said">
-        {messageLine(speech, sent)}{' '}
+        {describeMessage(context, sent)}{' '}
         <span className="timeline__aside" data-tip={fields}>
           {name}
           {fields === '' ? '' : `: ${fields}`}
         </span>
       </p>
-      <Press label={t('timeline.toSend')} icon={ArrowLeftToLine} onPress={go(sentBy)}>
+      <Button label={t('timeline.toSend')} icon={ArrowLeftToLine} onPress={go(sentBy)}>
         <span className="timeline__wide">{t('timeline.toSend')}</span>
-      </Press>
+      </Button>
       {endedBy >= 0 && (
-        <Press label={t('timeline.toEnd')} icon={ArrowRightToLine} onPress={go(endedBy)}>
+        <Button label={t('timeline.toEnd')} icon={ArrowRightToLine} onPress={go(endedBy)}>
           <span className="timeline__wide">{t('timeline.toEnd')}</span>
-        </Press>
+        </Button>
       )}
-      <Press label={t('timeline.follow')} icon={Crosshair} onPress={() => followMessage(app, sent)}>
+      <Button label={t('timeline.follow')} icon={Crosshair} onPress={() => followMessage(app, sent)}>
         <span className="timeline__wide">{t('timeline.follow')}</span>
-      </Press>
-      <LetGo driver={driver} />
+      </Button>
+      <ClearSelectionButton driver={driver} />
     </div>
   );
 }
 
-function LetGo({ driver }: FactsProps): ReactNode {
+function ClearSelectionButton({ driver }: StatusBarProps): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   return (
-    <Press
+    <Button
       label={t('timeline.letGo')}
       icon={X}
       iconSize={18}
       onPress={() => {
-        letGo(app);
+        clearTimelineSelection(app);
         driver.repaint();
       }}
     />

@@ -6,28 +6,28 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Preset } from '../../../scene/timeline/window';
-import { LEAST_SPAN_US, MOST_SPAN_US } from '../../../scene/timeline/window';
+import type { TimeWindowPreset } from '../../../scene/timeline/window';
+import { MIN_WINDOW_SPAN_US, MAX_WINDOW_SPAN_US } from '../../../scene/timeline/window';
 import { useApp } from '../../state/context/app';
-import { Press } from '../../components/Press';
-import { instant } from '../../../i18n/format';
-import type { TimelineDriver } from './driver';
-import { KindsSheet } from './KindsSheet';
-import { spanWords } from './words';
+import { Button } from '../../components/Press';
+import { formatTime } from '../../../i18n/format';
+import type { TimelineController } from './driver';
+import { MessageFilterDialog } from './KindsSheet';
+import { formatTimeSpan } from './words';
 
-const PRESETS: readonly Preset[] = ['flight', 'election', 'run'];
-const ZOOM = 1.6;
+const PRESETS: readonly TimeWindowPreset[] = ['flight', 'election', 'run'];
+const ZOOM_FACTOR = 1.6;
 
-export interface HeadProps {
-  readonly driver: TimelineDriver;
+export interface TimelineToolbarProps {
+  readonly driver: TimelineController;
   /** The status bar for the hovered or selected item. */
   readonly children: ReactNode;
 }
 
-export function TimelineHead({ driver, children }: HeadProps): ReactNode {
+export function TimelineToolbar({ driver, children }: TimelineToolbarProps): ReactNode {
   const { stores } = useApp();
   const { t } = useTranslation();
-  const [kinds, showKinds] = useState(false);
+  const [isFilterOpen, setFilterOpen] = useState(false);
   const preset = useStore(stores.timeline, (state) => state.preset);
   const list = useStore(stores.timeline, (state) => state.list);
   const hidden = useStore(stores.timeline, (state) => state.hidden.size);
@@ -35,7 +35,7 @@ export function TimelineHead({ driver, children }: HeadProps): ReactNode {
     <div className="timeline__head">
       <span className="segments" role="group" aria-label={t('timeline.window')}>
         {PRESETS.map((one) => (
-          <Press
+          <Button
             key={one}
             label={t(`timeline.${one}`)}
             tip={t(`timeline.${one}Tip`)}
@@ -43,64 +43,64 @@ export function TimelineHead({ driver, children }: HeadProps): ReactNode {
             onPress={() => driver.show(one)}
           >
             {t(`timeline.${one}`)}
-          </Press>
+          </Button>
         ))}
       </span>
-      <Zoom driver={driver} />
+      <ZoomControls driver={driver} />
       {children}
-      <Press
+      <Button
         label={t('timeline.kinds')}
         tip={hidden === 0 ? t('timeline.kinds') : t('timeline.hiddenCount', { count: hidden })}
         icon={ListFilter}
-        expanded={kinds}
-        onPress={() => showKinds(!kinds)}
+        expanded={isFilterOpen}
+        onPress={() => setFilterOpen(!isFilterOpen)}
       />
-      <Press
+      <Button
         label={t('timeline.list')}
         icon={List}
         pressed={list}
         onPress={() => stores.timeline.setState({ list: !list })}
       />
-      <Press
+      <Button
         label={t('timeline.close')}
         icon={X}
         iconSize={18}
         onPress={() => stores.view.setState({ timeline: false })}
       />
-      {kinds && <KindsSheet onClose={() => showKinds(false)} />}
+      {isFilterOpen && <MessageFilterDialog onClose={() => setFilterOpen(false)} />}
     </div>
   );
 }
 
 /** Zoom buttons and the length of the visible time range. */
-function Zoom({ driver }: { readonly driver: TimelineDriver }): ReactNode {
+function ZoomControls({ driver }: { readonly driver: TimelineController }): ReactNode {
   const { stores } = useApp();
   const { t, i18n } = useTranslation();
   const fromUs = useStore(stores.timeline, (state) => state.fromUs);
   const spanUs = useStore(stores.timeline, (state) => state.spanUs);
   const { language } = i18n;
-  const span = spanWords(spanUs, language);
-  const [from, to] = [fromUs, fromUs + spanUs].map((us) => instant(Math.round(us), language));
+  const span = formatTimeSpan(spanUs, language);
+  const [from, to] = [fromUs, fromUs + spanUs].map((us) => formatTime(Math.round(us), language));
   return (
     <span
       className="timeline__zoom"
       role="group"
       aria-label={t('timeline.shows', { from, to, span })}
     >
-      <Press
+      <Button
         label={t('timeline.zoomOut')}
         icon={ZoomOut}
-        reason={spanUs >= MOST_SPAN_US ? t('timeline.widest') : null}
-        onPress={() => driver.zoom(ZOOM, null)}
+        disabledReason={spanUs >= MAX_WINDOW_SPAN_US ? t('timeline.widest') : null}
+        onPress={() => driver.zoom(ZOOM_FACTOR, null)}
       />
       <span className="timeline__span" aria-hidden="true">
         {span}
       </span>
-      <Press
+      <Button
         label={t('timeline.zoomIn')}
         icon={ZoomIn}
-        reason={spanUs <= LEAST_SPAN_US ? t('timeline.nearest') : null}
-        onPress={() => driver.zoom(1 / ZOOM, null)}
+        disabledReason={spanUs <= MIN_WINDOW_SPAN_US ? t('timeline.nearest') : null}
+        onPress={() => driver.zoom(1 / ZOOM_FACTOR, null)}
       />
     </span>
   );

@@ -6,23 +6,23 @@ import type { ReactNode } from 'react';
 import { useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp, useTick } from '../../state/context/app';
-import { instant } from '../../../i18n/format';
-import { chooseEvent, laneOf } from './acts';
-import type { TimelineDriver } from './driver';
-import { eventWords, useSpeech } from './words';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { formatTime } from '../../../i18n/format';
+import { selectTimelineEvent, getEventLane } from './acts';
+import type { TimelineController } from './driver';
+import { describeTimelineEvent, useTimelineTextContext } from './words';
 
-const LINE_PX = 40;
+const ROW_HEIGHT_PX = 40;
 /** With more events than this in range, the message filter is not applied. */
-const FILTER_MAX = 50_000;
+const MAX_FILTERED_EVENTS = 50_000;
 
 /** Returns the events in the visible range, excluding hidden message kinds. */
-function useEvents(driver: TimelineDriver): ArrayLike<number> & { readonly length: number } {
+function useVisibleEvents(driver: TimelineController): ArrayLike<number> & { readonly length: number } {
   const { session, stores } = useApp();
   const fromUs = useStore(stores.timeline, (state) => state.fromUs);
   const spanUs = useStore(stores.timeline, (state) => state.spanUs);
   const hidden = useStore(stores.timeline, (state) => state.hidden);
-  const tick = useTick();
+  const tick = useSessionTick();
   return useMemo(() => {
     void tick;
     const { trace } = session;
@@ -30,30 +30,30 @@ function useEvents(driver: TimelineDriver): ArrayLike<number> & { readonly lengt
     const first = trace.countAt(fromUs - 1);
     const last = Math.min(index.events, trace.countAt(fromUs + spanUs));
     const found: number[] = [];
-    const isFiltered = hidden.size > 0 && last - first <= FILTER_MAX;
+    const isFiltered = hidden.size > 0 && last - first <= MAX_FILTERED_EVENTS;
     for (let event = first; event < last; event++) {
       const sent = isFiltered ? trace.messageOf(event) : -1;
       const type = sent < 0 ? '' : (index.types[index.type[sent] as number] as string);
-      if (sent < 0 || kinds.shows(sent, type)) found.push(event);
+      if (sent < 0 || kinds.isVisible(sent, type)) found.push(event);
     }
     return found;
   }, [session, driver, fromUs, spanUs, hidden, tick]);
 }
 
-export function TimelineList({ driver }: { readonly driver: TimelineDriver }): ReactNode {
+export function TimelineList({ driver }: { readonly driver: TimelineController }): ReactNode {
   const { t, i18n } = useTranslation();
   const app = useApp();
   const { session } = app;
   const scroller = useRef<HTMLDivElement>(null);
   const chosen = useStore(app.stores.timeline, (state) => state.event?.event ?? -1);
-  const events = useEvents(driver);
+  const events = useVisibleEvents(driver);
   const virtual = useVirtualizer({
     count: events.length,
     getScrollElement: () => scroller.current,
-    estimateSize: () => LINE_PX,
+    estimateSize: () => ROW_HEIGHT_PX,
     overscan: 8,
   });
-  const speech = useSpeech(driver.kinds);
+  const context = useTimelineTextContext(driver.kinds);
   if (events.length === 0) return <p className="timeline__list">{t('timeline.listNone')}</p>;
   return (
     <div ref={scroller} className="timeline__list" data-scrolls>
@@ -66,10 +66,10 @@ export function TimelineList({ driver }: { readonly driver: TimelineDriver }): R
                 type="button"
                 className="timeline__event"
                 {...(event === chosen && { 'aria-current': 'true' as const })}
-                onClick={() => chooseEvent(app, driver, event, laneOf(driver, event) ?? 0)}
+                onClick={() => selectTimelineEvent(app, driver, event, getEventLane(driver, event) ?? 0)}
               >
-                <span className="mono">{instant(session.trace.timeUs(event), i18n.language)}</span>
-                <span>{eventWords(speech, event)}</span>
+                <span className="mono">{formatTime(session.trace.timeUs(event), i18n.language)}</span>
+                <span>{describeTimelineEvent(context, event)}</span>
               </button>
             </li>
           );

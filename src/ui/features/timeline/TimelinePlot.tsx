@@ -7,64 +7,64 @@ import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { spokenWord } from '../../../narration/attempts';
+import { getCaptionAttemptLabelKey } from '../../../narration/attempts';
 import { pageStore } from '../../state/stores/pageStore';
-import { useApp, useTick } from '../../state/context/app';
-import { Bracket } from './Bracket';
-import { readColours } from './colours';
-import type { TimelineDriver } from './driver';
-import { onTimelineKey } from './keys';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { TimelineRangeBracket } from './Bracket';
+import { readThemeColors } from './colours';
+import type { TimelineController } from './driver';
+import { handleTimelineKeyDown } from './keys';
 import { TimelinePointer } from './pointer';
-import { fineAxis } from '../../../i18n/axis';
-import { placeWords, useSpeech } from './words';
-import { spaceOf } from '../../../i18n/words';
+import { formatZoomedAxisTick } from '../../../i18n/axis';
+import { describeEventWithTime, useTimelineTextContext } from './words';
+import { getAlgorithmNamespace } from '../../../i18n/words';
 
 interface PlotProps {
-  readonly driver: TimelineDriver;
+  readonly driver: TimelineController;
 }
 
 /** Starts the controller on the canvas, with the page's texts and theme colors. */
-function useDriver(driver: TimelineDriver, bracket: HTMLElement | null) {
+function useDriver(driver: TimelineController, bracket: HTMLElement | null) {
   const { session } = useApp();
   const { t, i18n } = useTranslation();
   const canvas = useRef<HTMLCanvasElement>(null);
   const theme = useStore(pageStore, (state) => state.theme);
   useEffect(() => {
     if (canvas.current === null || bracket === null) return;
-    let colours = readColours();
-    const known = new Map<string, string>();
-    const face = (key: string): string => {
-      const ns = spaceOf(session.algorithm);
+    let colors = readThemeColors();
+    const cache = new Map<string, string>();
+    const translate = (key: string): string => {
+      const ns = getAlgorithmNamespace(session.algorithm);
       const id = `${ns} ${key}`;
-      let words = known.get(id);
-      if (words === undefined) known.set(id, (words = t(key, { ns })));
+      let words = cache.get(id);
+      if (words === undefined) cache.set(id, (words = t(key, { ns })));
       return words;
     };
     const stop = driver.start({
       canvas: canvas.current,
       bracket,
-      colours: () => colours,
+      colors: () => colors,
       words: {
-        axis: (us, stepUs) => fineAxis(us, stepUs, i18n.language),
+        axis: (us, stepUs) => formatZoomedAxisTick(us, stepUs, i18n.language),
         attempt: (attempt) => {
-          const badge = spokenWord(session);
-          return badge === null ? '' : t('timeline.attempt', { word: face(badge), attempt });
+          const badge = getCaptionAttemptLabelKey(session);
+          return badge === null ? '' : t('timeline.attempt', { word: translate(badge), attempt });
         },
       },
     });
-    const renew = (): void => {
-      colours = readColours();
+    const refreshColors = (): void => {
+      colors = readThemeColors();
       driver.repaint();
     };
-    const watch = new MutationObserver(renew);
-    watch.observe(document.documentElement, { attributeFilter: ['data-theme'] });
+    const themeObserver = new MutationObserver(refreshColors);
+    themeObserver.observe(document.documentElement, { attributeFilter: ['data-theme'] });
     const forced = window.matchMedia('(forced-colors: active)');
-    forced.addEventListener('change', renew);
-    void document.fonts.ready.then(renew);
+    forced.addEventListener('change', refreshColors);
+    void document.fonts.ready.then(refreshColors);
     return () => {
       stop();
-      watch.disconnect();
-      forced.removeEventListener('change', renew);
+      themeObserver.disconnect();
+      forced.removeEventListener('change', refreshColors);
     };
   }, [driver, bracket, session, t, i18n, theme]);
   return canvas;
@@ -74,7 +74,7 @@ export function TimelinePlot({ driver }: PlotProps): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const plot = useRef<HTMLDivElement>(null);
-  const [strip] = useState(() => document.querySelector<HTMLElement>('.strip'));
+  const [leaderBar] = useState(() => document.querySelector<HTMLElement>('.strip'));
   const [bracket, setBracket] = useState<HTMLElement | null>(null);
   const canvas = useDriver(driver, bracket);
   const [pointer] = useState(() => new TimelinePointer(app, driver));
@@ -94,26 +94,26 @@ export function TimelinePlot({ driver }: PlotProps): ReactNode {
         aria-description={t('timeline.keys')}
         {...(cursor !== null && { 'aria-activedescendant': `lane-${cursor.lane}` })}
         onFocus={(event) =>
-          app.stores.timeline.setState({ keyed: event.currentTarget.matches(':focus-visible') })
+          app.stores.timeline.setState({ hasKeyboardFocus: event.currentTarget.matches(':focus-visible') })
         }
-        onBlur={() => app.stores.timeline.setState({ keyed: false })}
-        onKeyDown={(event) => onTimelineKey(event, app, driver)}
+        onBlur={() => app.stores.timeline.setState({ hasKeyboardFocus: false })}
+        onKeyDown={(event) => handleTimelineKeyDown(event, app, driver)}
       >
         <canvas ref={canvas} aria-hidden="true" />
-        <Rows driver={driver} />
+        <AccessibleRows driver={driver} />
       </div>
-      {strip !== null && createPortal(<Bracket driver={driver} place={setBracket} />, strip)}
+      {leaderBar !== null && createPortal(<TimelineRangeBracket driver={driver} place={setBracket} />, leaderBar)}
     </>
   );
 }
 
 /** The grid rows for screen readers: one per node, with the event under the keyboard cursor. */
-function Rows({ driver }: PlotProps): ReactNode {
+function AccessibleRows({ driver }: PlotProps): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const cursor = useStore(stores.timeline, (state) => state.cursor);
-  useTick();
-  const speech = useSpeech(driver.kinds);
+  useSessionTick();
+  const context = useTimelineTextContext(driver.kinds);
   return (
     <div className="visually-hidden" role="rowgroup">
       {session.world.ids.map((id, lane) => {
@@ -122,7 +122,7 @@ function Rows({ driver }: PlotProps): ReactNode {
           <div key={id} role="row">
             <span role="rowheader">{id}</span>
             <span role="gridcell" id={`lane-${lane}`}>
-              {isHere ? `${id}. ${placeWords(speech, cursor.event)}` : t('timeline.noEvent')}
+              {isHere ? `${id}. ${describeEventWithTime(context, cursor.event)}` : t('timeline.noEvent')}
             </span>
           </div>
         );

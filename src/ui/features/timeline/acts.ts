@@ -1,10 +1,10 @@
 /** Timeline actions shared by the pointer, the keyboard, the event list and the buttons. */
 import { selectMessage } from '../../state/stores/selectionStore';
 import type { App } from '../../state/context/app';
-import type { TimelineDriver } from './driver';
+import type { TimelineController } from './driver';
 
 /** Seeks to an event and highlights its causes and effects. */
-export function chooseEvent(app: App, driver: TimelineDriver, event: number, lane: number): void {
+export function selectTimelineEvent(app: App, driver: TimelineController, event: number, lane: number): void {
   const place = { event, lane };
   app.stores.selection.setState({ message: null });
   app.stores.timeline.setState({ event: place, cursor: place, following: null });
@@ -13,7 +13,7 @@ export function chooseEvent(app: App, driver: TimelineDriver, event: number, lan
 }
 
 /** Highlights a message's line and shows its fields. */
-export function chooseMessage(app: App, sent: number): void {
+export function selectTimelineMessage(app: App, sent: number): void {
   app.stores.timeline.setState({ event: null, following: null });
   selectMessage(app.stores.selection, sent);
   app.frames.invalidate();
@@ -23,7 +23,7 @@ export function chooseMessage(app: App, sent: number): void {
  * Clears one thing per call: the event, then the message, then the cursor. Returns false if nothing
  * was selected.
  */
-export function letGo(app: App): boolean {
+export function clearTimelineSelection(app: App): boolean {
   const { event, cursor, following } = app.stores.timeline.getState();
   const { message } = app.stores.selection.getState();
   if (event === null && cursor === null && message === null) return false;
@@ -44,7 +44,7 @@ export function followMessage({ session, controls, stores }: App, sent: number):
 }
 
 /** Returns null for an event that involves no node. */
-export function laneOf(driver: TimelineDriver, event: number): number | null {
+export function getEventLane(driver: TimelineController, event: number): number | null {
   const { index } = driver;
   const { trace } = index.run;
   if (trace.kind(event) === 'command') return index.targetsOf(event)[0] ?? null;

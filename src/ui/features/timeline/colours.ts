@@ -2,9 +2,9 @@
  * Reads the theme's CSS color tokens for drawing on the canvas. Call it again after the theme
  * changes.
  */
-import type { TimelineColours } from '../../../render/timeline/looks';
+import type { TimelineColors } from '../../../render/timeline/looks';
 
-export function readColours(): TimelineColours {
+export function readThemeColors(): TimelineColors {
   const style = getComputedStyle(document.documentElement);
   const token = (name: string): string => style.getPropertyValue(`--${name}`).trim();
   return {

@@ -4,102 +4,102 @@
  * second at most.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { TimelineColours } from '../../../render/timeline/looks';
+import type { TimelineColors } from '../../../render/timeline/looks';
 import { TimelinePainter } from '../../../render/timeline/painter';
-import { Bins } from '../../../scene/timeline/bins';
-import { Cone } from '../../../scene/timeline/cone';
-import type { TimelineHit, Reach } from '../../../scene/timeline/hit';
-import { timelineHit } from '../../../scene/timeline/hit';
-import { TimelineIndex } from '../../../scene/timeline/messageIndex';
-import { TimelineKinds } from '../../../scene/timeline/messageKinds';
-import { timelinePicture, usOf } from '../../../scene/timeline/picture';
-import { TimelineSpans } from '../../../scene/timeline/spans';
-import type { TimelinePicture, TimelineView } from '../../../scene/timeline/types';
-import type { Preset, Window } from '../../../scene/timeline/window';
+import { MessageHistogram } from '../../../scene/timeline/bins';
+import { CausalCone } from '../../../scene/timeline/cone';
+import type { TimelineHit, HitTolerance } from '../../../scene/timeline/hit';
+import { hitTestTimeline } from '../../../scene/timeline/hit';
+import { TimelineMessageIndex } from '../../../scene/timeline/messageIndex';
+import { MessageKindRegistry } from '../../../scene/timeline/messageKinds';
+import { buildTimelineScene, xToTime } from '../../../scene/timeline/picture';
+import { NodeStatusHistory } from '../../../scene/timeline/spans';
+import type { TimelineScene, TimelineView } from '../../../scene/timeline/types';
+import type { TimeWindowPreset, TimeWindow } from '../../../scene/timeline/window';
 import {
-  clampSpan,
-  eased,
-  panned,
-  presetWindow,
-  RIDE,
-  riding,
-  shareOf,
-  withInstant,
-  zoomed,
+  clampWindowSpan,
+  easePlayheadAnchor,
+  panTimeWindow,
+  getPresetTimeWindow,
+  PLAYHEAD_ANCHOR_FRACTION,
+  alignWindowToPlayhead,
+  getFractionOfWindow,
+  scrollTimeIntoView,
+  zoomTimeWindow,
 } from '../../../scene/timeline/window';
 import type { App } from '../../state/context/app';
 import { getCssZoom } from '../../lib/cssZoom';
-import type { Frame } from '../../lib/frame';
-import type { Stores } from '../../state/stores/stores';
-import { forgetPlaces } from '../../state/stores/timelineStore';
+import type { FrameTiming } from '../../lib/frame';
+import type { RunStores } from '../../state/stores/stores';
+import { clearTimelineSelection } from '../../state/stores/timelineStore';
 
 /** Maximum number of events indexed per frame, which takes a few ms on a slow machine. */
 const EVENTS_PER_FRAME = 8000;
 /** Maximum number of messages whose kind is resolved by replay per frame. */
 const RESOLVE_PER_FRAME = 96;
 /** Minimum wall-clock time between updates of the visible range in the store. */
-const TELL_MS = 250;
+const PUBLISH_INTERVAL_MS = 250;
 /**
  * The rightmost position of the playhead when auto-scrolling starts, as a fraction of the visible
  * range.
  */
-const RIDE_MOST = 0.96;
+const MAX_PLAYHEAD_FRACTION = 0.96;
 
-export interface DriverParts {
+export interface TimelineDrawingOptions {
   readonly canvas: HTMLCanvasElement;
   readonly bracket: HTMLElement;
-  readonly colours: () => TimelineColours;
+  readonly colors: () => TimelineColors;
   readonly words: Pick<TimelineView, 'axis' | 'attempt'>;
 }
 
-export class TimelineDriver {
-  picture: TimelinePicture | null = null;
-  index!: TimelineIndex;
-  kinds!: TimelineKinds;
-  private spans!: TimelineSpans;
-  private bins!: Bins;
-  private cone: Cone | null = null;
-  private parts: DriverParts | null = null;
+export class TimelineController {
+  picture: TimelineScene | null = null;
+  index!: TimelineMessageIndex;
+  kinds!: MessageKindRegistry;
+  private spans!: NodeStatusHistory;
+  private bins!: MessageHistogram;
+  private cone: CausalCone | null = null;
+  private options: TimelineDrawingOptions | null = null;
   private painter: TimelinePainter | null = null;
-  private window: Window;
+  private window: TimeWindow;
   private width = 0;
   private height = 0;
   /** Device pixels per canvas CSS pixel. */
   private scale = 1;
-  private ride = RIDE;
+  private playheadFraction = PLAYHEAD_ANCHOR_FRACTION;
   /** Panning during playback turns auto-scrolling off until the next preset or Play. */
-  private rides = true;
+  private followsPlayhead = true;
   private wasPlaying = false;
   private lastUs = -1;
   private opened = -1;
   private key = '';
-  private toldMs = -Infinity;
+  private publishedMs = -Infinity;
   private wantsPreset = true;
-  private readonly stores: Stores;
+  private readonly stores: RunStores;
 
   constructor(private readonly app: App) {
     const { session, stores } = app;
     this.stores = stores;
-    this.renew();
-    this.window = presetWindow('election', session, stores.span.getState().us);
+    this.resetIndexes();
+    this.window = getPresetTimeWindow('election', session, stores.span.getState().us);
   }
 
   /** Discards everything derived from a different run or a replaced future. */
-  private renew(): void {
+  private resetIndexes(): void {
     const { session } = this.app;
-    this.index = new TimelineIndex(session, session.revision);
-    this.kinds = new TimelineKinds(session);
-    this.spans = new TimelineSpans(session);
-    this.bins = new Bins(this.index);
+    this.index = new TimelineMessageIndex(session, session.revision);
+    this.kinds = new MessageKindRegistry(session);
+    this.spans = new NodeStatusHistory(session);
+    this.bins = new MessageHistogram(this.index);
     this.cone = null;
   }
 
   /** Starts drawing, and returns a function that stops it. */
-  start(parts: DriverParts): () => void {
+  start(parts: TimelineDrawingOptions): () => void {
     const { frames } = this.app;
     const context = parts.canvas.getContext('2d', { alpha: false });
     if (context === null) return () => undefined;
-    this.parts = parts;
+    this.options = parts;
     this.painter = new TimelinePainter(context, (px) => {
       const tile = document.createElement('canvas');
       tile.width = tile.height = px;
@@ -112,7 +112,7 @@ export class TimelineDriver {
     this.measure(parts.canvas);
     const off = frames.on('picture', (frame) => this.frame(frame));
     const wake = (): void => frames.invalidate();
-    const stops = [
+    const cleanups = [
       this.stores.timeline.subscribe(wake),
       this.stores.selection.subscribe(wake),
       this.stores.time.subscribe(wake),
@@ -120,10 +120,10 @@ export class TimelineDriver {
     return () => {
       off();
       size.disconnect();
-      for (const stop of stops) stop();
+      for (const stop of cleanups) stop();
       parts.bracket.hidden = true;
       this.stores.time.setState({ timelineWindow: null });
-      this.parts = null;
+      this.options = null;
     };
   }
 
@@ -144,7 +144,7 @@ export class TimelineDriver {
 
   // Switches the visible range to a preset.
 
-  show(preset: Preset): void {
+  show(preset: TimeWindowPreset): void {
     this.stores.timeline.setState({ preset });
     this.wantsPreset = true;
     this.app.frames.invalidate();
@@ -156,15 +156,15 @@ export class TimelineDriver {
    */
   zoom(factor: number, x: number | null): void {
     const { us } = this.app.session.playhead;
-    const share = shareOf(this.window, us);
+    const share = getFractionOfWindow(this.window, us);
     const middle = this.window.fromUs + this.window.spanUs / 2;
     const around = share >= 0 && share <= 1 ? us : middle;
-    const at = x === null || this.picture === null ? around : usOf(this.picture.plot, x);
-    this.move(zoomed(this.window, factor, at), this.rides);
+    const at = x === null || this.picture === null ? around : xToTime(this.picture.plot, x);
+    this.move(zoomTimeWindow(this.window, factor, at), this.followsPlayhead);
   }
 
   pan(share: number): void {
-    this.move(panned(this.window, share), false);
+    this.move(panTimeWindow(this.window, share), false);
   }
 
   /** Moves the visible range, or one of its ends, by `us` when the bracket is dragged. */
@@ -172,65 +172,65 @@ export class TimelineDriver {
     const { fromUs, spanUs } = this.window;
     const toUs = fromUs + spanUs;
     if (part === 'whole') this.move({ fromUs: Math.max(0, fromUs + us), spanUs }, false);
-    else if (part === 'to') this.move({ fromUs, spanUs: clampSpan(spanUs + us) }, false);
+    else if (part === 'to') this.move({ fromUs, spanUs: clampWindowSpan(spanUs + us) }, false);
     else {
-      const span = Math.min(toUs, clampSpan(spanUs - us));
+      const span = Math.min(toUs, clampWindowSpan(spanUs - us));
       this.move({ fromUs: toUs - span, spanUs: span }, false);
     }
   }
 
-  shareOfPx(px: number): number {
+  pxToRangeFraction(px: number): number {
     const plot = this.picture?.plot;
     return plot === undefined ? 0 : px / Math.max(1, plot.right - plot.left);
   }
 
   /** Scrolls the event into view. */
   reveal(event: number): void {
-    this.window = withInstant(this.window, this.app.session.trace.timeUs(event));
+    this.window = scrollTimeIntoView(this.window, this.app.session.trace.timeUs(event));
     this.repaint();
   }
 
-  private move(window: Window, rides: boolean): void {
+  private move(window: TimeWindow, rides: boolean): void {
     this.window = window;
-    this.rides = rides;
+    this.followsPlayhead = rides;
     // Auto-scrolling resumes from the playhead's current position, to avoid a jump.
-    this.ride = Math.min(RIDE_MOST, shareOf(window, this.app.session.playhead.us));
+    this.playheadFraction = Math.min(MAX_PLAYHEAD_FRACTION, getFractionOfWindow(window, this.app.session.playhead.us));
     this.stores.timeline.setState({ preset: null });
     this.app.frames.invalidate();
   }
 
-  hit(x: number, y: number, reach: Reach): TimelineHit | null {
-    return this.picture === null ? null : timelineHit(this.picture, this, x, y, reach);
+  hit(x: number, y: number, reach: HitTolerance): TimelineHit | null {
+    return this.picture === null ? null : hitTestTimeline(this.picture, this, x, y, reach);
   }
 
   // Renders one frame. Returns true if another frame is needed.
 
-  private frame({ elapsedMs, wallMs }: Frame): boolean {
-    const { parts, painter } = this;
+  private frame({ elapsedMs, wallMs }: FrameTiming): boolean {
+    const { options, painter } = this;
     const { session } = this.app;
-    if (parts === null || painter === null || this.width < 60 || this.height < 60) return false;
+    if (options === null || painter === null || this.width < 60 || this.height < 60) return false;
     if (session.revision !== this.index.revision) {
-      this.renew();
-      forgetPlaces(this.stores.timeline);
+      this.resetIndexes();
+      clearTimelineSelection(this.stores.timeline);
     }
-    const isWhole = this.index.extend(EVENTS_PER_FRAME);
+    const isIndexComplete = this.index.extend(EVENTS_PER_FRAME);
     this.spans.extend();
-    if (session.playhead.event === session.frontier.event) this.kinds.note(session.flights());
+    if (session.playhead.event === session.frontier.event) this.kinds.recordInFlight(session.flights());
     this.moveWindow(elapsedMs);
     this.follow();
-    const view = this.view(parts);
-    const key = this.keyOf(view);
+    const view = this.view(options);
+    const key = this.getRenderKey(view);
     if (key !== this.key) {
       this.key = key;
-      this.picture = timelinePicture({ ...this.sources(), cone: this.coneNow() }, view);
-      painter.paint(this.picture, parts.colours(), this.scale);
-      parts.canvas.dataset['lines'] = String(this.picture.lines.length);
-      parts.canvas.dataset['loopMarks'] = this.picture.loop.map(({ name }) => name).join('');
-      this.moveBracket(parts.bracket);
+      this.picture = buildTimelineScene({ ...this.sources(), cone: this.getCausalCone() }, view);
+      painter.paint(this.picture, options.colors(), this.scale);
+      options.canvas.dataset['lines'] = String(this.picture.lines.length);
+      options.canvas.dataset['loopMarks'] = this.picture.loop.map(({ name }) => name).join('');
+      this.moveBracket(options.bracket);
     }
-    const isUnknown = this.resolve();
-    const untold = this.tell(wallMs);
-    return !isWhole || isUnknown || untold;
+    const hasUnresolved = this.resolve();
+    const isPublishPending = this.publish(wallMs);
+    return !isIndexComplete || hasUnresolved || isPublishPending;
   }
 
   private sources() {
@@ -238,7 +238,7 @@ export class TimelineDriver {
     return { run: this.app.session, index, kinds, spans, bins };
   }
 
-  private view(parts: DriverParts): TimelineView {
+  private view(parts: TimelineDrawingOptions): TimelineView {
     const { cursor, hidden } = this.stores.timeline.getState();
     const { message, node } = this.stores.selection.getState();
     this.kinds.hide(hidden);
@@ -257,7 +257,7 @@ export class TimelineDriver {
   }
 
   /** The key stays the same as long as the drawing would. */
-  private keyOf(view: TimelineView): string {
+  private getRenderKey(view: TimelineView): string {
     const { session } = this.app;
     const { event, cursor } = this.stores.timeline.getState();
     const { playhead, frontier } = session;
@@ -284,10 +284,10 @@ export class TimelineDriver {
     ].join(' ');
   }
 
-  private coneNow(): Cone | null {
+  private getCausalCone(): CausalCone | null {
     const { event } = this.stores.timeline.getState();
     if (event === null || event.event >= this.index.events) return (this.cone = null);
-    if (this.cone?.event !== event.event) this.cone = new Cone(this.index, event.event);
+    if (this.cone?.event !== event.event) this.cone = new CausalCone(this.index, event.event);
     return this.cone;
   }
 
@@ -299,40 +299,40 @@ export class TimelineDriver {
       this.opened = opened;
       this.wantsPreset = true;
       this.stores.timeline.setState(({ preset }) => ({ preset: preset ?? 'election' }));
-      forgetPlaces(this.stores.timeline);
+      clearTimelineSelection(this.stores.timeline);
     }
     const { preset } = this.stores.timeline.getState();
     const runSpanUs = this.stores.span.getState().us;
     const isRun = preset === 'run' && this.window.spanUs !== runSpanUs;
     if (preset !== null && (this.wantsPreset || isRun)) {
-      this.window = presetWindow(preset, session, runSpanUs);
-      this.rides = true;
-      this.ride = Math.min(RIDE_MOST, shareOf(this.window, us));
+      this.window = getPresetTimeWindow(preset, session, runSpanUs);
+      this.followsPlayhead = true;
+      this.playheadFraction = Math.min(MAX_PLAYHEAD_FRACTION, getFractionOfWindow(this.window, us));
     }
     this.wantsPreset = false;
-    this.takeAsked(us);
-    if (playing && !this.wasPlaying) this.rides = true;
+    this.applyRequestedRange(us);
+    if (playing && !this.wasPlaying) this.followsPlayhead = true;
     this.wasPlaying = playing;
-    if (playing && this.rides && preset !== 'run') this.rideOn(us, elapsedMs);
-    else if (us !== this.lastUs && !playing) this.window = withInstant(this.window, us);
+    if (playing && this.followsPlayhead && preset !== 'run') this.scrollWithPlayhead(us, elapsedMs);
+    else if (us !== this.lastUs && !playing) this.window = scrollTimeIntoView(this.window, us);
     this.lastUs = us;
   }
 
   /** Applies a range requested by a share link. */
-  private takeAsked(us: number): void {
-    const { timelineAsked } = this.stores.time.getState();
-    if (timelineAsked === null) return;
-    this.move({ ...timelineAsked, spanUs: clampSpan(timelineAsked.spanUs) }, true);
+  private applyRequestedRange(us: number): void {
+    const { requestedTimelineWindow } = this.stores.time.getState();
+    if (requestedTimelineWindow === null) return;
+    this.move({ ...requestedTimelineWindow, spanUs: clampWindowSpan(requestedTimelineWindow.spanUs) }, true);
     this.lastUs = us;
-    this.stores.time.setState({ timelineAsked: null, timelineWindow: this.window });
+    this.stores.time.setState({ requestedTimelineWindow: null, timelineWindow: this.window });
   }
 
-  private rideOn(us: number, elapsedMs: number): void {
-    const share = shareOf(this.window, us);
-    if (share < 0) this.window = withInstant(this.window, us);
-    if (share <= RIDE) return;
-    this.ride = eased(Math.min(RIDE_MOST, Math.max(RIDE, this.ride)), elapsedMs);
-    this.window = riding(this.window, us, this.ride);
+  private scrollWithPlayhead(us: number, elapsedMs: number): void {
+    const share = getFractionOfWindow(this.window, us);
+    if (share < 0) this.window = scrollTimeIntoView(this.window, us);
+    if (share <= PLAYHEAD_ANCHOR_FRACTION) return;
+    this.playheadFraction = easePlayheadAnchor(Math.min(MAX_PLAYHEAD_FRACTION, Math.max(PLAYHEAD_ANCHOR_FRACTION, this.playheadFraction)), elapsedMs);
+    this.window = alignWindowToPlayhead(this.window, us, this.playheadFraction);
   }
 
   /** Pauses the run when the followed message is delivered or lost. */
@@ -352,7 +352,7 @@ export class TimelineDriver {
     const unknown = this.picture?.unknown ?? [];
     let left = RESOLVE_PER_FRAME;
     for (const sent of unknown) {
-      if (this.kinds.of(sent) !== 0) continue;
+      if (this.kinds.getKindId(sent) !== 0) continue;
       if (left-- === 0) return true;
       this.kinds.resolve(sent);
     }
@@ -373,7 +373,7 @@ export class TimelineDriver {
    * Writes the visible range and message kinds to the store, throttled. Returns true if the update
    * was postponed.
    */
-  private tell(wallMs: number): boolean {
+  private publish(wallMs: number): boolean {
     const { fromUs, spanUs } = this.window;
     const dense = (this.picture?.bands.length ?? 0) > 0;
     const now = this.stores.timeline.getState();
@@ -384,15 +384,15 @@ export class TimelineDriver {
       now.kinds.at(-1) === this.kinds.all.at(-1) &&
       now.dense === dense;
     if (isSame) return false;
-    if (wallMs - this.toldMs < TELL_MS) return true;
-    this.toldMs = wallMs;
+    if (wallMs - this.publishedMs < PUBLISH_INTERVAL_MS) return true;
+    this.publishedMs = wallMs;
     this.stores.timeline.setState({ fromUs, spanUs, kinds: [...this.kinds.all], dense });
     this.stores.time.setState({ timelineWindow: this.window });
     return false;
   }
 
   /** Returns a node's status at the playhead, for its row label. */
-  standing(node: NodeId): string {
+  getNodeStatus(node: NodeId): string {
     return this.spans.at(node, this.app.session.playhead.us).look;
   }
 }

@@ -3,11 +3,11 @@
  * clearing the selection.
  */
 import type { KeyboardEvent } from 'react';
-import { nearestOnLane, nextOnLane } from '../../../scene/timeline/hit';
+import { findNearestEventOnLane, findAdjacentEventOnLane } from '../../../scene/timeline/hit';
 import type { App } from '../../state/context/app';
-import { chooseEvent, chooseMessage, letGo } from './acts';
-import type { TimelineDriver } from './driver';
-import type { Place } from '../../state/stores/timelineStore';
+import { selectTimelineEvent, selectTimelineMessage, clearTimelineSelection } from './acts';
+import type { TimelineController } from './driver';
+import type { LaneEvent } from '../../state/stores/timelineStore';
 
 /** The timeline's entries in the Shortcuts dialog. */
 export const TIMELINE_KEYS = [
@@ -28,32 +28,32 @@ export const TIMELINE_KEYS = [
   { id: 'timelineLetGo', shown: 'Esc', words: 'Clear the selection' },
 ] as const;
 
-const ZOOM = 1.6;
+const ZOOM_FACTOR = 1.6;
 
 /**
  * Before the first key press, the cursor is the event on the first lane that is nearest to the
  * playhead.
  */
-function here(app: App, driver: TimelineDriver): Place | null {
+function getCursor(app: App, driver: TimelineController): LaneEvent | null {
   const { cursor } = app.stores.timeline.getState();
   if (cursor !== null) return cursor;
-  const event = nearestOnLane(driver, app.session.playhead.us, 0);
+  const event = findNearestEventOnLane(driver, app.session.playhead.us, 0);
   return event === null ? null : { lane: 0, event };
 }
 
-function moved(app: App, driver: TimelineDriver, key: string): Place | null {
-  const from = here(app, driver);
+function getNextCursor(app: App, driver: TimelineController, key: string): LaneEvent | null {
+  const from = getCursor(app, driver);
   if (from === null || app.stores.timeline.getState().cursor === null) return from;
   const { trace, world } = app.session;
   const { lane, event } = from;
-  const along = (step: 1 | -1): Place => {
-    const next = nextOnLane(driver, event, lane, step);
+  const along = (step: 1 | -1): LaneEvent => {
+    const next = findAdjacentEventOnLane(driver, event, lane, step);
     return next === null ? from : { lane, event: next };
   };
-  const across = (step: 1 | -1): Place => {
+  const across = (step: 1 | -1): LaneEvent => {
     const other = lane + step;
     if (other < 0 || other >= world.ids.length) return from;
-    const near = nearestOnLane(driver, trace.timeUs(event), other);
+    const near = findNearestEventOnLane(driver, trace.timeUs(event), other);
     return near === null ? from : { lane: other, event: near };
   };
   switch (key) {
@@ -69,7 +69,7 @@ function moved(app: App, driver: TimelineDriver, key: string): Place | null {
 }
 
 /** Returns the message that an event handled, or else the first one it sent. */
-function messageOf(driver: TimelineDriver, event: number): number | null {
+function getEventMessage(driver: TimelineController, event: number): number | null {
   const { index } = driver;
   const handled = index.run.trace.messageOf(event);
   if (handled >= 0) return handled;
@@ -78,15 +78,15 @@ function messageOf(driver: TimelineDriver, event: number): number | null {
 }
 
 /** Keys that the timeline does not use fall through to the global shortcuts. */
-export function onTimelineKey(event: KeyboardEvent, app: App, driver: TimelineDriver): void {
+export function handleTimelineKeyDown(event: KeyboardEvent, app: App, driver: TimelineController): void {
   if (event.ctrlKey || event.metaKey || event.altKey) return;
-  if (act(event, app, driver)) {
+  if (handleKey(event, app, driver)) {
     event.preventDefault();
     event.stopPropagation();
   }
 }
 
-function act({ key, shiftKey }: KeyboardEvent, app: App, driver: TimelineDriver): boolean {
+function handleKey({ key, shiftKey }: KeyboardEvent, app: App, driver: TimelineController): boolean {
   const { cursor } = app.stores.timeline.getState();
   switch (key) {
     case 'ArrowLeft':
@@ -104,28 +104,28 @@ function act({ key, shiftKey }: KeyboardEvent, app: App, driver: TimelineDriver)
       driver.pan(key === 'PageUp' ? -0.5 : 0.5);
       return true;
     case 'Enter':
-      if (cursor !== null) chooseEvent(app, driver, cursor.event, cursor.lane);
+      if (cursor !== null) selectTimelineEvent(app, driver, cursor.event, cursor.lane);
       return true;
     case 'm':
     case 'M': {
-      const sent = cursor === null ? null : messageOf(driver, cursor.event);
-      if (sent !== null) chooseMessage(app, sent);
+      const sent = cursor === null ? null : getEventMessage(driver, cursor.event);
+      if (sent !== null) selectTimelineMessage(app, sent);
       return true;
     }
     case '+':
     case '=':
     case '-':
-      driver.zoom(key === '-' ? ZOOM : 1 / ZOOM, null);
+      driver.zoom(key === '-' ? ZOOM_FACTOR : 1 / ZOOM_FACTOR, null);
       return true;
     case 'Escape':
-      return letGo(app);
+      return clearTimelineSelection(app);
     default:
       return false;
   }
 }
 
-function step(app: App, driver: TimelineDriver, key: string): boolean {
-  const place = moved(app, driver, key);
+function step(app: App, driver: TimelineController, key: string): boolean {
+  const place = getNextCursor(app, driver, key);
   if (place === null) return true;
   app.stores.timeline.setState({ cursor: place });
   driver.reveal(place.event);

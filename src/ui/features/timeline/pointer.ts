@@ -2,30 +2,30 @@
  * Mouse, pen and touch input on the timeline: click to select, drag to pan, and wheel or pinch to
  * zoom.
  */
-import { MOUSE, TOUCH } from '../../../scene/timeline/hit';
+import { MOUSE_HIT_TOLERANCE, TOUCH_HIT_TOLERANCE } from '../../../scene/timeline/hit';
 import type { TimelineHit } from '../../../scene/timeline/hit';
 import type { App } from '../../state/context/app';
 import { getLocalPoint } from '../../lib/cssZoom';
-import { chooseEvent, chooseMessage, laneOf, letGo } from './acts';
-import type { TimelineDriver } from './driver';
+import { selectTimelineEvent, selectTimelineMessage, getEventLane, clearTimelineSelection } from './acts';
+import type { TimelineController } from './driver';
 
 /** Movement below this threshold is a click. */
-const DRAG_PX = 5;
-const WHEEL = 0.0016;
+const DRAG_THRESHOLD_PX = 5;
+const ZOOM_PER_WHEEL_PX = 0.0016;
 
-interface Finger {
+interface ActivePointer {
   x: number;
   readonly fromX: number;
   readonly fromY: number;
 }
 
 export class TimelinePointer {
-  private readonly fingers = new Map<number, Finger>();
+  private readonly fingers = new Map<number, ActivePointer>();
   private dragged = false;
 
   constructor(
     private readonly app: App,
-    private readonly driver: TimelineDriver,
+    private readonly driver: TimelineController,
   ) {}
 
   /**
@@ -43,8 +43,8 @@ export class TimelinePointer {
         event.preventDefault();
         const isPan = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
         const by = event.deltaX === 0 ? event.deltaY : event.deltaX;
-        if (isPan) this.driver.pan(this.driver.shareOfPx(by));
-        else this.driver.zoom(Math.exp(event.deltaY * WHEEL), at(event).x);
+        if (isPan) this.driver.pan(this.driver.pxToRangeFraction(by));
+        else this.driver.zoom(Math.exp(event.deltaY * ZOOM_PER_WHEEL_PX), at(event).x);
       },
       { signal, passive: false },
     );
@@ -78,14 +78,14 @@ export class TimelinePointer {
   private move(event: PointerEvent, { x, y }: { x: number; y: number }): void {
     const finger = this.fingers.get(event.pointerId);
     if (finger === undefined) {
-      if (event.pointerType !== 'touch') this.point(this.driver.hit(x, y, MOUSE));
+      if (event.pointerType !== 'touch') this.point(this.driver.hit(x, y, MOUSE_HIT_TOLERANCE));
       return;
     }
     const far = Math.hypot(x - finger.fromX, y - finger.fromY);
-    if (!this.dragged && far < DRAG_PX) return;
+    if (!this.dragged && far < DRAG_THRESHOLD_PX) return;
     this.dragged = true;
     const other = [...this.fingers.values()].find((one) => one !== finger);
-    if (other === undefined) this.driver.pan(this.driver.shareOfPx(finger.x - x));
+    if (other === undefined) this.driver.pan(this.driver.pxToRangeFraction(finger.x - x));
     else {
       const before = Math.max(12, Math.abs(other.x - finger.x));
       const after = Math.max(12, Math.abs(other.x - x));
@@ -96,16 +96,16 @@ export class TimelinePointer {
 
   private press(event: PointerEvent, { x, y }: { x: number; y: number }): void {
     const { app, driver } = this;
-    const hit = driver.hit(x, y, event.pointerType === 'mouse' ? MOUSE : TOUCH);
+    const hit = driver.hit(x, y, event.pointerType === 'mouse' ? MOUSE_HIT_TOLERANCE : TOUCH_HIT_TOLERANCE);
     if (hit === null) {
-      letGo(app);
+      clearTimelineSelection(app);
       return;
     }
-    if (hit.on === 'message') return chooseMessage(app, hit.sent);
-    if (hit.on === 'event') return chooseEvent(app, driver, hit.event, hit.lane);
+    if (hit.on === 'message') return selectTimelineMessage(app, hit.sent);
+    if (hit.on === 'event') return selectTimelineEvent(app, driver, hit.event, hit.lane);
     if (hit.event < app.session.trace.length) {
-      const lane = laneOf(driver, hit.event);
-      if (lane !== null) chooseEvent(app, driver, hit.event, lane);
+      const lane = getEventLane(driver, hit.event);
+      if (lane !== null) selectTimelineEvent(app, driver, hit.event, lane);
     }
     app.controls.seekEvent(hit.until);
   }

@@ -3,8 +3,8 @@
  * require.
  */
 import { describe, expect, it } from 'vitest';
-import { fineAxis } from '../../../i18n/axis';
-import { spanWords } from './words';
+import { formatZoomedAxisTick } from '../../../i18n/axis';
+import { formatTimeSpan } from './words';
 
 describe("axis labels", () => {
   it.each([
@@ -14,8 +14,8 @@ describe("axis labels", () => {
     [1_250_000, 50_000, '1,250 ms'],
     [7_500_000, 500_000, '7.5 s'],
     [1_800_000_000, 600_000_000, '30 min'],
-  ])('%i us, ticks every %i us: %s', (us, stepUs, words) => {
-    expect(fineAxis(us, stepUs, 'en')).toBe(words);
+  ])('%i us, ticks every %i us: %s', (us, stepUs, expected) => {
+    expect(formatZoomedAxisTick(us, stepUs, 'en')).toBe(expected);
   });
 });
 
@@ -26,7 +26,7 @@ describe("time spans", () => {
     [2_000_000, '2,000 ms'],
     [32_000_000, '32 s'],
     [3_600_000_000, '60 min'],
-  ])('%i us: %s', (us, words) => {
-    expect(spanWords(us, 'en')).toBe(words);
+  ])('%i us: %s', (us, expected) => {
+    expect(formatTimeSpan(us, 'en')).toBe(expected);
   });
 });

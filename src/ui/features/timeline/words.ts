@@ -5,45 +5,45 @@
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { Phrase, Micros } from '../../../engine/protocol';
-import { beatsOf } from '../../../narration/beats';
+import { getKeyEvents } from '../../../narration/beats';
 import type { RunView } from '../../../session/types';
-import type { TimelineKinds } from '../../../scene/timeline/messageKinds';
+import type { MessageKindRegistry } from '../../../scene/timeline/messageKinds';
 import { useApp } from '../../state/context/app';
-import { instant, number } from '../../../i18n/format';
-import { spaceOf } from '../../../i18n/words';
-import { useWords } from '../../lib/story';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import { getAlgorithmNamespace } from '../../../i18n/words';
+import { usePhraseFormatter } from '../../lib/story';
 
-export interface Speech {
+export interface TimelineTextContext {
   readonly t: TFunction;
   readonly language: string;
   readonly run: RunView;
-  readonly kinds: TimelineKinds;
+  readonly kinds: MessageKindRegistry;
   /** Formats a narration phrase. */
   readonly say: (phrase: Phrase) => string;
 }
 
-export function messageWord({ kinds }: Speech, sent: number): string {
+export function getTimelineMessageLabel({ kinds }: TimelineTextContext, sent: number): string {
   return kinds.label(sent);
 }
 
-export function eventWords(speech: Speech, event: number): string {
-  const { t, run } = speech;
+export function describeTimelineEvent(context: TimelineTextContext, event: number): string {
+  const { t, run } = context;
   const { kind, actor, message, timer, command } = run.trace.event(event);
   if (message !== null) {
     const { from, to, fate } = run.trace.sent(message);
     const isOwn = kind === 'deliver' && from === to;
     const key = kind === 'drop' ? `drop.${fate}` : isOwn ? 'own' : kind;
-    return t(`timeline.event.${key}`, { from, to, word: messageWord(speech, message) });
+    return t(`timeline.event.${key}`, { from, to, word: getTimelineMessageLabel(context, message) });
   }
   if (kind === 'deliver') return t('timeline.event.own', { to: actor ?? '' });
   if (timer !== null) {
-    const wait = run.algorithm.face.waits[timer.name];
-    const words = wait === undefined ? timer.name : t(wait.word, { ns: spaceOf(run.algorithm) });
+    const wait = run.algorithm.presentation.waits[timer.name];
+    const words = wait === undefined ? timer.name : t(wait.word, { ns: getAlgorithmNamespace(run.algorithm) });
     return t('timeline.event.timer', { node: actor, timer: words });
   }
   if (command !== null) {
-    const beat = beatsOf(run).all.find((one) => one.event === event);
-    if (beat !== undefined) return speech.say(beat.phrase).replace(/\.$/, '');
+    const keyEvent = getKeyEvents(run).all.find((one) => one.event === event);
+    if (keyEvent !== undefined) return context.say(keyEvent.phrase).replace(/\.$/, '');
     const record = run.commands[command];
     const nodes = record?.outcome?.targets.join(', ') ?? '';
     return t('timeline.event.command', { what: record?.command.do ?? '', nodes }).trim();
@@ -51,22 +51,22 @@ export function eventWords(speech: Speech, event: number): string {
   return t(`timeline.event.${kind}`, { node: actor ?? '' });
 }
 
-export function placeWords(speech: Speech, event: number): string {
-  const time = instant(speech.run.trace.timeUs(event), speech.language);
-  return speech.t('timeline.place', { time, what: eventWords(speech, event) });
+export function describeEventWithTime(context: TimelineTextContext, event: number): string {
+  const time = formatTime(context.run.trace.timeUs(event), context.language);
+  return context.t('timeline.place', { time, what: describeTimelineEvent(context, event) });
 }
 
 /** Describes when a message was sent and, if known, how it ended. */
-export function messageFate({ t, language, run }: Speech, sent: number): readonly string[] {
+export function describeMessageFate({ t, language, run }: TimelineTextContext, sent: number): readonly string[] {
   const { sentUs, endedUs, fate } = run.trace.sent(sent);
   const known = endedUs >= 0;
   return [
-    t('timeline.sentAt', { time: instant(sentUs, language) }),
-    t(`timeline.end.${fate}`, { time: known ? instant(endedUs, language) : '' }).trim(),
+    t('timeline.sentAt', { time: formatTime(sentUs, language) }),
+    t(`timeline.end.${fate}`, { time: known ? formatTime(endedUs, language) : '' }).trim(),
   ];
 }
 
-export function messageFields({ t, run }: Speech, sent: number): readonly string[] {
+export function formatMessageFields({ t, run }: TimelineTextContext, sent: number): readonly string[] {
   return Object.entries(run.message(sent))
     .filter(([name]) => name !== 'type')
     .map(([name, value]) => {
@@ -77,15 +77,15 @@ export function messageFields({ t, run }: Speech, sent: number): readonly string
 }
 
 /** Formats a duration with a suitable unit, such as `400 ms`, `12.5 s` or `2 min`. */
-export function spanWords(us: Micros, language: string): string {
-  if (us < 10_000_000) return `${number(us / 1000, us < 100_000 ? 1 : 0, language)} ms`;
-  if (us < 120_000_000) return `${number(us / 1_000_000, 1, language)} s`;
-  return `${number(us / 60_000_000, 1, language)} min`;
+export function formatTimeSpan(us: Micros, language: string): string {
+  if (us < 10_000_000) return `${formatNumber(us / 1000, us < 100_000 ? 1 : 0, language)} ms`;
+  if (us < 120_000_000) return `${formatNumber(us / 1_000_000, 1, language)} s`;
+  return `${formatNumber(us / 60_000_000, 1, language)} min`;
 }
 
-export function useSpeech(kinds: TimelineKinds): Speech {
+export function useTimelineTextContext(kinds: MessageKindRegistry): TimelineTextContext {
   const { t, i18n } = useTranslation();
   const { session } = useApp();
-  const say = useWords(session.algorithm);
+  const say = usePhraseFormatter(session.algorithm);
   return { t, language: i18n.language, run: session, kinds, say };
 }

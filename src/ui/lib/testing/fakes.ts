@@ -1,7 +1,7 @@
 /** Minimal fake runs for unit tests of UI modules. Only the fields that tests use are filled in. */
-import type { Fact, NodeId, NodeView, Seat, WorldView } from '../../../engine/protocol';
+import type { Fact, NodeId, NodeView, Leadership, WorldView } from '../../../engine/protocol';
 import type { CommandRecord, Election, RunView } from '../../../session/types';
-import type { Deed } from '../../../scenario/types';
+import type { CommandAction } from '../../../scenario/types';
 
 export interface FakeNode {
   readonly up?: boolean;
@@ -14,9 +14,9 @@ export interface FakeNode {
  * Creates a world of candidates n1 to nN. `cut` lists the directed links that are down, such as
  * `n1>n2`.
  */
-export function fakeWorld(
+export function createFakeWorld(
   nodes: readonly FakeNode[],
-  seats: readonly Seat[] = [],
+  leaderships: readonly Leadership[] = [],
   cut: readonly string[] = [],
   us = 0,
 ): WorldView {
@@ -44,13 +44,13 @@ export function fakeWorld(
     },
     linked,
     groups,
-    seats,
+    leaderships,
     params: {},
   } as unknown as WorldView;
 }
 
 /** Creates a run whose playhead and frontier are both at the world's current time. */
-export function fakeRun(world: WorldView, more: Partial<RunView> = {}): RunView {
+export function createFakeRun(world: WorldView, overrides: Partial<RunView> = {}): RunView {
   const playhead = { event: 100, us: world.us };
   return {
     world,
@@ -63,16 +63,16 @@ export function fakeRun(world: WorldView, more: Partial<RunView> = {}): RunView 
     commands: [],
     revision: 0,
     ended: null,
-    algorithm: { id: 'toy', mandate: 'majority', candidates: 'node', kinds: {} },
-    ...more,
+    algorithm: { id: 'toy', leadershipRule: 'majority', candidates: 'node', kinds: {} },
+    ...overrides,
   } as unknown as RunView;
 }
 
 /** Creates the record of a user command that took effect at `us`. */
-export function handCommand(deed: Deed, us: number): CommandRecord {
+export function createUserCommandRecord(command: CommandAction, us: number): CommandRecord {
   return {
     index: 0,
-    command: { ...deed, atMs: us / 1000, origin: 'hand' },
+    command: { ...command, atMs: us / 1000, origin: 'hand' },
     us,
     origin: 'hand',
     outcome: { event: 1, us, targets: [], effect: 'done', why: '' },

@@ -12,19 +12,19 @@ interface TrustedTypes {
 /** The service worker must be next to the page, so that its scope covers the page's folder. */
 const SCRIPTS = { many: manyUrl, offline: './sw.js' } as const;
 
-const isOurs = (url: string): boolean => Object.values<string>(SCRIPTS).includes(url);
+const isAllowedScript = (url: string): boolean => Object.values<string>(SCRIPTS).includes(url);
 
 const policy = (globalThis as { readonly trustedTypes?: TrustedTypes }).trustedTypes?.createPolicy(
   'conclave',
   {
     createScriptURL: (url) => {
-      if (!isOurs(url)) throw new TypeError(`${url} is not one of this page's scripts`);
+      if (!isAllowedScript(url)) throw new TypeError(`${url} is not one of this page's scripts`);
       return url;
     },
   },
 );
 
 /** Returns a `TrustedScriptURL` if the browser supports them, and the plain URL otherwise. */
-export function trusted(script: keyof typeof SCRIPTS): string {
+export function getTrustedScriptUrl(script: keyof typeof SCRIPTS): string {
   return policy?.createScriptURL(SCRIPTS[script]) ?? SCRIPTS[script];
 }

@@ -1,20 +1,20 @@
 /**
  * The web worker entry point. It runs each job sent by the worker pool and posts back the result.
  */
-import type { Perform } from '../../../lab/jobs';
-import { LAB_JOBS } from '../../../lab/jobs';
+import type { JobHandler } from '../../../lab/jobs';
+import { LAB_JOB_HANDLERS } from '../../../lab/jobs';
 
-export interface Asked {
+export interface WorkerRequest {
   readonly kind: string;
   readonly job: object;
 }
 
 /** The job's result, or an error message. */
-export type Answered = { readonly answer: unknown } | { readonly failed: string };
+export type WorkerResponse = { readonly answer: unknown } | { readonly failed: string };
 
-const JOBS: { readonly [kind: string]: Perform | undefined } = LAB_JOBS;
+const JOBS: { readonly [kind: string]: JobHandler | undefined } = LAB_JOB_HANDLERS;
 
-async function answerTo({ kind, job }: Asked): Promise<Answered> {
+async function handleRequest({ kind, job }: WorkerRequest): Promise<WorkerResponse> {
   const perform = JOBS[kind];
   if (perform === undefined) return { failed: `Unknown job type: ${kind}` };
   try {
@@ -24,6 +24,6 @@ async function answerTo({ kind, job }: Asked): Promise<Answered> {
   }
 }
 
-addEventListener('message', ({ data }: MessageEvent<Asked>) => {
-  void answerTo(data).then((answered) => postMessage(answered));
+addEventListener('message', ({ data }: MessageEvent<WorkerRequest>) => {
+  void handleRequest(data).then((response) => postMessage(response));
 });

@@ -5,21 +5,21 @@
 import type { LucideIcon } from 'lucide-react';
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
-import type { Subject } from '../stores/actStore';
-import type { Intervention } from '../player/interventions';
-import { INTERVENTIONS } from '../player/interventions';
-import type { Act, AnyAct, Asked, Choice, Placed } from './act';
-import { NOTHING_ASKED, single } from './act';
-import { LINK_ACTS, NETWORK_ACTS } from './linkActs';
-import { MESSAGE_ACTS } from './messageActs';
-import { NODE_ACTS } from './nodeActs';
+import type { ActionTarget } from '../stores/actStore';
+import type { QuickAction } from '../player/interventions';
+import { QUICK_ACTIONS } from '../player/interventions';
+import type { Action, AnyAction, TypedAmounts, ActionChoice, ManualPositions } from './act';
+import { NO_TYPED_AMOUNTS, createSingleChoice } from './act';
+import { LINK_ACTIONS, NETWORK_ACTIONS } from './linkActs';
+import { MESSAGE_ACTIONS } from './messageActs';
+import { NODE_ACTIONS } from './nodeActs';
 
-function named(node: NodeId, role: 'leader' | 'store-leader' | undefined): NodeId | null {
+function getCommandTarget(node: NodeId, role: 'leader' | 'store-leader' | undefined): NodeId | null {
   return role === 'leader' ? null : (role ?? node);
 }
 
 /** Adapts a quick action to the `Action` interface. */
-function pressed(one: Intervention): Act<'node'> {
+function toAction(one: QuickAction): Action<'node'> {
   return {
     id: one.id,
     of: 'node',
@@ -27,46 +27,46 @@ function pressed(one: Intervention): Act<'node'> {
     ...(one.byKeys !== undefined && { byKeys: one.byKeys }),
     choices: (run, { node, role }) =>
       // A null node targets the leader.
-      one.appliesTo(run, node) ? single(one.deed(run, named(node, role))) : [],
+      one.appliesTo(run, node) ? createSingleChoice(one.createCommand(run, getCommandTarget(node, role))) : [],
   };
 }
 
-const ONE_PRESS = INTERVENTIONS.map(pressed);
+const QUICK_NODE_ACTIONS = QUICK_ACTIONS.map(toAction);
 
-export const ACTS: readonly AnyAct[] = [
-  ...ONE_PRESS,
-  ...NODE_ACTS,
-  ...LINK_ACTS,
-  ...MESSAGE_ACTS,
-  ...NETWORK_ACTS,
+export const CLUSTER_ACTIONS: readonly AnyAction[] = [
+  ...QUICK_NODE_ACTIONS,
+  ...NODE_ACTIONS,
+  ...LINK_ACTIONS,
+  ...MESSAGE_ACTIONS,
+  ...NETWORK_ACTIONS,
 ];
 
-const IN_TOOLBAR: ReadonlySet<string> = new Set(ONE_PRESS.map(({ id }) => id));
+const TOOLBAR_ACTION_IDS: ReadonlySet<string> = new Set(QUICK_NODE_ACTIONS.map(({ id }) => id));
 
 /** Only quick actions have an icon. Returns null for all others. */
-export function iconOf({ id }: AnyAct): LucideIcon | null {
-  return INTERVENTIONS.find((one) => one.id === id)?.icon ?? null;
+export function getActionIcon({ id }: AnyAction): LucideIcon | null {
+  return QUICK_ACTIONS.find((one) => one.id === id)?.icon ?? null;
 }
 
 /** An action with the choices that currently apply. */
-export interface Offer {
-  readonly act: AnyAct;
-  readonly choices: readonly Choice[];
+export interface AvailableAction {
+  readonly act: AnyAction;
+  readonly choices: readonly ActionChoice[];
 }
 
 /**
  * Returns the actions that currently apply to a target. Toolbar actions are left out unless
  * `includeToolbar` is set.
  */
-export function offers(
+export function getAvailableActions(
   run: RunView,
-  placed: Placed,
-  subject: Subject,
-  all: boolean,
-  asked: Asked = NOTHING_ASKED,
-): readonly Offer[] {
+  positions: ManualPositions,
+  subject: ActionTarget,
+  includeToolbar: boolean,
+  typed: TypedAmounts = NO_TYPED_AMOUNTS,
+): readonly AvailableAction[] {
   if (subject.of === 'node' && !run.world.ids.includes(subject.node)) return [];
-  return ACTS.filter((act) => act.of === subject.of && (all || !IN_TOOLBAR.has(act.id)))
-    .map((act) => ({ act, choices: act.choices(run, subject as never, asked, placed) }))
+  return CLUSTER_ACTIONS.filter((act) => act.of === subject.of && (includeToolbar || !TOOLBAR_ACTION_IDS.has(act.id)))
+    .map((act) => ({ act, choices: act.choices(run, subject as never, typed, positions) }))
     .filter(({ choices }) => choices.length > 0);
 }

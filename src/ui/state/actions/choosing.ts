@@ -2,14 +2,14 @@
  * Runs the pending event that the user chose, and pauses right after it. Loaded with the "What
  * happens next?" panel.
  */
-import type { Pending, Micros } from '../../../engine/protocol';
-import type { Chosen } from '../../../scenario/types';
+import type { PendingEvent, Micros } from '../../../engine/protocol';
+import type { ChosenEvent } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
 import { notify } from '../stores/noticeStore';
 import type { App } from '../context/app';
 
 /** Converts a pending event to the fields that identify it in a `choose` command. */
-export function chosenOf({ trace }: Session, pending: Pending): Chosen {
+export function toChosenEvent({ trace }: Session, pending: PendingEvent): ChosenEvent {
   switch (pending.what) {
     case 'message': {
       const { name, sent } = pending.flight;
@@ -25,7 +25,7 @@ export function chosenOf({ trace }: Session, pending: Pending): Chosen {
 }
 
 /** True if the event just before the playhead is the one that was chosen. */
-function isChosen(session: Session, pending: Pending): boolean {
+function isLastEventChosen(session: Session, pending: PendingEvent): boolean {
   const { trace, world } = session;
   const last = session.playhead.event - 1;
   if (pending.what === 'message') return trace.messageOf(last) === pending.flight.sent;
@@ -37,22 +37,22 @@ function isChosen(session: Session, pending: Pending): boolean {
 }
 
 /** Limits how many events that are not on hold may run before the chosen one. */
-const MOST_BEFORE = 20_000;
+const MAX_PRECEDING_EVENTS = 20_000;
 
 /**
  * Runs through the chosen event. Events that are due earlier and not on hold run first. Returns how
  * many did, or null if one of them canceled the chosen event.
  */
-export function runToChosen(session: Session, pending: Pending): number | null {
+export function runToChosenEvent(session: Session, pending: PendingEvent): number | null {
   const untilUs: Micros = Math.max(session.playhead.us, pending.dueUs);
-  for (let before = 0; before < MOST_BEFORE; before++) {
+  for (let before = 0; before < MAX_PRECEDING_EVENTS; before++) {
     const { event } = session.playhead;
     if (!session.stepForward()) return null;
     if (session.playhead.us > untilUs) {
       session.seekEvent(event);
       return null;
     }
-    if (isChosen(session, pending)) return before;
+    if (isLastEventChosen(session, pending)) return before;
   }
   return null;
 }
@@ -60,11 +60,11 @@ export function runToChosen(session: Session, pending: Pending): number | null {
 /**
  * Runs one pending event. Notifies the user if other events ran first or the event was canceled.
  */
-export function chooseNext({ session, controls, stores }: App, pending: Pending): void {
+export function chooseNextEvent({ session, controls, stores }: App, pending: PendingEvent): void {
   stores.player.setState({ playing: false });
   let before: number | null = 0;
-  controls.act({ do: 'choose', ...chosenOf(session, pending) }, () => {
-    before = runToChosen(session, pending);
+  controls.act({ do: 'choose', ...toChosenEvent(session, pending) }, () => {
+    before = runToChosenEvent(session, pending);
   });
   if (before === null) notify({ key: 'choosing.neverCame', values: {}, tone: 'info', way: null });
   else if (before > 0) {

@@ -3,30 +3,30 @@
  * exactly up to that event.
  */
 import { describe, expect, it } from 'vitest';
-import type { Pending } from '../../../engine/protocol';
-import { sessionOf } from '../../../scene/testing/runs';
+import type { PendingEvent } from '../../../engine/protocol';
+import { createTestSession } from '../../../scene/testing/runs';
 import type { Session } from '../../../session/types';
-import { chosenOf, runToChosen } from './choosing';
-import { showConsequences } from '../player/consequences';
+import { toChosenEvent, runToChosenEvent } from './choosing';
+import { stepThroughImmediateEffects } from '../player/consequences';
 
-async function resting(): Promise<Session> {
-  const session = await sessionOf({ nodes: 5 });
+async function createSteadySession(): Promise<Session> {
+  const session = await createTestSession({ nodes: 5 });
   session.seekUs(1_000_000);
   return session;
 }
 
 function act(session: Session, deed: Parameters<Session['act']>[0]): void {
-  showConsequences(session, session.act(deed).index);
+  stepThroughImmediateEffects(session, session.act(deed).index);
 }
 
-function choose(session: Session, pending: Pending): number | null {
-  session.act({ do: 'choose', ...chosenOf(session, pending) });
-  return runToChosen(session, pending);
+function choose(session: Session, pending: PendingEvent): number | null {
+  session.act({ do: 'choose', ...toChosenEvent(session, pending) });
+  return runToChosenEvent(session, pending);
 }
 
 describe("an action while paused", () => {
   it("shows a restarted node in its initial role without advancing time", async () => {
-    const session = await resting();
+    const session = await createSteadySession();
     act(session, { do: 'crash', node: 'n1' });
     const { event } = session.playhead;
     act(session, { do: 'restart', node: 'n1' });
@@ -35,15 +35,15 @@ describe("an action while paused", () => {
   });
 
   it("shows the effect of a forced timeout", async () => {
-    const session = await resting();
-    const follower = session.world.seats[0]?.node === 'n1' ? 'n2' : 'n1';
+    const session = await createSteadySession();
+    const follower = session.world.leaderships[0]?.node === 'n1' ? 'n2' : 'n1';
     act(session, { do: 'timeout', node: follower });
     expect(session.world.node(follower).role).toBe('candidate');
   });
 
   it("completes a delivered or dropped message without advancing time", async () => {
     for (const deed of ['deliver', 'drop'] as const) {
-      const session = await resting();
+      const session = await createSteadySession();
       while (session.flights().length === 0) session.stepForward();
       const { us } = session.playhead;
       const flight = session.flights()[0]!;
@@ -55,7 +55,7 @@ describe("an action while paused", () => {
   });
 
   it("stops at the command if it has no immediate effect", async () => {
-    const session = await resting();
+    const session = await createSteadySession();
     act(session, { do: 'pause', node: 'n1' });
     expect(session.trace.kind(session.playhead.event - 1)).toBe('command');
   });
@@ -63,16 +63,16 @@ describe("an action while paused", () => {
 
 describe("a chosen event", () => {
   it("runs at its due time with no other event before it", async () => {
-    const session = await resting();
+    const session = await createSteadySession();
     act(session, { do: 'hold' });
-    const ringing = session.pending().find(({ what }) => what === 'timer')!;
-    expect(choose(session, ringing)).toBe(0);
-    expect(session.playhead.us).toBe(ringing.dueUs);
+    const timer = session.pending().find(({ what }) => what === 'timer')!;
+    expect(choose(session, timer)).toBe(0);
+    expect(session.playhead.us).toBe(timer.dueUs);
     expect(session.trace.kind(session.playhead.event - 1)).toBe('timer');
   });
 
   it("runs immediately if it is overdue", async () => {
-    const session = await resting();
+    const session = await createSteadySession();
     act(session, { do: 'hold' });
     const last = session.pending().at(-1)!;
     expect(choose(session, last)).toBe(0);
@@ -84,7 +84,7 @@ describe("a chosen event", () => {
   });
 
   it("runs after earlier events that are not on hold", async () => {
-    const session = await resting();
+    const session = await createSteadySession();
     while (session.flights().length === 0) session.stepForward();
     act(session, { do: 'hold', kinds: ['timers'] });
     const heartbeat = session.pending().find(({ held }) => held)!;
@@ -93,7 +93,7 @@ describe("a chosen event", () => {
   });
 
   it("is canceled if an earlier heartbeat resets the election timer", async () => {
-    const session = await resting();
+    const session = await createSteadySession();
     while (session.flights().length === 0) session.stepForward();
     act(session, { do: 'hold', kinds: ['timers'] });
     const election = session.pending().findLast(({ held }) => held)!;
@@ -101,12 +101,12 @@ describe("a chosen event", () => {
   });
 
   it("is reproduced from the saved scenario", async () => {
-    const session = await resting();
+    const session = await createSteadySession();
     act(session, { do: 'hold' });
     for (let turn = 0; turn < 4; turn++) choose(session, session.pending()[turn % 2]!);
     const { event } = session.playhead;
-    const again = await sessionOf(session.toScenario());
-    again.seekEvent(event);
-    expect(again.hashAt(event)).toBe(session.hashAt(event));
+    const replayed = await createTestSession(session.toScenario());
+    replayed.seekEvent(event);
+    expect(replayed.hashAt(event)).toBe(session.hashAt(event));
   });
 });

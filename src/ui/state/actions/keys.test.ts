@@ -1,14 +1,14 @@
 /** Tests how shortcuts are formatted and bound, and when they are ignored. */
 import { describe, expect, it } from 'vitest';
-import { pageActs, shownKeys } from './pageActs';
-import type { Pressed } from '../../lib/keys';
-import { bindings, keysRest, shortcutOf } from '../../lib/keys';
+import { pageActionList, formatShortcutSequence } from './pageActs';
+import type { KeyPress } from '../../lib/keys';
+import { createKeyBindingMap, shouldIgnoreShortcut, formatShortcut } from '../../lib/keys';
 
-const press = (key: string, ...around: string[]): Pressed => ({
+const press = (key: string, ...ancestors: string[]): KeyPress => ({
   key,
   defaultPrevented: false,
   isComposing: false,
-  within: (selector) => around.some((element) => selector.split(', ').includes(element)),
+  isFocusWithin: (selector) => ancestors.some((element) => selector.split(', ').includes(element)),
 });
 const fakeEvent = () => {
   const event = { prevented: 0, preventDefault: () => void (event.prevented += 1) };
@@ -17,66 +17,66 @@ const fakeEvent = () => {
 
 describe("page shortcuts", () => {
   it("are unique", () => {
-    const keys = pageActs.flatMap((act) => [...act.keys, ...(act.aliases ?? [])]);
+    const keys = pageActionList.flatMap((act) => [...act.keys, ...(act.aliases ?? [])]);
     expect(new Set(keys).size).toBe(keys.length);
   });
 
   it("are formatted for display and for screen readers", () => {
-    expect(shortcutOf({ keys: ['n'] })).toEqual({ shown: 'N', also: '', aria: 'N' });
-    expect(shortcutOf({ keys: ['Digit0'], aliases: ['Numpad0'] })).toMatchObject({ aria: '0' });
-    expect(shortcutOf({ keys: ['-'] })).toMatchObject({ shown: '−', aria: '-' });
-    expect(shortcutOf({ keys: ['+'] })).toMatchObject({ shown: '+', aria: '+' });
-    expect(shortcutOf({ keys: ['Shift+ArrowLeft', 'PageUp'] })).toEqual({
+    expect(formatShortcut({ keys: ['n'] })).toEqual({ shown: 'N', alternative: '', aria: 'N' });
+    expect(formatShortcut({ keys: ['Digit0'], aliases: ['Numpad0'] })).toMatchObject({ aria: '0' });
+    expect(formatShortcut({ keys: ['-'] })).toMatchObject({ shown: '−', aria: '-' });
+    expect(formatShortcut({ keys: ['+'] })).toMatchObject({ shown: '+', aria: '+' });
+    expect(formatShortcut({ keys: ['Shift+ArrowLeft', 'PageUp'] })).toEqual({
       shown: 'Shift ←',
-      also: 'Page Up',
+      alternative: 'Page Up',
       aria: 'Shift+ArrowLeft PageUp',
     });
-    expect(shortcutOf({ keys: ['Shift+u', '$mod+Shift+z'] })).toEqual({
+    expect(formatShortcut({ keys: ['Shift+u', '$mod+Shift+z'] })).toEqual({
       shown: 'Shift U',
-      also: 'Ctrl Shift Z',
+      alternative: 'Ctrl Shift Z',
       aria: 'Shift+U Control+Shift+Z',
     });
-    expect(shownKeys({ byKeys: ['knife', 'cut'] })).toBe('K Enter');
+    expect(formatShortcutSequence({ byKeys: ['knife', 'cut'] })).toBe('K Enter');
   });
 });
 
 describe("shortcuts are ignored", () => {
   it('in fields, lists, menus and sliders', () => {
-    for (const place of [
+    for (const selector of [
       'textarea',
       'select:not([data-chosen])',
       '[role=slider]',
       '[role=menu]',
       '[role=listbox]',
     ]) {
-      expect(keysRest(press('c', place))).toBe(true);
-      expect(keysRest(press('ArrowLeft', place))).toBe(true);
+      expect(shouldIgnoreShortcut(press('c', selector))).toBe(true);
+      expect(shouldIgnoreShortcut(press('ArrowLeft', selector))).toBe(true);
     }
   });
 
   it('for Space and Enter on a button, but letters still work there', () => {
-    expect(keysRest(press(' ', 'button'))).toBe(true);
-    expect(keysRest(press('Enter', 'button'))).toBe(true);
-    expect(keysRest(press('c', 'button'))).toBe(false);
-    expect(keysRest(press('ArrowRight', 'button'))).toBe(false);
+    expect(shouldIgnoreShortcut(press(' ', 'button'))).toBe(true);
+    expect(shouldIgnoreShortcut(press('Enter', 'button'))).toBe(true);
+    expect(shouldIgnoreShortcut(press('c', 'button'))).toBe(false);
+    expect(shouldIgnoreShortcut(press('ArrowRight', 'button'))).toBe(false);
   });
 
   it("for events that an element has already handled", () => {
-    expect(keysRest({ ...press('ArrowLeft'), defaultPrevented: true })).toBe(true);
-    expect(keysRest(press('ArrowLeft'))).toBe(false);
+    expect(shouldIgnoreShortcut({ ...press('ArrowLeft'), defaultPrevented: true })).toBe(true);
+    expect(shouldIgnoreShortcut(press('ArrowLeft'))).toBe(false);
   });
 
   it('in dialogs', () => {
-    expect(keysRest(press('c', '[role=dialog]'))).toBe(true);
-    expect(keysRest(press('Escape', '[role=dialog]'))).toBe(true);
-    expect(keysRest(press('Escape', 'button'))).toBe(false);
+    expect(shouldIgnoreShortcut(press('c', '[role=dialog]'))).toBe(true);
+    expect(shouldIgnoreShortcut(press('Escape', '[role=dialog]'))).toBe(true);
+    expect(shouldIgnoreShortcut(press('Escape', 'button'))).toBe(false);
   });
 });
 
 describe('bindings', () => {
   it("run the action and prevent the browser default", () => {
     let crashed = 0;
-    const map = bindings(
+    const map = createKeyBindingMap(
       [{ keys: ['c'] }],
       () => void (crashed += 1),
       () => false,
@@ -90,8 +90,8 @@ describe('bindings', () => {
 
   it("ignore single keys when they are disabled, but not Ctrl+Z", () => {
     const done: string[] = [];
-    const map = bindings(
-      pageActs,
+    const map = createKeyBindingMap(
+      pageActionList,
       ({ id }) => void done.push(id),
       () => false,
       () => false,

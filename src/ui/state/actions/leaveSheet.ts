@@ -5,11 +5,11 @@ import { pageStore } from '../stores/pageStore';
  * Focuses the caption rather than the button that opened the dialog, so that shortcuts work again
  * and screen readers announce what happens next.
  */
-export function leaveSheet(): void {
+export function closeDialogAndFocusCaption(): void {
   pageStore.setState({ dialog: null });
   // By the next frame, the dialog has unmounted but has not yet restored focus.
   requestAnimationFrame(() => {
-    const isFree = document.activeElement === document.body && pageStore.getState().dialog === null;
-    if (isFree) document.querySelector<HTMLElement>('.caption')?.focus({ preventScroll: true });
+    const isFocusUnclaimed = document.activeElement === document.body && pageStore.getState().dialog === null;
+    if (isFocusUnclaimed) document.querySelector<HTMLElement>('.caption')?.focus({ preventScroll: true });
   });
 }

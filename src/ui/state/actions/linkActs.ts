@@ -1,27 +1,27 @@
 /** Actions on a single network link and on the whole network. */
 import type { Json, NodeId } from '../../../engine/protocol';
-import { blockedTypes, rulesNow, stops, networkRulesNow } from '../../../scene/networkRules';
-import type { Deed, LinkRules } from '../../../scenario/types';
-import { paramsNow } from '../../../session/paramsNow';
+import { getBlockedMessageTypes, getEffectiveLinkRules, doesBlockApplyToLink, getCurrentNetworkRules } from '../../../scene/networkRules';
+import type { CommandAction, LinkRules } from '../../../scenario/types';
+import { getCurrentParams } from '../../../session/paramsNow';
 import type { RunView } from '../../../session/types';
-import type { Subject } from '../stores/actStore';
-import { canHeal } from '../player/interventions';
-import type { Act, Asked, Choice } from './act';
-import { figures, single } from './act';
+import type { ActionTarget } from '../stores/actStore';
+import { canHealNetwork } from '../player/interventions';
+import type { Action, TypedAmounts, ActionChoice } from './act';
+import { mergeTypedAmount, createSingleChoice } from './act';
 
-type OfLink = Extract<Subject, { of: 'link' }>;
+type LinkTarget = Extract<ActionTarget, { of: 'link' }>;
 /** Settings apply to one link or to all links. */
-export type OfRules = OfLink | Extract<Subject, { of: 'network' }>;
-type Ways = 'both' | 'there' | 'back';
+export type LinkSettingsTarget = LinkTarget | Extract<ActionTarget, { of: 'network' }>;
+type Direction = 'both' | 'there' | 'back';
 
-const WAYS: readonly Ways[] = ['both', 'there', 'back'];
-const MOST_MS = 14_400_000;
+const DIRECTIONS: readonly Direction[] = ['both', 'there', 'back'];
+const MAX_MS = 14_400_000;
 
 /** Returns the sender and receiver for a direction. */
-const ends = ({ from, to }: OfLink, way: Ways): { readonly from: NodeId; readonly to: NodeId } =>
-  way === 'back' ? { from: to, to: from } : { from, to };
+const getEndpoints = ({ from, to }: LinkTarget, direction: Direction): { readonly from: NodeId; readonly to: NodeId } =>
+  direction === 'back' ? { from: to, to: from } : { from, to };
 
-function cutOrJoin(what: 'cut' | 'join'): Act<'link'> {
+function createCutOrJoinAction(what: 'cut' | 'join'): Action<'link'> {
   return {
     id: what,
     of: 'link',
@@ -31,12 +31,12 @@ function cutOrJoin(what: 'cut' | 'join'): Act<'link'> {
       const there = open(link.from, link.to) === (what === 'cut');
       const back = open(link.to, link.from) === (what === 'cut');
       const fits = { both: there || back, there, back };
-      return WAYS.filter((way) => fits[way]).map((way): Choice => {
-        const { from, to } = ends(link, way);
+      return DIRECTIONS.filter((direction) => fits[direction]).map((direction): ActionChoice => {
+        const { from, to } = getEndpoints(link, direction);
         return {
-          id: way,
-          words: { key: way === 'both' ? 'act.ways.both' : 'act.ways.one', values: { from, to } },
-          deed: { do: what, from, to, ...(way !== 'both' && { oneWay: true }) },
+          id: direction,
+          words: { key: direction === 'both' ? 'act.ways.both' : 'act.ways.one', values: { from, to } },
+          deed: { do: what, from, to, ...(direction !== 'both' && { oneWay: true }) },
         };
       });
     },
@@ -44,12 +44,12 @@ function cutOrJoin(what: 'cut' | 'join'): Act<'link'> {
 }
 
 /** Returns every message type that the algorithm sends. */
-function typesOf({ algorithm }: RunView): readonly string[] {
-  return Object.keys(algorithm.face.messages);
+function getMessageTypes({ algorithm }: RunView): readonly string[] {
+  return Object.keys(algorithm.presentation.messages);
 }
 
 /** Returns the directed links that a target covers. */
-function pairsOf({ world }: RunView, subject: OfRules): readonly (readonly [NodeId, NodeId])[] {
+function getDirectedLinks({ world }: RunView, subject: LinkSettingsTarget): readonly (readonly [NodeId, NodeId])[] {
   if (subject.of === 'network') {
     return world.ids.flatMap((a) => world.ids.filter((b) => b !== a).map((b) => [a, b] as const));
   }
@@ -60,18 +60,18 @@ function pairsOf({ world }: RunView, subject: OfRules): readonly (readonly [Node
   ];
 }
 
-function block<K extends 'link' | 'network'>(of: K): Act<K> {
+function createBlockAction<K extends 'link' | 'network'>(of: K): Action<K> {
   return {
     id: of === 'link' ? 'block' : 'blockAll',
     of,
     labelKey: 'act.block',
-    choices: (run, subject: OfRules) => {
-      const now = networkRulesNow(run);
-      const pairs = pairsOf(run, subject);
+    choices: (run, subject: LinkSettingsTarget) => {
+      const now = getCurrentNetworkRules(run);
+      const pairs = getDirectedLinks(run, subject);
       const both = subject.of === 'link' ? [subject.from, subject.to] : null;
-      return typesOf(run)
-        .filter((type) => !pairs.every(([a, b]) => blockedTypes(now, a, b).includes(type)))
-        .map((type): Choice => ({
+      return getMessageTypes(run)
+        .filter((type) => !pairs.every(([a, b]) => getBlockedMessageTypes(now, a, b).includes(type)))
+        .map((type): ActionChoice => ({
           id: type,
           words: { key: 'act.type', values: { type } },
           deed: { do: 'block', types: [type], ...(both !== null && { from: both, to: both }) },
@@ -84,17 +84,17 @@ function block<K extends 'link' | 'network'>(of: K): Act<K> {
  * A block can only be removed as it was created, so a link's menu lists every block that affects
  * the link, even if the block also covers other links.
  */
-function unblock<K extends 'link' | 'network'>(of: K): Act<K> {
+function createUnblockAction<K extends 'link' | 'network'>(of: K): Action<K> {
   return {
     id: of === 'link' ? 'unblock' : 'unblockAll',
     of,
     labelKey: 'act.unblock',
-    choices: (run, subject: OfRules) => {
-      const pairs = pairsOf(run, subject);
-      return networkRulesNow(run)
-        .blocked.filter((one) => pairs.some(([a, b]) => stops(one, a, b)))
+    choices: (run, subject: LinkSettingsTarget) => {
+      const pairs = getDirectedLinks(run, subject);
+      return getCurrentNetworkRules(run)
+        .blocked.filter((one) => pairs.some(([a, b]) => doesBlockApplyToLink(one, a, b)))
         .flatMap(({ types, from, to }, index) =>
-          types.map((type): Choice => {
+          types.map((type): ActionChoice => {
             const names = (ids: readonly NodeId[] | null): string => ids?.join(', ') ?? '*';
             const everywhere = from === null && to === null;
             const key = everywhere ? 'act.type' : 'act.unblock.some';
@@ -114,25 +114,25 @@ function unblock<K extends 'link' | 'network'>(of: K): Act<K> {
   };
 }
 
-export function setRules(subject: OfRules, rules: LinkRules): Deed {
+export function createLinkSettingsCommand(subject: LinkSettingsTarget, rules: LinkRules): CommandAction {
   if (subject.of === 'network') return { do: 'set', network: rules };
   return { do: 'set', link: { from: subject.from, to: subject.to, ...rules } };
 }
 
-interface Rule {
+interface LinkSetting {
   readonly id: 'loss' | 'duplicate' | 'delay' | 'order';
-  readonly offers: (
+  readonly getOptions: (
     now: LinkRules,
-    asked: Asked,
-  ) => readonly (Omit<Choice, 'deed'> & {
+    typed: TypedAmounts,
+  ) => readonly (Omit<ActionChoice, 'deed'> & {
     readonly rules: LinkRules;
   })[];
 }
 
-const share = (id: 'loss' | 'duplicate', usual: readonly number[]): Rule => ({
+const createRateSetting = (id: 'loss' | 'duplicate', defaults: readonly number[]): LinkSetting => ({
   id,
-  offers: (now, { percent }) =>
-    figures(usual, percent, [0, 100])
+  getOptions: (now, { percent }) =>
+    mergeTypedAmount(defaults, percent, [0, 100])
       .filter((value) => value / 100 !== now[id])
       .map((value) => ({
         id: String(value),
@@ -141,12 +141,12 @@ const share = (id: 'loss' | 'duplicate', usual: readonly number[]): Rule => ({
       })),
 });
 
-const RULES: readonly Rule[] = [
-  share('loss', [0, 10, 20, 50, 100]),
+const LINK_SETTINGS: readonly LinkSetting[] = [
+  createRateSetting('loss', [0, 10, 20, 50, 100]),
   {
     id: 'delay',
-    offers: (_now, { ms }) => [
-      ...figures([1, 50, 200], ms, [0.001, MOST_MS]).map((value) => ({
+    getOptions: (_now, { ms }) => [
+      ...mergeTypedAmount([1, 50, 200], ms, [0.001, MAX_MS]).map((value) => ({
         id: String(value),
         words: { key: 'act.delay.fixed', values: { ms: value } },
         rules: { delayMs: value },
@@ -163,10 +163,10 @@ const RULES: readonly Rule[] = [
       },
     ],
   },
-  share('duplicate', [0, 10, 50]),
+  createRateSetting('duplicate', [0, 10, 50]),
   {
     id: 'order',
-    offers: (now) =>
+    getOptions: (now) =>
       [true, false]
         .filter((fifo) => fifo !== now.fifo)
         .map((fifo) => ({
@@ -177,55 +177,55 @@ const RULES: readonly Rule[] = [
   },
 ];
 
-function ruleAct<K extends 'link' | 'network'>(rule: Rule, of: K): Act<K> {
+function createSettingAction<K extends 'link' | 'network'>(setting: LinkSetting, of: K): Action<K> {
   return {
-    id: of === 'link' ? rule.id : `${rule.id}All`,
+    id: of === 'link' ? setting.id : `${setting.id}All`,
     of,
-    labelKey: `act.${rule.id}`,
-    choices: (run, subject: OfRules, asked) => {
+    labelKey: `act.${setting.id}`,
+    choices: (run, subject: LinkSettingsTarget, typed) => {
       const [a = '', b = ''] = run.world.ids;
       const now =
         subject.of === 'link'
-          ? rulesNow(run, subject.from, subject.to)
-          : networkRulesNow(run).links.size === 0
-            ? rulesNow(run, a, b)
+          ? getEffectiveLinkRules(run, subject.from, subject.to)
+          : getCurrentNetworkRules(run).links.size === 0
+            ? getEffectiveLinkRules(run, a, b)
             : {};
-      return rule
-        .offers(now, asked)
-        .map(({ rules, ...choice }): Choice => ({ ...choice, deed: setRules(subject, rules) }));
+      return setting
+        .getOptions(now, typed)
+        .map(({ rules, ...choice }): ActionChoice => ({ ...choice, deed: createLinkSettingsCommand(subject, rules) }));
     },
   };
 }
 
-function sheet<K extends 'link' | 'network'>(of: K): Act<K> {
+function createSettingsDialogAction<K extends 'link' | 'network'>(of: K): Action<K> {
   return {
     id: of === 'link' ? 'rules' : 'rulesAll',
     of,
     labelKey: 'act.rules',
     ...(of === 'network' && { byKeys: ['network'] }),
-    choices: (_run, subject: OfRules) => [{ id: '', words: null, rulesOf: subject }],
+    choices: (_run, subject: LinkSettingsTarget) => [{ id: '', words: null, rulesOf: subject }],
   };
 }
 
 /** Scales a number or a range. A range with equal bounds becomes a single number. */
-function scaled(value: Json, by: number): Json {
+function scaleParam(value: Json, by: number): Json {
   const times = (one: Json): number => Math.round(Number(one) * by * 1000) / 1000;
   if (!Array.isArray(value)) return times(value);
   return value[0] === value[1] ? times(value[0]) : value.map(times);
 }
 
 /** Offers to halve or double each time parameter that can change during a run. */
-const params: Act<'network'> = {
+const params: Action<'network'> = {
   id: 'params',
   of: 'network',
   labelKey: 'act.params',
   choices: (run) => {
-    const now = paramsNow(run);
+    const now = getCurrentParams(run);
     return run.algorithm.params
       .filter(({ live, unit }) => live === true && unit === 'ms')
       .flatMap((spec) =>
-        [0.5, 2].map((by): Choice => {
-          const value = scaled(now[spec.name] ?? spec.default, by);
+        [0.5, 2].map((by): ActionChoice => {
+          const value = scaleParam(now[spec.name] ?? spec.default, by);
           return {
             id: `${spec.name} ${by}`,
             words: {
@@ -242,66 +242,66 @@ const params: Act<'network'> = {
   },
 };
 
-const heal: Act<'network'> = {
+const heal: Action<'network'> = {
   id: 'heal',
   of: 'network',
   labelKey: 'do.heal',
   byKeys: ['heal'],
-  choices: (run) => (canHeal(run) ? single({ do: 'heal' }) : []),
+  choices: (run) => (canHealNetwork(run) ? createSingleChoice({ do: 'heal' }) : []),
 };
 
-export const LINK_ACTS: readonly Act<'link'>[] = [
-  cutOrJoin('cut'),
-  cutOrJoin('join'),
-  ...RULES.map((rule) => ruleAct(rule, 'link')),
-  block('link'),
-  unblock('link'),
-  sheet('link'),
+export const LINK_ACTIONS: readonly Action<'link'>[] = [
+  createCutOrJoinAction('cut'),
+  createCutOrJoinAction('join'),
+  ...LINK_SETTINGS.map((setting) => createSettingAction(setting, 'link')),
+  createBlockAction('link'),
+  createUnblockAction('link'),
+  createSettingsDialogAction('link'),
 ];
 
-const hold: Act<'network'> = {
+const hold: Action<'network'> = {
   id: 'hold',
   of: 'network',
   labelKey: 'act.hold',
   byKeys: ['hold'],
-  choices: ({ world }) => (world.holding.length === 3 ? [] : single({ do: 'hold' })),
+  choices: ({ world }) => (world.holding.length === 3 ? [] : createSingleChoice({ do: 'hold' })),
 };
 
-const unhold: Act<'network'> = {
+const unhold: Action<'network'> = {
   id: 'unhold',
   of: 'network',
   labelKey: 'act.unhold',
-  choices: ({ world }) => (world.holding.length > 0 ? single({ do: 'unhold' }) : []),
+  choices: ({ world }) => (world.holding.length > 0 ? createSingleChoice({ do: 'unhold' }) : []),
 };
 
 /** Resets every node that the user has moved. */
-const putBackAll: Act<'network'> = {
+const resetAllPositions: Action<'network'> = {
   id: 'putBackAll',
   of: 'network',
   labelKey: 'act.putBackAll',
-  choices: (_run, _subject, _asked, placed) =>
-    Object.keys(placed).length === 0
+  choices: (_run, _subject, _asked, positions) =>
+    Object.keys(positions).length === 0
       ? []
       : [{ id: '', words: null, views: { do: 'putBack', node: null } }],
 };
 
 /** Opens the Export dialog. */
-const takeAlong: Act<'network'> = {
+const exportImage: Action<'network'> = {
   id: 'takeAlong',
   of: 'network',
   labelKey: 'act.takeAlong',
   choices: () => [{ id: '', words: null, sheet: 'export' }],
 };
 
-export const NETWORK_ACTS: readonly Act<'network'>[] = [
+export const NETWORK_ACTIONS: readonly Action<'network'>[] = [
   heal,
   hold,
   unhold,
-  putBackAll,
-  ...RULES.map((rule) => ruleAct(rule, 'network')),
-  block('network'),
-  unblock('network'),
+  resetAllPositions,
+  ...LINK_SETTINGS.map((setting) => createSettingAction(setting, 'network')),
+  createBlockAction('network'),
+  createUnblockAction('network'),
   params,
-  sheet('network'),
-  takeAlong,
+  createSettingsDialogAction('network'),
+  exportImage,
 ];

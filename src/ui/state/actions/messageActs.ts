@@ -1,36 +1,36 @@
 /** Actions on a single message in flight. */
-import type { Flight } from '../../../engine/protocol';
+import type { InFlightMessage } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
-import type { OneMessage } from '../../../scenario/types';
-import type { Act, Choice } from './act';
-import { figures, single } from './act';
+import type { MessageSelector } from '../../../scenario/types';
+import type { Action, ActionChoice } from './act';
+import { mergeTypedAmount, createSingleChoice } from './act';
 
-const MOST_MS = 14_400_000;
+const MAX_MS = 14_400_000;
 
 /** Returns undefined once the message has been delivered or dropped. */
-export function flightOf(run: RunView, sent: number): Flight | undefined {
+export function findFlight(run: RunView, sent: number): InFlightMessage | undefined {
   return run.flights().find((flight) => flight.sent === sent);
 }
 
 /** Includes the type, so that the command is skipped if a different message gets the same name. */
-function name(run: RunView, { name: message, sent }: Flight): OneMessage {
+function identifyMessage(run: RunView, { name: message, sent }: InFlightMessage): MessageSelector {
   return { message, type: run.trace.sent(sent).type };
 }
 
 /** Returns null if the message has ended or is already waiting in an inbox. */
-const flying = (run: RunView, sent: number): Flight | null => {
-  const flight = flightOf(run, sent);
+const findFlightInTransit = (run: RunView, sent: number): InFlightMessage | null => {
+  const flight = findFlight(run, sent);
   return flight === undefined || flight.waiting ? null : flight;
 };
 
-export const MESSAGE_ACTS: readonly Act<'message'>[] = [
+export const MESSAGE_ACTIONS: readonly Action<'message'>[] = [
   {
     id: 'drop',
     of: 'message',
     labelKey: 'act.drop',
     choices: (run, { sent }) => {
-      const flight = flightOf(run, sent);
-      return flight === undefined ? [] : single({ do: 'drop', ...name(run, flight) });
+      const flight = findFlight(run, sent);
+      return flight === undefined ? [] : createSingleChoice({ do: 'drop', ...identifyMessage(run, flight) });
     },
   },
   {
@@ -38,8 +38,8 @@ export const MESSAGE_ACTS: readonly Act<'message'>[] = [
     of: 'message',
     labelKey: 'act.copy',
     choices: (run, { sent }) => {
-      const flight = flying(run, sent);
-      return flight === null ? [] : single({ do: 'duplicate', ...name(run, flight) });
+      const flight = findFlightInTransit(run, sent);
+      return flight === null ? [] : createSingleChoice({ do: 'duplicate', ...identifyMessage(run, flight) });
     },
   },
   {
@@ -47,8 +47,8 @@ export const MESSAGE_ACTS: readonly Act<'message'>[] = [
     of: 'message',
     labelKey: 'act.deliver',
     choices: (run, { sent }) => {
-      const flight = flying(run, sent);
-      return flight === null ? [] : single({ do: 'deliver', ...name(run, flight) });
+      const flight = findFlightInTransit(run, sent);
+      return flight === null ? [] : createSingleChoice({ do: 'deliver', ...identifyMessage(run, flight) });
     },
   },
   {
@@ -56,12 +56,12 @@ export const MESSAGE_ACTS: readonly Act<'message'>[] = [
     of: 'message',
     labelKey: 'act.delayOne',
     choices: (run, { sent }, { ms }) => {
-      const flight = flying(run, sent);
+      const flight = findFlightInTransit(run, sent);
       if (flight === null) return [];
-      return figures([10, 50, 200], ms, [0.001, MOST_MS]).map((byMs): Choice => ({
+      return mergeTypedAmount([10, 50, 200], ms, [0.001, MAX_MS]).map((byMs): ActionChoice => ({
         id: String(byMs),
         words: { key: 'act.delayOne.by', values: { ms: byMs } },
-        deed: { do: 'delay', ...name(run, flight), byMs },
+        deed: { do: 'delay', ...identifyMessage(run, flight), byMs },
       }));
     },
   },

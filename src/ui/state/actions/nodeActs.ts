@@ -1,39 +1,39 @@
 /** Node actions other than the quick actions in the node toolbar. */
 import type { NodeView } from '../../../engine/protocol';
-import { hasConnections, readsWallClock } from '../../../scenario/traits';
-import type { Deed } from '../../../scenario/types';
+import { usesConnections, readsWallClock } from '../../../scenario/traits';
+import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
-import type { Subject } from '../stores/actStore';
-import { takesRequests } from '../player/interventions';
+import type { ActionTarget } from '../stores/actStore';
+import { acceptsClientRequests } from '../player/interventions';
 import { getOwn } from '../../../lib/getOwn';
-import type { Act, Asked, Choice } from './act';
-import { figures, NOTHING_ASKED, single } from './act';
+import type { Action, TypedAmounts, ActionChoice } from './act';
+import { mergeTypedAmount, NO_TYPED_AMOUNTS, createSingleChoice } from './act';
 
-type OfNode = Extract<Subject, { of: 'node' }>;
+type NodeTarget = Extract<ActionTarget, { of: 'node' }>;
 
 /** Parts per million. */
-const PPM = 10_000;
+const PPM_PER_PERCENT = 10_000;
 /** The largest clock drift that the engine accepts, in either direction. */
-const MOST_PERCENT = 50;
-const MOST_MS = 14_400_000;
+const MAX_DRIFT_PERCENT = 50;
+const MAX_MS = 14_400_000;
 
-const target = ({ node, role }: OfNode): string => role ?? node;
-const view = (run: RunView, { node }: OfNode): NodeView => run.world.node(node);
+const getCommandTarget = ({ node, role }: NodeTarget): string => role ?? node;
+const getNodeView = (run: RunView, { node }: NodeTarget): NodeView => run.world.node(node);
 
-const pauseThen: Act<'node'> = {
+const pauseThen: Action<'node'> = {
   id: 'pauseThen',
   of: 'node',
   labelKey: 'act.pauseThen',
-  choices: (run, subject, asked) => {
-    const { up, paused } = view(run, subject);
+  choices: (run, subject, typed) => {
+    const { up, paused } = getNodeView(run, subject);
     if (!up || paused) return [];
-    const node = target(subject);
-    const orders = (['timers', 'messages'] as const).map((first): Choice => ({
+    const node = getCommandTarget(subject);
+    const orders = (['timers', 'messages'] as const).map((first): ActionChoice => ({
       id: first,
       words: { key: `act.pauseThen.${first}` },
       deed: { do: 'pause', node, resumeFirst: first },
     }));
-    const spans = figures([500], asked.ms, [0.001, MOST_MS]).map((forMs): Choice => ({
+    const spans = mergeTypedAmount([500], typed.ms, [0.001, MAX_MS]).map((forMs): ActionChoice => ({
       id: `for${forMs}`,
       words: { key: 'act.pauseThen.for', values: { ms: forMs } },
       deed: { do: 'pause', node, forMs },
@@ -45,37 +45,37 @@ const pauseThen: Act<'node'> = {
 /**
  * Offered only if the algorithm uses connections. Otherwise a power loss is the same as a crash.
  */
-const power: Act<'node'> = {
+const powerLoss: Action<'node'> = {
   id: 'power',
   of: 'node',
   labelKey: 'act.power',
   choices: (run, subject) =>
-    view(run, subject).up && hasConnections(run.algorithm)
-      ? single({ do: 'crash', node: target(subject), how: 'power' })
+    getNodeView(run, subject).up && usesConnections(run.algorithm)
+      ? createSingleChoice({ do: 'crash', node: getCommandTarget(subject), how: 'power' })
       : [],
 };
 
-const wipe: Act<'node'> = {
+const wipe: Action<'node'> = {
   id: 'wipe',
   of: 'node',
   labelKey: 'act.wipe',
-  choices: (_run, subject) => single({ do: 'wipe', node: target(subject) }),
+  choices: (_run, subject) => createSingleChoice({ do: 'wipe', node: getCommandTarget(subject) }),
 };
 
 /** Slows down, stalls or repairs the node's disk. */
-const disk: Act<'node'> = {
+const disk: Action<'node'> = {
   id: 'disk',
   of: 'node',
   labelKey: 'act.disk',
   choices: (run, subject, { ms }) => {
-    const node = target(subject);
-    const { diskStuck } = view(run, subject);
-    const slow = figures([200], ms, [0.001, MOST_MS]).map((writeMs): Choice => ({
+    const node = getCommandTarget(subject);
+    const { diskStuck } = getNodeView(run, subject);
+    const slow = mergeTypedAmount([200], ms, [0.001, MAX_MS]).map((writeMs): ActionChoice => ({
       id: `slow ${writeMs}`,
       words: { key: 'act.disk.slow', values: { ms: writeMs } },
       deed: { do: 'set', disk: { node, writeMs } },
     }));
-    const stuck: Choice = {
+    const stuck: ActionChoice = {
       id: diskStuck ? 'works' : 'stuck',
       words: { key: diskStuck ? 'act.disk.works' : 'act.disk.stuck' },
       deed: { do: 'set', disk: { node, stuck: !diskStuck } },
@@ -84,55 +84,55 @@ const disk: Act<'node'> = {
   },
 };
 
-function rates(run: RunView, subject: OfNode, percent: number | null): readonly Choice[] {
-  const now = view(run, subject).clock?.ppm ?? 0;
-  const both = figures([50, 10, 1], percent, [0.0001, MOST_PERCENT]);
+function getClockDriftChoices(run: RunView, subject: NodeTarget, percent: number | null): readonly ActionChoice[] {
+  const now = getNodeView(run, subject).clock?.ppm ?? 0;
+  const both = mergeTypedAmount([50, 10, 1], percent, [0.0001, MAX_DRIFT_PERCENT]);
   const all = [...both, 0, ...[...both].reverse().map((value) => -value)];
   return all
-    .filter((value) => Math.round(value * PPM) !== now)
-    .map((value): Choice => {
-      const way = value === 0 ? 'right' : value > 0 ? 'fast' : 'slow';
+    .filter((value) => Math.round(value * PPM_PER_PERCENT) !== now)
+    .map((value): ActionChoice => {
+      const direction = value === 0 ? 'right' : value > 0 ? 'fast' : 'slow';
       return {
         id: `rate ${value}`,
-        words: { key: `act.clockRate.${way}`, values: { percent: Math.abs(value) } },
-        deed: { do: 'clock', node: target(subject), ppm: Math.round(value * PPM) },
+        words: { key: `act.clockRate.${direction}`, values: { percent: Math.abs(value) } },
+        deed: { do: 'clock', node: getCommandTarget(subject), ppm: Math.round(value * PPM_PER_PERCENT) },
       };
     });
 }
 
 /** If the algorithm never reads the wall clock, the labels say that a jump has no effect. */
-function jumps(run: RunView, subject: OfNode, ms: number | null): readonly Choice[] {
+function getClockJumpChoices(run: RunView, subject: NodeTarget, ms: number | null): readonly ActionChoice[] {
   const idle = readsWallClock(run.algorithm, run.params) ? '' : '.idle';
-  const spans = figures([50, 1000], ms, [0.001, MOST_MS]);
-  return [...spans, ...spans.map((value) => -value)].map((jumpMs): Choice => ({
+  const spans = mergeTypedAmount([50, 1000], ms, [0.001, MAX_MS]);
+  return [...spans, ...spans.map((value) => -value)].map((jumpMs): ActionChoice => ({
     id: `jump ${jumpMs}`,
     words: {
       key: `act.clockJump.${jumpMs > 0 ? 'ahead' : 'back'}${idle}`,
       values: { ms: Math.abs(jumpMs) },
     },
-    deed: { do: 'clock', node: target(subject), jumpMs },
+    deed: { do: 'clock', node: getCommandTarget(subject), jumpMs },
   }));
 }
 
-const clock: Act<'node'> = {
+const clock: Action<'node'> = {
   id: 'clock',
   of: 'node',
   labelKey: 'act.clock',
   choices: (run, subject, { percent, ms }) => [
-    ...rates(run, subject, percent),
-    ...jumps(run, subject, ms),
+    ...getClockDriftChoices(run, subject, percent),
+    ...getClockJumpChoices(run, subject, ms),
   ],
 };
 
-const fireTimer: Act<'node'> = {
+const fireTimer: Action<'node'> = {
   id: 'fireTimer',
   of: 'node',
   labelKey: 'act.fireTimer',
   choices: (run, subject) => {
-    const { up, paused, timers } = view(run, subject);
+    const { up, paused, timers } = getNodeView(run, subject);
     if (!up || paused) return [];
-    return (timers ?? []).map(({ name, key, dueUs }): Choice => {
-      const word = run.algorithm.face.waits[name]?.word;
+    return (timers ?? []).map(({ name, key, dueUs }): ActionChoice => {
+      const word = run.algorithm.presentation.waits[name]?.word;
       const inMs = Math.max(0, Math.round((dueUs - run.playhead.us) / 100) / 10);
       return {
         id: `${name} ${key}`,
@@ -142,7 +142,7 @@ const fireTimer: Act<'node'> = {
         },
         deed: {
           do: 'timeout',
-          node: target(subject),
+          node: getCommandTarget(subject),
           timer: name,
           ...(key !== '' && { key }),
         },
@@ -151,13 +151,13 @@ const fireTimer: Act<'node'> = {
   },
 };
 
-const request: Act<'node'> = {
+const request: Action<'node'> = {
   id: 'requestOf',
   of: 'node',
   labelKey: 'act.requestOf',
   choices: (run, subject) => {
-    if (!takesRequests(run) || !view(run, subject).up) return [];
-    const node = target(subject);
+    if (!acceptsClientRequests(run) || !getNodeView(run, subject).up) return [];
+    const node = getCommandTarget(subject);
     const value = String(run.commands.length + 1);
     return [
       {
@@ -175,7 +175,7 @@ const request: Act<'node'> = {
 };
 
 /** A one-way partition, which drops either all incoming or all outgoing messages. */
-const cutOneWay: Act<'node'> = {
+const cutOneWay: Action<'node'> = {
   id: 'cutOneWay',
   of: 'node',
   labelKey: 'act.cutOneWay',
@@ -183,7 +183,7 @@ const cutOneWay: Act<'node'> = {
     const others = world.ids.filter((id) => id !== node);
     const into = others.filter((id) => world.linked(id, node));
     const out = others.filter((id) => world.linked(node, id));
-    const choices: Choice[] = [];
+    const choices: ActionChoice[] = [];
     if (into.length > 0) {
       choices.push({
         id: 'deaf',
@@ -203,12 +203,12 @@ const cutOneWay: Act<'node'> = {
 };
 
 /** Algorithm-specific actions, such as transfer, resign or release. */
-const ask: Act<'node'> = {
+const askNode: Action<'node'> = {
   id: 'ask',
   of: 'node',
   labelKey: 'act.ask',
   choices: (run, subject) => {
-    const node = view(run, subject);
+    const node = getNodeView(run, subject);
     if (!node.up) return [];
     // Each kind of node, such as a service's clients, has its own actions.
     const { kinds, candidates } = run.algorithm;
@@ -216,25 +216,25 @@ const ask: Act<'node'> = {
     const names = (kind?.order ?? []).flatMap((part) =>
       Object.keys(kind?.parts[part]?.actions ?? {}),
     );
-    const { aboutNodes = {} } = run.algorithm.face;
+    const { aboutNodes = {} } = run.algorithm.presentation;
     return names
       .filter((action) => !(action in aboutNodes))
-      .map((action) => actionChoice(action, { do: 'act', node: target(subject), action }));
+      .map((action) => createNodeActionChoice(action, { do: 'act', node: getCommandTarget(subject), action }));
   },
 };
 
 /** Asks the leader to add or remove this node, or to make it a voter. */
-const membership: Act<'node'> = {
+const membership: Action<'node'> = {
   id: 'membership',
   of: 'node',
   labelKey: 'act.membership',
   choices: ({ algorithm, world }, { node }) =>
-    Object.entries(algorithm.face.aboutNodes ?? {})
+    Object.entries(algorithm.presentation.aboutNodes ?? {})
       .filter(([, applies]) => world.node(node).candidate && applies(world, node))
-      .map(([action]) => actionChoice(action, { do: 'act', node: 'leader', action, args: node })),
+      .map(([action]) => createNodeActionChoice(action, { do: 'act', node: 'leader', action, args: node })),
 };
 
-function actionChoice(action: string, deed: Deed): Choice {
+function createNodeActionChoice(action: string, deed: CommandAction): ActionChoice {
   return {
     id: action,
     words: { key: 'act.ask.one', values: { action: `@action.${action}` } },
@@ -242,7 +242,7 @@ function actionChoice(action: string, deed: Deed): Choice {
   };
 }
 
-const linkTo: Act<'node'> = {
+const linkTo: Action<'node'> = {
   id: 'linkTo',
   of: 'node',
   labelKey: 'act.linkTo',
@@ -252,7 +252,7 @@ const linkTo: Act<'node'> = {
       ? []
       : world.ids
           .filter((id) => id !== node)
-          .map((other): Choice => ({
+          .map((other): ActionChoice => ({
             id: other,
             words: { key: 'act.linkTo.node', values: { node: other } },
             opens: { of: 'link', from: node, to: other },
@@ -260,23 +260,23 @@ const linkTo: Act<'node'> = {
 };
 
 /** Holds this node's events until the user chooses them. */
-const holdHere: Act<'node'> = {
+const holdHere: Action<'node'> = {
   id: 'holdHere',
   of: 'node',
   labelKey: 'act.holdHere',
   choices: ({ world }, subject) =>
-    world.holding.length > 0 ? [] : single({ do: 'hold', nodes: target(subject) }),
+    world.holding.length > 0 ? [] : createSingleChoice({ do: 'hold', nodes: getCommandTarget(subject) }),
 };
 
-const unhold: Act<'node'> = {
+const unhold: Action<'node'> = {
   id: 'unholdHere',
   of: 'node',
   labelKey: 'act.unhold',
-  choices: ({ world }) => (world.holding.length > 0 ? single({ do: 'unhold' }) : []),
+  choices: ({ world }) => (world.holding.length > 0 ? createSingleChoice({ do: 'unhold' }) : []),
 };
 
 /** Lets the user move the node with the arrow keys. */
-const move: Act<'node'> = {
+const move: Action<'node'> = {
   id: 'move',
   of: 'node',
   labelKey: 'act.move',
@@ -285,44 +285,44 @@ const move: Act<'node'> = {
     role !== undefined ? [] : [{ id: '', words: null, views: { do: 'move', node } }],
 };
 
-const putBack: Act<'node'> = {
+const resetPosition: Action<'node'> = {
   id: 'putBack',
   of: 'node',
   labelKey: 'act.putBack',
-  choices: (_run, { node, role }, _asked, placed) =>
-    role !== undefined || getOwn(placed, node) === undefined
+  choices: (_run, { node, role }, _asked, positions) =>
+    role !== undefined || getOwn(positions, node) === undefined
       ? []
       : [{ id: '', words: null, views: { do: 'putBack', node } }],
 };
 
-export const NODE_ACTS: readonly Act<'node'>[] = [
+export const NODE_ACTIONS: readonly Action<'node'>[] = [
   linkTo,
   cutOneWay,
   fireTimer,
   pauseThen,
   clock,
-  power,
+  powerLoss,
   wipe,
   disk,
   request,
-  ask,
+  askNode,
   membership,
   holdHere,
   unhold,
   move,
-  putBack,
+  resetPosition,
 ];
 
 /**
  * Finds a number in the text. It is a duration if followed by `ms` or `s`, and may otherwise be a
  * percentage or a duration.
  */
-export function askedIn(text: string): Asked {
+export function parseTypedAmounts(text: string): TypedAmounts {
   const found = /(?:^|\s)(\d+(?:\.\d{1,3})?)\s*(ms|s|%)?(?=\s|$)/i.exec(text);
-  if (found === null) return NOTHING_ASKED;
-  const figure = Number(found[1]);
+  if (found === null) return NO_TYPED_AMOUNTS;
+  const amount = Number(found[1]);
   const unit = found[2]?.toLowerCase();
   if (unit === 'ms' || unit === 's')
-    return { percent: null, ms: figure * (unit === 's' ? 1000 : 1) };
-  return { percent: figure, ms: figure };
+    return { percent: null, ms: amount * (unit === 's' ? 1000 : 1) };
+  return { percent: amount, ms: amount };
 }

@@ -36,37 +36,37 @@ import {
   Undo2,
 } from 'lucide-react';
 import { pageStore } from '../stores/pageStore';
-import { gather } from '../stores/selectionStore';
+import { toggleInPartitionGroup } from '../stores/selectionStore';
 import type { App } from '../context/app';
-import type { Keyed, Shortcut } from '../../lib/keys';
-import { shortcutOf } from '../../lib/keys';
-import { isAsked, isThrough } from '../stores/lessonStore';
-import { atEnd } from '../player/end';
-import { PACES } from '../../../narration/pace';
+import type { KeyBindings, Shortcut } from '../../lib/keys';
+import { formatShortcut } from '../../lib/keys';
+import { isAwaitingAnswer, isAtSceneEnd } from '../stores/lessonStore';
+import { isAtRunEnd } from '../player/end';
+import { PLAYBACK_SPEEDS } from '../../../narration/pace';
 import { toggleZoom } from './zoomGestures';
-import { markLoop, showTimeSheet } from '../stores/timeStore';
+import { setLoopMarker, toggleTimeDialog } from '../stores/timeStore';
 import {
-  cutGathered,
+  partitionSelectedNodes,
   forceTimeout,
-  heal,
-  letGo,
-  moveNode,
-  nextMessage,
-  openMenu,
-  selectOrNot,
-  showDone,
-  showRules,
-  chooseNext,
-  turnKnife,
-  turnNode,
-  withNumbered,
+  healNetwork,
+  handleEscape,
+  startMovingTargetNode,
+  selectNextMessage,
+  openNodeMenu,
+  toggleNodeSelection,
+  toggleActionHistory,
+  showNetworkSettings,
+  toggleEventHold,
+  togglePartitionTool,
+  toggleNodeFault,
+  withNthNode,
 } from './keyActs';
 
 /** The sections of the Shortcuts dialog. */
-export type KeyGroup = 'time' | 'nodes' | 'network' | 'timeline' | 'page';
+export type ShortcutGroup = 'time' | 'nodes' | 'network' | 'timeline' | 'page';
 
-export interface PageAct extends Keyed {
-  readonly group: KeyGroup;
+export interface PageAction extends KeyBindings {
+  readonly group: ShortcutGroup;
   /**
    * The description in the Shortcuts dialog and the command palette. Also the button label, unless
    * `button` is set.
@@ -89,36 +89,36 @@ export interface PageAct extends Keyed {
 }
 
 const DIGITS = [1, 2, 3, 4, 5, 6, 7, 8, 9] as const;
-const digitOf = (binding: string): number => Number(binding.slice(-1));
+const getDigit = (binding: string): number => Number(binding.slice(-1));
 
-const opens = (dialog: ReturnType<typeof pageStore.getState>['dialog']) => (): void =>
+const createDialogOpener = (dialog: ReturnType<typeof pageStore.getState>['dialog']) => (): void =>
   pageStore.setState({ dialog });
 
-const atStart = ({ session }: App): string | null =>
+const getAtStartReason = ({ session }: App): string | null =>
   session.playhead.event === 0 ? 'time.atStart' : null;
 
-function atItsEnd({ session, stores }: App): string | null {
+function getAtEndReason({ session, stores }: App): string | null {
   const lesson = stores.lesson.getState();
-  if (!atEnd(session) && !isThrough(lesson, session.playhead)) return null;
-  const { standing } = lesson;
-  if (standing !== null) return isAsked(standing) ? 'time.atQuestion' : 'time.atSceneEnd';
+  if (!isAtRunEnd(session) && !isAtSceneEnd(lesson, session.playhead)) return null;
+  const { active } = lesson;
+  if (active !== null) return isAwaitingAnswer(active) ? 'time.atQuestion' : 'time.atSceneEnd';
   return session.ended?.reason === 'held' ? 'time.held' : 'time.atEnd';
 }
 
-const marks =
+const createLoopMarker =
   (which: 'fromUs' | 'toUs') =>
   (app: App): void => {
-    markLoop(app.stores.time, which, app.session.playhead.us);
+    setLoopMarker(app.stores.time, which, app.session.playhead.us);
     app.frames.invalidate();
   };
 
 /** The order here is the order in the Shortcuts dialog and the command palette. */
-export const PAGE_ACTS = {
+export const PAGE_ACTIONS = {
   toggle: {
     group: 'time',
     words: 'Play or pause',
     keys: ['Space'],
-    blocked: atItsEnd,
+    blocked: getAtEndReason,
     go: ({ controls }) => controls.toggle(),
   },
   storyBack: {
@@ -138,7 +138,7 @@ export const PAGE_ACTS = {
     words: 'Previous event',
     keys: [','],
     icon: StepBack,
-    blocked: atStart,
+    blocked: getAtStartReason,
     go: ({ controls }) => controls.eventBack(),
   },
   eventForward: {
@@ -146,7 +146,7 @@ export const PAGE_ACTS = {
     words: 'Next event',
     keys: ['.'],
     icon: StepForward,
-    blocked: atItsEnd,
+    blocked: getAtEndReason,
     go: ({ controls }) => controls.eventForward(),
   },
   beatBack: {
@@ -154,7 +154,7 @@ export const PAGE_ACTS = {
     words: 'Previous key event',
     keys: ['Shift+ArrowLeft', 'PageUp'],
     icon: SkipBack,
-    blocked: atStart,
+    blocked: getAtStartReason,
     go: ({ controls }) => controls.beatBack(),
   },
   beatForward: {
@@ -162,7 +162,7 @@ export const PAGE_ACTS = {
     words: 'Next key event',
     keys: ['Shift+ArrowRight', 'PageDown'],
     icon: SkipForward,
-    blocked: atItsEnd,
+    blocked: getAtEndReason,
     go: ({ controls }) => controls.beatForward(),
   },
   nextReign: {
@@ -170,7 +170,7 @@ export const PAGE_ACTS = {
     words: 'Skip to the next leader',
     keys: ['n'],
     icon: Crown,
-    blocked: atItsEnd,
+    blocked: getAtEndReason,
     go: ({ controls }) => controls.nextReign(),
   },
   toStart: {
@@ -192,7 +192,7 @@ export const PAGE_ACTS = {
     aliases: ['Shift++', '=', 'NumpadAdd'],
     icon: Plus,
     blocked: ({ stores }) =>
-      stores.player.getState().pace === PACES.at(-1) ? 'pace.fastest' : null,
+      stores.player.getState().pace === PLAYBACK_SPEEDS.at(-1) ? 'pace.fastest' : null,
     go: ({ controls }) => controls.faster(),
   },
   slower: {
@@ -201,7 +201,7 @@ export const PAGE_ACTS = {
     keys: ['-'],
     aliases: ['NumpadSubtract'],
     icon: Minus,
-    blocked: ({ stores }) => (stores.player.getState().pace === PACES[0] ? 'pace.slowest' : null),
+    blocked: ({ stores }) => (stores.player.getState().pace === PLAYBACK_SPEEDS[0] ? 'pace.slowest' : null),
     go: ({ controls }) => controls.slower(),
   },
   autoPace: {
@@ -216,35 +216,35 @@ export const PAGE_ACTS = {
     group: 'time',
     words: 'Go to an event or time',
     keys: ['g'],
-    go: ({ stores }) => showTimeSheet(stores.time, 'go'),
+    go: ({ stores }) => toggleTimeDialog(stores.time, 'go'),
   },
   loopFrom: {
     group: 'time',
     words: 'Set the loop start at the playhead',
     button: 'Set start',
     keys: ['['],
-    go: marks('fromUs'),
+    go: createLoopMarker('fromUs'),
   },
   loopTo: {
     group: 'time',
     words: 'Set the loop end at the playhead',
     button: 'Set end',
     keys: [']'],
-    go: marks('toUs'),
+    go: createLoopMarker('toUs'),
   },
   stops: {
     group: 'time',
     words: 'Breakpoints and loop',
     keys: ['b'],
     icon: OctagonPause,
-    go: ({ stores }) => showTimeSheet(stores.time, 'stops'),
+    go: ({ stores }) => toggleTimeDialog(stores.time, 'stops'),
   },
   hold: {
     group: 'time',
     words: 'Choose what happens next, or release all events',
     keys: ['w'],
     icon: ListOrdered,
-    go: chooseNext,
+    go: toggleEventHold,
   },
   replay: {
     group: 'time',
@@ -266,21 +266,21 @@ export const PAGE_ACTS = {
     keys: DIGITS.map((n) => `Digit${n}`),
     aliases: DIGITS.map((n) => `Numpad${n}`),
     shown: '1 … 9',
-    go: (app, binding) => withNumbered(app, digitOf(binding), (id) => selectOrNot(app.stores, id)),
+    go: (app, binding) => withNthNode(app, getDigit(binding), (id) => toggleNodeSelection(app.stores, id)),
     unlisted: true,
   },
   crash: {
     group: 'nodes',
     words: 'Crash or restart the selected node, or crash the leader',
     keys: ['c'],
-    go: (app) => turnNode(app, 'crash', 'restart'),
+    go: (app) => toggleNodeFault(app, 'crash', 'restart'),
     unlisted: true,
   },
   pause: {
     group: 'nodes',
     words: 'Pause or resume the selected node or the leader',
     keys: ['p'],
-    go: (app) => turnNode(app, 'resume', 'pause'),
+    go: (app) => toggleNodeFault(app, 'resume', 'pause'),
     unlisted: true,
   },
   timeout: {
@@ -296,14 +296,14 @@ export const PAGE_ACTS = {
     button: 'More',
     keys: ['m'],
     icon: Ellipsis,
-    go: (app) => openMenu(app, null),
+    go: (app) => openNodeMenu(app, null),
     unlisted: true,
   },
   move: {
     group: 'nodes',
     words: 'Move the selected node or the leader with the arrow keys',
     keys: ['Shift+m'],
-    go: moveNode,
+    go: startMovingTargetNode,
   },
   zoom: {
     group: 'nodes',
@@ -318,7 +318,7 @@ export const PAGE_ACTS = {
     group: 'network',
     words: 'Choose a network link of the selected node or the leader',
     keys: ['l'],
-    go: (app) => openMenu(app, 'linkTo'),
+    go: (app) => openNodeMenu(app, 'linkTo'),
     unlisted: true,
   },
   network: {
@@ -327,14 +327,14 @@ export const PAGE_ACTS = {
     button: 'Network settings',
     keys: ['a'],
     icon: Network,
-    go: ({ stores }) => showRules(stores),
+    go: ({ stores }) => showNetworkSettings(stores),
     unlisted: true,
   },
   message: {
     group: 'network',
     words: 'Select the next message in flight',
     keys: ['e'],
-    go: nextMessage,
+    go: selectNextMessage,
   },
   knife: {
     group: 'network',
@@ -342,7 +342,7 @@ export const PAGE_ACTS = {
     button: 'Partition',
     keys: ['k'],
     icon: Slice,
-    go: ({ stores }) => turnKnife(stores),
+    go: ({ stores }) => togglePartitionTool(stores),
   },
   gather: {
     group: 'network',
@@ -350,14 +350,14 @@ export const PAGE_ACTS = {
     keys: DIGITS.map((n) => `Shift+Digit${n}`),
     shown: 'Shift 1 … 9',
     go: (app, binding) =>
-      withNumbered(app, digitOf(binding), (id) => gather(app.stores.selection, id)),
+      withNthNode(app, getDigit(binding), (id) => toggleInPartitionGroup(app.stores.selection, id)),
     unlisted: true,
   },
   cut: {
     group: 'network',
     words: 'Partition the selected group from the other nodes',
     keys: ['Enter'],
-    go: cutGathered,
+    go: partitionSelectedNodes,
     unlisted: true,
   },
   heal: {
@@ -366,7 +366,7 @@ export const PAGE_ACTS = {
     button: 'Heal',
     keys: ['h'],
     icon: Bandage,
-    go: heal,
+    go: healNetwork,
     unlisted: true,
   },
 
@@ -393,24 +393,24 @@ export const PAGE_ACTS = {
     button: 'Your actions',
     keys: ['d'],
     icon: History,
-    go: showDone,
+    go: toggleActionHistory,
   },
   palette: {
     group: 'page',
     words: 'Search commands',
     keys: ['$mod+k'],
     icon: Command,
-    go: opens('palette'),
+    go: createDialogOpener('palette'),
     unlisted: true,
   },
-  share: { group: 'page', words: 'Share', keys: ['s'], icon: Share2, go: opens('share') },
+  share: { group: 'page', words: 'Share', keys: ['s'], icon: Share2, go: createDialogOpener('share') },
   compare: {
     group: 'page',
     words: 'Compare with another algorithm or other parameters',
     button: 'Compare',
     keys: ['v'],
     icon: Columns2,
-    go: opens('compare'),
+    go: createDialogOpener('compare'),
   },
   present: {
     group: 'page',
@@ -433,7 +433,7 @@ export const PAGE_ACTS = {
     keys: ['o'],
     go: (app) => app.modes.openSpeakerNotes(app),
   },
-  glossary: { group: 'page', words: 'Glossary', keys: ['Shift+g'], go: opens('glossary') },
+  glossary: { group: 'page', words: 'Glossary', keys: ['Shift+g'], go: createDialogOpener('glossary') },
   keys: {
     group: 'page',
     words: 'Show keyboard shortcuts',
@@ -441,13 +441,13 @@ export const PAGE_ACTS = {
     keys: ['?'],
     aliases: ['Shift+?'],
     icon: Keyboard,
-    go: opens('keys'),
+    go: createDialogOpener('keys'),
   },
   escape: {
     group: 'page',
     words: 'Cancel the current tool, selection or loop, or close the details panel',
     keys: ['Escape'],
-    go: letGo,
+    go: handleEscape,
     unlisted: true,
   },
   learn: {
@@ -469,7 +469,7 @@ export const PAGE_ACTS = {
     group: 'page',
     words: 'Check student answers',
     keys: [],
-    go: opens('answers'),
+    go: createDialogOpener('answers'),
   },
   export: {
     group: 'page',
@@ -477,7 +477,7 @@ export const PAGE_ACTS = {
     button: 'Export',
     keys: [],
     icon: ImageDown,
-    go: opens('export'),
+    go: createDialogOpener('export'),
   },
   plainLabels: {
     group: 'page',
@@ -492,7 +492,7 @@ export const PAGE_ACTS = {
     button: 'Run many times',
     keys: [],
     icon: ChartScatter,
-    go: opens('many'),
+    go: createDialogOpener('many'),
   },
   setup: {
     group: 'page',
@@ -500,7 +500,7 @@ export const PAGE_ACTS = {
     button: 'Settings',
     keys: [],
     icon: SlidersHorizontal,
-    go: opens('setup'),
+    go: createDialogOpener('setup'),
   },
   scenarios: {
     group: 'page',
@@ -508,33 +508,33 @@ export const PAGE_ACTS = {
     button: 'Scenarios',
     keys: [],
     icon: BookOpen,
-    go: opens('scenarios'),
+    go: createDialogOpener('scenarios'),
   },
-} satisfies { readonly [id: string]: PageAct };
+} satisfies { readonly [id: string]: PageAction };
 
-export type PageActId = keyof typeof PAGE_ACTS;
+export type PageActionId = keyof typeof PAGE_ACTIONS;
 
 /** `PAGE_ACTIONS` as an array, with each action's ID. */
-export const pageActs: readonly (PageAct & { readonly id: string })[] = Object.entries(
-  PAGE_ACTS as { readonly [id: string]: PageAct },
-).map(([id, act]) => ({ ...act, id }));
+export const pageActionList: readonly (PageAction & { readonly id: string })[] = Object.entries(
+  PAGE_ACTIONS as { readonly [id: string]: PageAction },
+).map(([id, action]) => ({ ...action, id }));
 
-export function pageAct(id: PageActId): PageAct {
-  return PAGE_ACTS[id];
+export function getPageAction(id: PageActionId): PageAction {
+  return PAGE_ACTIONS[id];
 }
 
-export function shortcut(id: PageActId): Shortcut {
-  return shortcutOf(PAGE_ACTS[id]);
+export function getActionShortcut(id: PageActionId): Shortcut {
+  return formatShortcut(PAGE_ACTIONS[id]);
 }
 
 /** Formats the keys to press in sequence. Returns an empty string if there are none. */
-export function shownKeys({ byKeys = [] }: { readonly byKeys?: readonly PageActId[] }): string {
-  return byKeys.map((id) => shortcut(id).shown).join(' ');
+export function formatShortcutSequence({ byKeys = [] }: { readonly byKeys?: readonly PageActionId[] }): string {
+  return byKeys.map((id) => getActionShortcut(id).shown).join(' ');
 }
 
 /** The i18n texts for all page actions: the full description and the button label. */
-export const pageActTexts: { readonly [key: string]: string } = Object.fromEntries(
-  pageActs.flatMap(({ id, words, button = words }) => [
+export const pageActionTexts: { readonly [key: string]: string } = Object.fromEntries(
+  pageActionList.flatMap(({ id, words, button = words }) => [
     [`key.${id}`, words],
     [`button.${id}`, button],
   ]),

@@ -4,70 +4,70 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
-import type { Subject } from '../stores/actStore';
-import { leaderNow } from '../player/interventions';
-import type { AnyAct, Choice, Placed } from './act';
-import { offers } from './all';
-import { askedIn } from './nodeActs';
+import type { ActionTarget } from '../stores/actStore';
+import { findCurrentLeader } from '../player/interventions';
+import type { AnyAction, ActionChoice, ManualPositions } from './act';
+import { getAvailableActions } from './all';
+import { parseTypedAmounts } from './nodeActs';
 
-export interface ActLine {
-  readonly act: AnyAct;
-  readonly subject: Subject;
-  readonly choice: Choice;
+export interface PaletteActionEntry {
+  readonly act: AnyAction;
+  readonly subject: ActionTarget;
+  readonly choice: ActionChoice;
 }
 
 /** In larger clusters, only the links of nodes named in the query are listed. */
-const ALL_LINKS_UP_TO = 5;
-const MESSAGES_MAX = 40;
+const MAX_NODES_FOR_ALL_LINKS = 5;
+const MAX_MESSAGES = 40;
 
-function pairs(ids: readonly NodeId[], named: readonly NodeId[]): readonly Subject[] {
-  const meant = named.length > 0 ? named : ids.length <= ALL_LINKS_UP_TO ? ids : [];
-  const found: Subject[] = [];
+function getLinkTargets(ids: readonly NodeId[], named: readonly NodeId[]): readonly ActionTarget[] {
+  const included = named.length > 0 ? named : ids.length <= MAX_NODES_FOR_ALL_LINKS ? ids : [];
+  const found: ActionTarget[] = [];
   ids.forEach((from, index) => {
     for (const to of ids.slice(index + 1)) {
-      const [a, b] = [meant.includes(from), meant.includes(to)];
+      const [a, b] = [included.includes(from), included.includes(to)];
       const fits = named.length > 1 ? a && b : a || b;
       if (fits)
-        found.push(meant.indexOf(to) >= 0 && named[0] === to ? link(to, from) : link(from, to));
+        found.push(included.indexOf(to) >= 0 && named[0] === to ? createLinkTarget(to, from) : createLinkTarget(from, to));
     }
   });
   return found;
 }
 
-const link = (from: NodeId, to: NodeId): Subject => ({ of: 'link', from, to });
+const createLinkTarget = (from: NodeId, to: NodeId): ActionTarget => ({ of: 'link', from, to });
 
 /** Targets the node by its role. Returns an empty list if no node has the role. */
-function inRole(role: 'leader' | 'store-leader', node: NodeId | null): readonly Subject[] {
+function getRoleTargets(role: 'leader' | 'store-leader', node: NodeId | null): readonly ActionTarget[] {
   return node === null ? [] : [{ of: 'node', node, role }];
 }
 
 /** Extracts the parts of a query that affect which entries exist: node names and a number. */
-export function meantBy(typed: string, ids: readonly NodeId[]) {
-  const words = typed.toLowerCase().split(/[\s>–-]+/);
-  return { named: words.filter((word) => ids.includes(word)), asked: askedIn(typed) };
+export function parsePaletteQuery(query: string, ids: readonly NodeId[]) {
+  const words = query.toLowerCase().split(/[\s>–-]+/);
+  return { named: words.filter((word) => ids.includes(word)), asked: parseTypedAmounts(query) };
 }
 
-export function actLines(run: RunView, placed: Placed, typed: string): readonly ActLine[] {
+export function buildPaletteActionEntries(run: RunView, positions: ManualPositions, query: string): readonly PaletteActionEntry[] {
   const { ids } = run.world;
-  const { named, asked } = meantBy(typed, ids);
-  const subjects: readonly Subject[] = [
-    ...inRole('leader', leaderNow(run.world)),
+  const { named, asked } = parsePaletteQuery(query, ids);
+  const subjects: readonly ActionTarget[] = [
+    ...getRoleTargets('leader', findCurrentLeader(run.world)),
     // The leader among the replicas of the coordination service.
-    ...inRole('store-leader', run.algorithm.storeLeader?.(run.world) ?? null),
-    ...ids.map((node): Subject => ({ of: 'node', node })),
+    ...getRoleTargets('store-leader', run.algorithm.storeLeader?.(run.world) ?? null),
+    ...ids.map((node): ActionTarget => ({ of: 'node', node })),
     { of: 'network' },
-    ...pairs(ids, named),
+    ...getLinkTargets(ids, named),
     ...run
       .flights()
-      .slice(0, MESSAGES_MAX)
-      .map(({ sent }): Subject => ({ of: 'message', sent })),
+      .slice(0, MAX_MESSAGES)
+      .map(({ sent }): ActionTarget => ({ of: 'message', sent })),
   ];
   return subjects.flatMap((subject) =>
-    offers(run, placed, subject, true, asked).flatMap(({ act, choices }) =>
+    getAvailableActions(run, positions, subject, true, asked).flatMap(({ act, choices }) =>
       choices
         // Links and dialogs have their own entries.
         .filter((choice) => !('opens' in choice || 'sheet' in choice))
-        .map((choice): ActLine => ({ act, subject, choice })),
+        .map((choice): PaletteActionEntry => ({ act, subject, choice })),
     ),
   );
 }

@@ -7,30 +7,30 @@ import { useStore } from 'zustand';
 import type { Session } from '../../../session/types';
 import type { Controls } from '../player/controls';
 import type { FrameLoop } from '../../lib/frame';
-import type { Ways } from './runAccess';
-import type { Hands } from './hands';
-import type { Stores } from '../stores/stores';
+import type { RunAccess } from './runAccess';
+import type { GestureState } from './hands';
+import type { RunStores } from '../stores/stores';
 
 /**
  * Enters and leaves the modes that keyboard shortcuts and buttons can start. Features implement the modes and depend on
  * those actions, so the entry point supplies these functions.
  */
-export interface Modes {
+export interface ModeHandlers {
   readonly resumeLesson: (app: App) => void;
   /** `turn` opens or closes the editor; `add` adds the current run to the draft as a scene. */
   readonly openLessonEditor: (app: App, how: 'turn' | 'add') => void;
-  readonly togglePresentation: (stores: Stores) => void;
+  readonly togglePresentation: (stores: RunStores) => void;
   readonly openSpeakerNotes: (app: App) => void;
 }
 
 export interface App {
   readonly session: Session;
   /** The selection, playback and view state of this run. */
-  readonly stores: Stores;
+  readonly stores: RunStores;
   /** State shared by the zoom and keyboard move gestures. */
-  readonly hands: Hands;
-  readonly ways: Ways;
-  readonly modes: Modes;
+  readonly gestures: GestureState;
+  readonly runAccess: RunAccess;
+  readonly modes: ModeHandlers;
   /** The available algorithms, in registry order. */
   readonly algorithms: readonly { readonly id: string; readonly name: string }[];
   readonly frames: FrameLoop;
@@ -50,7 +50,7 @@ export function useApp(): App {
  * Re-renders the component when the session changes: throttled during playback, and immediately
  * after a pause, step or action. Returns a counter that changes on each of these updates.
  */
-export function useTick(): number {
+export function useSessionTick(): number {
   const { stores } = useApp();
   return useStore(stores.player, (state) => state.tick);
 }

@@ -6,41 +6,41 @@ import { createStore } from 'zustand/vanilla';
 import type { LinkedRun, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { App } from './app';
-import type { BesideRun } from '../stores/comparedRun';
+import type { ComparedRun } from '../stores/comparedRun';
 
 /** One cluster in a comparison, with its display name. */
-export interface Side {
+export interface ComparedCluster {
   readonly name: string;
   /** A shorter name for narrow layouts. */
   readonly short: string;
   readonly app: App;
 }
 
-export interface Beside {
+export interface ActiveComparison {
   /** The main run's app, unaffected by the comparison. */
   readonly own: App;
   /** The first cluster shows the main run. */
-  readonly sides: readonly Side[];
+  readonly sides: readonly ComparedCluster[];
   /** The time by which every cluster has had a leader. */
   readonly ledUs: number;
   /** The app that buttons and dialogs use. It acts on all clusters at once. */
-  readonly front: App;
+  readonly combinedApp: App;
   /** Returns the cluster that has a selection, or the app for all clusters if none does. */
-  readonly keyed: () => App;
+  readonly getShortcutTarget: () => App;
   /** Returns the other runs in share link format. */
-  readonly runs: (withPlace: boolean) => readonly LinkedRun[];
+  readonly runs: (withPosition: boolean) => readonly LinkedRun[];
   /**
    * Replaces the main run, restarts the others and seeks all of them to `position`. Returns false
    * if `others` are not the runs being compared. Lets a lesson step through a scene without
    * remounting the page.
    */
-  readonly beginAnew: (
+  readonly restart: (
     scenario: Scenario,
-    place: Playhead,
-    others: readonly BesideRun[] | undefined,
+    position: Playhead,
+    others: readonly ComparedRun[] | undefined,
   ) => boolean;
   /** Ends the comparison and keeps the main run, including its actions. */
   readonly leave: () => void;
 }
 
-export const besideStore = createStore<{ readonly now: Beside | null }>(() => ({ now: null }));
+export const comparisonStore = createStore<{ readonly now: ActiveComparison | null }>(() => ({ now: null }));

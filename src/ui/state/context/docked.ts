@@ -4,12 +4,12 @@
  */
 import { useStore } from 'zustand';
 import { useApp } from './app';
-import { hasPlace } from '../stores/lessonStore';
+import { isLessonPanelOpen } from '../stores/lessonStore';
 
 /** True while the details panel or a lesson is open. */
-export function useDocked(): boolean {
+export function useIsPanelOpen(): boolean {
   const { stores } = useApp();
   const panel = useStore(stores.view, (state) => state.panel !== null);
-  const lesson = useStore(stores.lesson, hasPlace);
+  const lesson = useStore(stores.lesson, isLessonPanelOpen);
   return panel || lesson;
 }

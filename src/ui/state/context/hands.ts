@@ -7,7 +7,7 @@ import type { Point, Scene } from '../../../scene/types';
 import type { ViewState } from '../stores/viewStore';
 import type { FrameLoop } from '../../lib/frame';
 
-export interface LookPort {
+export interface StageHandle {
   /** The size of the cluster view in scene units, and the width that the panel may cover. */
   readonly size: () => {
     readonly width: number;
@@ -19,23 +19,23 @@ export interface LookPort {
   /** Returns the SVG element that receives a node's keyboard events. */
   readonly nodeElement: (node: NodeId) => SVGElement | null;
   readonly frames: FrameLoop;
-  readonly still: () => boolean;
+  readonly prefersReducedMotion: () => boolean;
 }
 
-export interface Hands {
+export interface GestureState {
   /** The mounted cluster view, or null if none is mounted. */
-  port: LookPort | null;
+  port: StageHandle | null;
   /** Cancels the zoom animation in progress. */
   stopEasing: (() => void) | null;
   /** Node positions before the current keyboard move, or null if there is no move. */
-  before: ViewState['positions'] | null;
+  positionsBeforeMove: ViewState['positions'] | null;
   /**
    * The moved node's latest position in unzoomed coordinates, or null before the first key press.
    * The drawn position can be a frame behind when presses come quickly.
    */
-  reached: Point | null;
+  movedTo: Point | null;
 }
 
-export function createHands(): Hands {
-  return { port: null, stopEasing: null, before: null, reached: null };
+export function createGestureState(): GestureState {
+  return { port: null, stopEasing: null, positionsBeforeMove: null, movedTo: null };
 }

@@ -2,15 +2,15 @@
 import type { Algorithm } from '../../../engine/protocol';
 import type { LinkContent, Result, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
-import type { BesideRun } from '../stores/comparedRun';
+import type { ComparedRun } from '../stores/comparedRun';
 
 /**
  * How opening a run affects browser history: `push` adds an entry, `keep` reuses the current one,
  * and `again` restores a run after a reload.
  */
-export type Entry = 'push' | 'keep' | 'again';
+export type HistoryMode = 'push' | 'keep' | 'again';
 
-export interface Ways {
+export interface RunAccess {
   /** Opens and plays the default scenario. */
   openStart(): Promise<void>;
   /** Opens a built-in or form-generated scenario without validating it again. */
@@ -19,34 +19,34 @@ export interface Ways {
    * Opens a scenario paused at `position`, without notifications. Returns false if it could not be
    * loaded.
    */
-  openPlace(
+  openAtPosition(
     scenario: Scenario,
-    place: Playhead,
-    entry: Entry,
-    beside?: readonly BesideRun[],
+    position: Playhead,
+    historyMode: HistoryMode,
+    beside?: readonly ComparedRun[],
   ): Promise<boolean>;
   /** Loads the code that the scenario needs. On failure, shows a notification and returns null. */
   load(scenario: Scenario): Promise<Algorithm | null>;
   /** Opens a share link (`#s=...`), or shows the error page. */
-  openLink(fragment: string, entry: Entry): Promise<void>;
+  openLink(fragment: string, historyMode: HistoryMode): Promise<void>;
   /** Opens a file that contains a scenario, or any text that contains a share link. */
   openFile(text: string): Promise<void>;
   /** Returns to the previous run after a link or file failed to open. */
   keepWork(): Promise<void>;
   hasWork(): boolean;
   /** Returns the run in share link format, including the playhead position by default. */
-  content(withPlace?: boolean): LinkContent;
-  link(withPlace?: boolean): Promise<Result<string>>;
+  content(withPosition?: boolean): LinkContent;
+  link(withPosition?: boolean): Promise<Result<string>>;
   /**
    * Returns the run's share link, or a reference to local storage if the run is too large. Set
    * `isNew` for a new history entry.
    */
-  address(withPlace: boolean, isNew: boolean): Promise<string>;
+  getUrlFragment(withPosition: boolean, isNew: boolean): Promise<string>;
   /**
    * A synchronous version for page unload that always includes the position. Returns null if the
    * link codec has not loaded.
    */
-  addressAtOnce(): string | null;
+  getUrlFragmentSync(): string | null;
   /** Downloads the run as a JSON file. */
   saveFile(): void;
 }

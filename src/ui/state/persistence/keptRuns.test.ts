@@ -3,43 +3,43 @@
  */
 import i18next from 'i18next';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { texts } from '../../../narration/texts';
+import { narrationTexts } from '../../../narration/texts';
 import type { LinkContent } from '../../../scenario/types';
 import { noticeStore } from '../stores/noticeStore';
-import { openedTexts } from '../../../i18n/en/opened';
+import { linkNoticeTexts } from '../../../i18n/en/opened';
 import { noticeTexts } from '../../../i18n/en/notices';
-import { addPageTexts, startWords } from '../../../i18n/words';
-import { keepRun, loadKept } from './keptRuns';
+import { addPageTexts, initTranslations } from '../../../i18n/words';
+import { storeRun, loadStoredRun } from './keptRuns';
 import type * as Codec from './linkCodec';
 
 /** A fake `localStorage` that holds at most `capacity` characters per item. */
 const stored = new Map<string, string>();
-let room = Infinity;
+let capacity = Infinity;
 const localStorage = {
   getItem: (name: string) => stored.get(name) ?? null,
   setItem: (name: string, text: string) => {
-    if (text.length > room) throw new Error('full');
+    if (text.length > capacity) throw new Error('full');
     stored.set(name, text);
   },
 };
 
 let codec: typeof Codec;
 beforeAll(async () => {
-  startWords(noticeTexts, texts);
+  initTranslations(noticeTexts, narrationTexts);
   codec = await import('./linkCodec');
   // Another test may have reinitialized i18next after this module was loaded.
-  addPageTexts(openedTexts);
+  addPageTexts(linkNoticeTexts);
   vi.stubGlobal('window', { localStorage });
 });
 afterAll(() => void vi.unstubAllGlobals());
 beforeEach(() => {
   stored.clear();
-  room = Infinity;
+  capacity = Infinity;
   noticeStore.setState({ notices: [] });
 });
 
 /** Creates a run with `count` commands at irregular times, so that it compresses poorly. */
-function runOf(count: number, seed = '7'): LinkContent {
+function createRun(count: number, seed = '7'): LinkContent {
   const commands = Array.from({ length: count }, (_, at) => ({
     atMs: ((at * 7919) % 9973) + at / 1000,
     do: 'heal' as const,
@@ -47,11 +47,11 @@ function runOf(count: number, seed = '7'): LinkContent {
   const scenario = { v: 2 as const, algorithm: 'raft', nodes: 3, seed, commands };
   return { scenario, made: { engine: 1, algorithm: 1 } };
 }
-const LONG = runOf(3000);
+const LONG = createRun(3000);
 
 describe("a run that is too large for a share link", () => {
   it("is stored and can be loaded from its URL", async () => {
-    const address = codec.addressFor(LONG, '#s=another');
+    const address = codec.getFragmentForRun(LONG, '#s=another');
     expect(address).toMatch(/^#kept=[0-9a-z]+$/);
     expect(noticeStore.getState().notices).toMatchObject([{ key: 'opened.kept' }]);
     const loaded = await codec.loadLink(address);
@@ -59,40 +59,40 @@ describe("a run that is too large for a share link", () => {
   });
 
   it("keeps its URL when edited, and a different run gets a new URL", async () => {
-    const address = codec.addressFor(LONG, '');
+    const address = codec.getFragmentForRun(LONG, '');
     noticeStore.setState({ notices: [] });
-    const longer = runOf(3001);
-    expect(codec.addressFor(longer, address)).toBe(address);
+    const longer = createRun(3001);
+    expect(codec.getFragmentForRun(longer, address)).toBe(address);
     expect(noticeStore.getState().notices).toEqual([]);
-    const other = codec.addressFor(runOf(3000, '8'), '');
+    const other = codec.getFragmentForRun(createRun(3000, '8'), '');
     expect(other).not.toBe(address);
-    expect(await loadKept(address)).toMatchObject({ value: { scenario: longer.scenario } });
-    expect(await loadKept(other)).toMatchObject({ value: { scenario: { seed: '8' } } });
-    expect(codec.addressFor(runOf(1), address)).toMatch(/^#s=/);
+    expect(await loadStoredRun(address)).toMatchObject({ value: { scenario: longer.scenario } });
+    expect(await loadStoredRun(other)).toMatchObject({ value: { scenario: { seed: '8' } } });
+    expect(codec.getFragmentForRun(createRun(1), address)).toMatch(/^#s=/);
   });
 
   it("evicts the oldest stored run when storage is full", async () => {
-    const first = keepRun(LONG, '').fragment;
-    room = 2.5 * (stored.get('conclave.kept') ?? '').length;
-    const [second, third] = [keepRun(LONG, '').fragment, keepRun(LONG, '').fragment];
-    expect(await loadKept(first)).toMatchObject({
+    const first = storeRun(LONG, '').fragment;
+    capacity = 2.5 * (stored.get('conclave.kept') ?? '').length;
+    const [second, third] = [storeRun(LONG, '').fragment, storeRun(LONG, '').fragment];
+    expect(await loadStoredRun(first)).toMatchObject({
       ok: false,
       problems: [{ problem: expect.stringContaining('it is not stored on this device') as string }],
     });
-    for (const kept of [second, third]) expect(await loadKept(kept)).toMatchObject({ ok: true });
+    for (const kept of [second, third]) expect(await loadStoredRun(kept)).toMatchObject({ ok: true });
   });
 
   it("stays within the storage budget", async () => {
-    const long = runOf(9000);
-    const all = Array.from({ length: 11 }, () => keepRun(long, '').fragment);
+    const long = createRun(9000);
+    const all = Array.from({ length: 11 }, () => storeRun(long, '').fragment);
     expect((stored.get('conclave.kept') ?? '').length).toBeLessThan(600_000);
-    expect(await loadKept(all[0] ?? '')).toMatchObject({ ok: false });
-    expect(await loadKept(all.at(-1) ?? '')).toMatchObject({ ok: true });
+    expect(await loadStoredRun(all[0] ?? '')).toMatchObject({ ok: false });
+    expect(await loadStoredRun(all.at(-1) ?? '')).toMatchObject({ ok: true });
   });
 
   it("gets a URL that opens no other run, and a warning, if storage is unavailable", async () => {
-    room = 0;
-    const address = codec.addressFor(LONG, '#s=another');
+    capacity = 0;
+    const address = codec.getFragmentForRun(LONG, '#s=another');
     expect(address).toMatch(/^#kept=/);
     expect(noticeStore.getState().notices).toMatchObject([{ key: 'opened.notKept' }]);
     expect(await codec.loadLink(address)).toMatchObject({ ok: false });
@@ -104,10 +104,10 @@ it("shows the first three warnings for a file and counts the rest", async () => 
   const file = { v: 2, algorithm: 'raft', nodes: 3, ...keys };
   const loaded = await codec.loadText(JSON.stringify(file));
   if (!loaded.ok) throw new Error(loaded.problems[0]?.problem);
-  codec.tellOpened({} as never, loaded.value, loaded.notes);
+  codec.showOpenNotices({} as never, loaded.value, loaded.notes);
   const [notice, ...others] = noticeStore.getState().notices;
   expect(others).toEqual([]);
-  const said = i18next.t(notice!.key, notice!.values);
-  expect(said).toMatch(/^one: Unknown key "one"\. .*three: .* There are 2 more warnings\.$/);
-  expect(said).not.toContain('four');
+  const message = i18next.t(notice!.key, notice!.values);
+  expect(message).toMatch(/^one: Unknown key "one"\. .*three: .* There are 2 more warnings\.$/);
+  expect(message).not.toContain('four');
 });

@@ -4,44 +4,44 @@
  */
 import { packFragment, unpackFragment } from '../../../scenario/fragment';
 import type { LinkKind } from '../../../scenario/fragment';
-import { KEPT_PREFIX } from '../../../scenario/link';
-import { loadContent, refuseKept } from '../../../scenario/load';
-import type { Loaded } from '../../../scenario/load';
+import { LOCAL_RUN_LINK_PREFIX } from '../../../scenario/link';
+import { loadLinkContentJson, failWithMissingLocalRun } from '../../../scenario/load';
+import type { LoadedScenario } from '../../../scenario/load';
 import type { LinkContent, Result } from '../../../scenario/types';
-import { recall, remember } from '../../lib/storage';
+import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
 
 const PACKED: LinkKind = { prefix: '', of: 'scenario' };
 /** Enough for the browser's Back button in practice. */
-const RUNS_MAX = 12;
+const MAX_RUNS = 12;
 /** The storage budget for all runs, which leaves space for lessons. A single run may exceed it. */
-const CHARACTERS_MAX = 600_000;
+const MAX_TOTAL_CHARACTERS = 600_000;
 /** Enough for three compared runs at the maximum file size, plus metadata. */
-const BYTES_MAX = 8 * 1024 * 1024;
+const MAX_UNPACKED_BYTES = 8 * 1024 * 1024;
 
 /** A run's ID and its content in share link encoding. Stored oldest first. */
-type Kept = readonly [name: string, packed: string];
+type StoredRun = readonly [name: string, packed: string];
 
-function isKept(value: unknown): value is Kept {
+function isKept(value: unknown): value is StoredRun {
   return (
     Array.isArray(value) && value.length === 2 && value.every((one) => typeof one === 'string')
   );
 }
 
 /** Skips malformed entries. */
-function keptNow(): readonly Kept[] {
-  let found: unknown;
+function readStoredRuns(): readonly StoredRun[] {
+  let parsed: unknown;
   try {
-    found = JSON.parse(recall('kept') ?? '[]');
+    parsed = JSON.parse(readLocalStorage('kept') ?? '[]');
   } catch {
     return [];
   }
-  return Array.isArray(found) ? found.filter(isKept) : [];
+  return Array.isArray(parsed) ? parsed.filter(isKept) : [];
 }
 
-export const isOfKept = (fragment: string): boolean => fragment.startsWith(KEPT_PREFIX);
+export const isStoredRunFragment = (fragment: string): boolean => fragment.startsWith(LOCAL_RUN_LINK_PREFIX);
 
 /** IDs are never reused, so an old URL cannot open a different run. */
-function newName(): string {
+function generateRunId(): string {
   const words = crypto.getRandomValues(new Uint32Array(2));
   return [...words].map((word) => word.toString(36)).join('');
 }
@@ -50,26 +50,26 @@ function newName(): string {
  * Stores a run, reusing the ID in `address` if it has one. Returns the run's URL fragment and
  * whether it could be stored.
  */
-export function keepRun(
+export function storeRun(
   content: LinkContent,
   address: string,
 ): { readonly fragment: string; readonly isKept: boolean } {
-  const name = isOfKept(address) ? address.slice(KEPT_PREFIX.length) : newName();
-  const others = keptNow().filter(([one]) => one !== name);
-  const run: Kept = [name, packFragment(PACKED, JSON.stringify(content))];
-  const fragment = KEPT_PREFIX + name;
-  for (let first = Math.max(0, others.length + 1 - RUNS_MAX); first <= others.length; first++) {
+  const name = isStoredRunFragment(address) ? address.slice(LOCAL_RUN_LINK_PREFIX.length) : generateRunId();
+  const others = readStoredRuns().filter(([one]) => one !== name);
+  const run: StoredRun = [name, packFragment(PACKED, JSON.stringify(content))];
+  const fragment = LOCAL_RUN_LINK_PREFIX + name;
+  for (let first = Math.max(0, others.length + 1 - MAX_RUNS); first <= others.length; first++) {
     const kept = JSON.stringify([...others.slice(first), run]);
-    const isEnough = kept.length <= CHARACTERS_MAX || first === others.length;
-    if (isEnough && remember('kept', kept)) return { fragment, isKept: true };
+    const fits = kept.length <= MAX_TOTAL_CHARACTERS || first === others.length;
+    if (fits && writeLocalStorage('kept', kept)) return { fragment, isKept: true };
   }
   return { fragment, isKept: false };
 }
 
-export async function loadKept(fragment: string): Promise<Result<Loaded>> {
-  const name = fragment.slice(KEPT_PREFIX.length);
-  const run = keptNow().find(([one]) => one === name);
-  if (run === undefined) return refuseKept();
-  const text = unpackFragment(PACKED, run[1], BYTES_MAX);
-  return text.ok ? loadContent(text.value) : text;
+export async function loadStoredRun(fragment: string): Promise<Result<LoadedScenario>> {
+  const name = fragment.slice(LOCAL_RUN_LINK_PREFIX.length);
+  const run = readStoredRuns().find(([one]) => one === name);
+  if (run === undefined) return failWithMissingLocalRun();
+  const text = unpackFragment(PACKED, run[1], MAX_UNPACKED_BYTES);
+  return text.ok ? loadLinkContentJson(text.value) : text;
 }

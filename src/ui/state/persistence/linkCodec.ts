@@ -3,31 +3,31 @@
  * on first use.
  */
 import type { LinkContent, Result } from '../../../scenario/types';
-import type { Loaded } from '../../../scenario/load';
+import type { LoadedScenario } from '../../../scenario/load';
 import { encodeLink } from '../../../scenario/link';
 import * as load from '../../../scenario/load';
 import { notify } from '../stores/noticeStore';
 import { pageStore } from '../stores/pageStore';
-import { isOfKept, keepRun, loadKept } from './keptRuns';
+import { isStoredRunFragment, storeRun, loadStoredRun } from './keptRuns';
 
-export { isLessonText, textOfFile } from './uploads';
+export { isLessonText, readUploadedFile } from './uploads';
 export { encodeLink };
-export { tellOpened } from './told';
+export { showOpenNotices } from './told';
 
-export const loadLink = (fragment: string): Promise<Result<Loaded>> =>
-  isOfKept(fragment) ? loadKept(fragment) : load.loadLink(fragment);
+export const loadLink = (fragment: string): Promise<Result<LoadedScenario>> =>
+  isStoredRunFragment(fragment) ? loadStoredRun(fragment) : load.loadScenarioLink(fragment);
 
-export const { loadText } = load;
+export const loadText = load.loadScenarioText;
 
 /**
  * Returns the run's share link. If the link would be too long, stores the run locally and returns a
  * reference to it.
  */
-export function addressFor(content: LinkContent, named: string): string {
+export function getFragmentForRun(content: LinkContent, currentFragment: string): string {
   const link = encodeLink(content);
   if (link.ok) return link.value;
-  const { fragment, isKept } = keepRun(content, named);
-  if (fragment !== named || !isKept) {
+  const { fragment, isKept } = storeRun(content, currentFragment);
+  if (fragment !== currentFragment || !isKept) {
     const way = { key: 'opened.share', go: () => pageStore.setState({ dialog: 'share' }) };
     notify({ key: isKept ? 'opened.kept' : 'opened.notKept', values: {}, tone: 'info', way });
   }

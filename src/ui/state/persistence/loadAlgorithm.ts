@@ -3,13 +3,13 @@ import { loadAlgorithm } from '../../../algorithms/registry';
 import type { Algorithm } from '../../../engine/protocol';
 import { loadProperties } from '../../../properties/registry';
 
-async function loadBoth(id: string, workload?: string): Promise<Algorithm | null> {
+async function loadWithOptionalWorkload(id: string, workload?: string): Promise<Algorithm | null> {
   if (workload === undefined) return loadAlgorithm(id);
-  return (await import('../../../scenario/withWorkload')).loadWithWorkload(id, workload);
+  return (await import('../../../scenario/withWorkload')).loadAlgorithmWithWorkload(id, workload);
 }
 
 /** Returns null if no algorithm has this ID. */
-export async function loadWhole(id: string, workload?: string): Promise<Algorithm | null> {
-  const [algorithm] = await Promise.all([loadBoth(id, workload), loadProperties(id, workload)]);
+export async function loadAlgorithmWithProperties(id: string, workload?: string): Promise<Algorithm | null> {
+  const [algorithm] = await Promise.all([loadWithOptionalWorkload(id, workload), loadProperties(id, workload)]);
   return algorithm;
 }

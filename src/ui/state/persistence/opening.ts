@@ -5,37 +5,37 @@
 import type { Algorithm } from '../../../engine/protocol';
 import type { LinkContent, Problem, Result, Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
-import type { Loaded } from '../../../scenario/load';
-import { doubtsOf } from '../../../scenario/doubts';
+import type { LoadedScenario } from '../../../scenario/load';
+import { getParamWarnings } from '../../../scenario/doubts';
 import { withVersions } from '../../../scenario/versions';
-import { closeActs } from '../stores/actStore';
-import { forgetWatch, notify } from '../stores/noticeStore';
-import type { Trouble } from '../stores/pageStore';
+import { closeActionMenu } from '../stores/actStore';
+import { clearRunNotices, notify } from '../stores/noticeStore';
+import type { LoadError } from '../stores/pageStore';
 import { pageStore } from '../stores/pageStore';
 import { clearSelection } from '../stores/selectionStore';
-import { holdTool } from '../stores/toolStore';
-import type { BesideRun } from '../stores/comparedRun';
-import { besideStore } from '../context/beside';
-import { saveText } from '../../lib/saveText';
+import { selectTool } from '../stores/toolStore';
+import type { ComparedRun } from '../stores/comparedRun';
+import { comparisonStore } from '../context/beside';
+import { downloadText } from '../../lib/saveText';
 import { tryExport } from '../actions/tryExport';
-import { asWritten } from '../stores/lessonStore';
+import { restoreOriginalEndTime } from '../stores/lessonStore';
 import { isSmallPage } from '../../lib/pageWidth';
-import type { Entry, Ways } from '../context/runAccess';
-import { START_SCENARIO } from './startScenario';
-import type { Stores } from '../stores/stores';
-import { recall, remember } from '../../lib/storage';
-import { hintsNow, takeHints } from '../stores/viewHints';
+import type { HistoryMode, RunAccess } from '../context/runAccess';
+import { DEFAULT_SCENARIO } from './startScenario';
+import type { RunStores } from '../stores/stores';
+import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
+import { getCurrentViewHints, applyViewHints } from '../stores/viewHints';
 
 /** The codec loads on first use, because it includes the scenario schema. */
 export const loadLinkCodec = () => import('./linkCodec');
 
-export interface OpeningPorts {
+export interface RunAccessDependencies {
   readonly session: Session;
-  readonly stores: Stores;
+  readonly stores: RunStores;
   /** Loads an algorithm with its workload and properties. */
   readonly loadAlgorithm: (id: string, workload?: string) => Promise<Algorithm | null>;
   /** Called after the run has been replaced. `push` means that it needs a new history entry. */
-  readonly onOpened: (entry: Entry) => void;
+  readonly onOpened: (historyMode: HistoryMode) => void;
   /** True once the user has a run open, so that there is work to preserve. */
   readonly isOpen: () => boolean;
   /** Restores the URL of the current run. */
@@ -44,162 +44,162 @@ export interface OpeningPorts {
    * Shows other runs next to the current one. With `keepPosition`, they start at the current run's
    * position.
    */
-  readonly compare?: (runs: readonly BesideRun[], stays: boolean) => Promise<void>;
+  readonly compare?: (runs: readonly ComparedRun[], keepPosition: boolean) => Promise<void>;
   /** True if playback should start automatically. */
   readonly mayPlay: () => boolean;
 }
 
 /** Limits on the search for a run's first leader, in simulated time and in events. */
-const FIRST_REIGN_US = 20_000_000;
-const FIRST_REIGN_EVENTS = 40_000;
+const FIRST_LEADER_SEARCH_US = 20_000_000;
+const FIRST_LEADER_SEARCH_EVENTS = 40_000;
 /** A run that ends within this time after its first election is shown from the start. */
-const AFTER_US = 1_000_000;
+const MIN_TIME_AFTER_ELECTION_US = 1_000_000;
 
-export function createWays(ports: OpeningPorts): Ways {
+export function createRunAccess(ports: RunAccessDependencies): RunAccess {
   const { session, stores } = ports;
   /** Incremented each time a run is requested, so that only the latest request takes effect. */
-  let opening = 0;
+  let latestRequestId = 0;
   /** Null until the link codec has loaded. */
   let codec: Awaited<ReturnType<typeof loadLinkCodec>> | null = null;
-  const withCodec = async () => (codec = await loadLinkCodec());
+  const getCodec = async () => (codec = await loadLinkCodec());
   /** The fragment last written for the current run, or an empty string if there is none. */
-  let named = '';
+  let currentFragment = '';
 
-  const show = (scenario: Scenario, algorithm: Algorithm, at?: number): void => {
+  const showRun = (scenario: Scenario, algorithm: Algorithm, at?: number): void => {
     // Opening a different run ends any comparison.
-    besideStore.setState({ now: null });
+    comparisonStore.setState({ now: null });
     session.open(scenario, algorithm, at);
-    named = '';
-    forgetPicks(stores);
-    holdTool(stores.tool, 'hand');
-    pageStore.setState({ trouble: null });
+    currentFragment = '';
+    clearRunUiState(stores);
+    selectTool(stores.tool, 'hand');
+    pageStore.setState({ loadError: null });
     stores.view.setState({ positions: {} });
-    for (const doubt of doubtsOf(scenario, algorithm)) {
+    for (const doubt of getParamWarnings(scenario, algorithm)) {
       notify({ key: 'notice.doubt', values: { doubt }, tone: 'watch', way: null });
     }
-    takeHints(stores, scenario.view);
+    applyViewHints(stores, scenario.view);
   };
-  const openScenario: Ways['openScenario'] = async (scenario, from) => {
-    const turn = ++opening;
+  const openScenario: RunAccess['openScenario'] = async (scenario, from) => {
+    const requestId = ++latestRequestId;
     const algorithm = await load(ports, scenario);
-    if (algorithm === null || turn !== opening) return;
-    show(scenario, algorithm);
-    if (from === 'firstReign') seekFirstReign(session);
+    if (algorithm === null || requestId !== latestRequestId) return;
+    showRun(scenario, algorithm);
+    if (from === 'firstReign') seekToFirstLeader(session);
     stores.player.setState({ playing: ports.mayPlay() });
     ports.onOpened('push');
-    if (from === 'start') tellAbout(scenario);
+    if (from === 'start') showScenarioIntro(scenario);
   };
-  const openPlace: Ways['openPlace'] = async (scenario, place, entry, beside) => {
-    const { event, us } = place;
-    const turn = ++opening;
+  const openPlace: RunAccess['openAtPosition'] = async (scenario, position, historyMode, beside) => {
+    const { event, us } = position;
+    const requestId = ++latestRequestId;
     const algorithm = await load(ports, scenario);
-    if (algorithm === null || turn !== opening) return false;
-    if (besideStore.getState().now?.beginAnew(scenario, place, beside) === true) return true;
-    show(scenario, algorithm, event);
+    if (algorithm === null || requestId !== latestRequestId) return false;
+    if (comparisonStore.getState().now?.restart(scenario, position, beside) === true) return true;
+    showRun(scenario, algorithm, event);
     // The position is between two events, so advance the time without running the next event.
     if (session.playhead.us < us) session.advanceTo(us, 0);
     stores.player.setState({ playing: false });
-    ports.onOpened(entry);
+    ports.onOpened(historyMode);
     if (beside?.length) await ports.compare?.(beside, true);
     return true;
   };
-  const openLoaded = (loaded: Loaded, entry: Entry, notes?: readonly Problem[]): void => {
+  const openLoaded = (loaded: LoadedScenario, historyMode: HistoryMode, notes?: readonly Problem[]): void => {
     const { scenario, algorithm, at, answer, beside } = loaded;
     pageStore.setState({ dialog: null });
-    const place = at?.event ?? scenario.view?.at;
-    show(scenario, algorithm, place);
+    const position = at?.event ?? scenario.view?.at;
+    showRun(scenario, algorithm, position);
     // A link to a specific event opens paused.
-    stores.player.setState({ playing: place === undefined && ports.mayPlay() });
-    ports.onOpened(entry);
-    codec?.tellOpened(session, loaded, notes);
+    stores.player.setState({ playing: position === undefined && ports.mayPlay() });
+    ports.onOpened(historyMode);
+    codec?.showOpenNotices(session, loaded, notes);
     if (answer?.by !== undefined) {
       notify({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
     }
-    if (entry !== 'again') tellAbout(scenario);
+    if (historyMode !== 'again') showScenarioIntro(scenario);
     if (beside !== undefined) void ports.compare?.(beside, false);
   };
   const open = async (
-    from: Trouble['from'],
-    entry: Entry,
-    read: () => Promise<Result<Loaded>>,
+    from: LoadError['from'],
+    historyMode: HistoryMode,
+    read: () => Promise<Result<LoadedScenario>>,
     fragment = '',
   ): Promise<void> => {
-    const turn = ++opening;
-    const result = await wholly(ports, read).catch(refused);
-    if (turn !== opening) return;
+    const requestId = ++latestRequestId;
+    const result = await readAndLoadAlgorithm(ports, read).catch(toFailedResult);
+    if (requestId !== latestRequestId) return;
     if (result.ok) {
-      openLoaded(result.value, entry, result.notes);
-      named = fragment;
+      openLoaded(result.value, historyMode, result.notes);
+      currentFragment = fragment;
     } else {
       stores.player.setState({ playing: false });
-      pageStore.setState({ trouble: { from, problems: result.problems }, dialog: null });
+      pageStore.setState({ loadError: { from, problems: result.problems }, dialog: null });
     }
   };
-  const ways: Ways = {
-    openStart: () => openScenario(START_SCENARIO, 'firstReign'),
+  const runAccess: RunAccess = {
+    openStart: () => openScenario(DEFAULT_SCENARIO, 'firstReign'),
     openScenario,
-    openPlace,
+    openAtPosition: openPlace,
     load: (scenario) => load(ports, scenario),
-    openLink: (fragment, entry) =>
-      open('link', entry, async () => (await withCodec()).loadLink(fragment), fragment),
-    openFile: (text) => open('file', 'push', async () => (await withCodec()).loadText(text)),
-    hasWork: () => ports.isOpen() || recall('work') !== null,
-    keepWork: () => keepWork(ports, ways),
-    content: (withPlace) => contentOf(stores, session, withPlace),
-    link: async (withPlace) =>
-      (await withCodec()).encodeLink(contentOf(stores, session, withPlace)),
-    address: async (withPlace, isNew) => {
-      const { addressFor } = await withCodec();
-      named = addressFor(contentOf(stores, session, withPlace), isNew ? '' : named);
-      remember('work', named);
-      return named;
+    openLink: (fragment, historyMode) =>
+      open('link', historyMode, async () => (await getCodec()).loadLink(fragment), fragment),
+    openFile: (text) => open('file', 'push', async () => (await getCodec()).loadText(text)),
+    hasWork: () => ports.isOpen() || readLocalStorage('work') !== null,
+    keepWork: () => keepWork(ports, runAccess),
+    content: (withPosition) => getLinkContent(stores, session, withPosition),
+    link: async (withPosition) =>
+      (await getCodec()).encodeLink(getLinkContent(stores, session, withPosition)),
+    getUrlFragment: async (withPosition, isNew) => {
+      const { getFragmentForRun } = await getCodec();
+      currentFragment = getFragmentForRun(getLinkContent(stores, session, withPosition), isNew ? '' : currentFragment);
+      writeLocalStorage('work', currentFragment);
+      return currentFragment;
     },
-    addressAtOnce: () => codec && codec.addressFor(contentOf(stores, session), named),
+    getUrlFragmentSync: () => codec && codec.getFragmentForRun(getLinkContent(stores, session), currentFragment),
     saveFile: () =>
       void tryExport(() => {
-        const { scenario, made } = contentOf(stores, session, false);
-        saveText(
-          `${fileName(session)}.json`,
+        const { scenario, made } = getLinkContent(stores, session, false);
+        downloadText(
+          `${getRunFileName(session)}.json`,
           JSON.stringify(withVersions(scenario, made), null, 2),
         );
       }),
   };
-  return ways;
+  return runAccess;
 }
 
 /** Clears the selection, menu and notifications that belong to the previous run. */
-function forgetPicks(stores: Stores): void {
+function clearRunUiState(stores: RunStores): void {
   clearSelection(stores.selection);
-  closeActs(stores.acts);
-  forgetWatch();
+  closeActionMenu(stores.acts);
+  clearRunNotices();
 }
 
 /** Returns to the current run, or to the last run saved in this browser. */
-async function keepWork(ports: OpeningPorts, ways: Ways): Promise<void> {
+async function keepWork(ports: RunAccessDependencies, runAccess: RunAccess): Promise<void> {
   if (ports.isOpen()) {
-    pageStore.setState({ trouble: null });
+    pageStore.setState({ loadError: null });
     ports.restoreAddress();
     return;
   }
-  const work = recall('work');
-  if (work !== null) await ways.openLink(work, 'keep');
+  const work = readLocalStorage('work');
+  if (work !== null) await runAccess.openLink(work, 'keep');
 }
 
 /** Returns the run in share link format, including its view hints. */
-function contentOf(stores: Stores, session: Session, withPlace = true): LinkContent {
+function getLinkContent(stores: RunStores, session: Session, withPosition = true): LinkContent {
   const { at, scenario, made } = session.toLink();
-  const view = hintsNow(stores);
-  const beside = besideStore.getState().now?.runs(withPlace);
+  const view = getCurrentViewHints(stores);
+  const beside = comparisonStore.getState().now?.runs(withPosition);
   return {
-    scenario: { ...asWritten(stores.lesson, scenario), ...(view !== null && { view }) },
+    scenario: { ...restoreOriginalEndTime(stores.lesson, scenario), ...(view !== null && { view }) },
     made,
-    ...(withPlace && at !== undefined && { at }),
+    ...(withPosition && at !== undefined && { at }),
     ...(beside && { beside }),
   };
 }
 
 async function load(
-  ports: OpeningPorts,
+  ports: RunAccessDependencies,
   { algorithm: id, workload }: Scenario,
 ): Promise<Algorithm | null> {
   try {
@@ -213,10 +213,10 @@ async function load(
 }
 
 /** Reads a link or file, and then loads the remaining code that its algorithm needs. */
-async function wholly(
-  ports: OpeningPorts,
-  read: () => Promise<Result<Loaded>>,
-): Promise<Result<Loaded>> {
+async function readAndLoadAlgorithm(
+  ports: RunAccessDependencies,
+  read: () => Promise<Result<LoadedScenario>>,
+): Promise<Result<LoadedScenario>> {
   const result = await read();
   if (result.ok) {
     const { id, workload } = result.value.algorithm;
@@ -225,7 +225,7 @@ async function wholly(
   return result;
 }
 
-function refused(error: unknown): Result<never> {
+function toFailedResult(error: unknown): Result<never> {
   const problem = error instanceof Error ? error.message : String(error);
   const problems: Problem[] = [{ path: '', problem, hint: '' }];
   return { ok: false, problems };
@@ -235,15 +235,15 @@ function refused(error: unknown): Result<never> {
  * The notification shows at most this many characters of the description. The About dialog has the
  * rest.
  */
-const ABOUT_LENGTH = 320;
-const ABOUT_LENGTH_SMALL = 110;
+const MAX_ABOUT_LENGTH = 320;
+const MAX_ABOUT_LENGTH_SMALL = 110;
 
-function tellAbout({ about }: Scenario): void {
+function showScenarioIntro({ about }: Scenario): void {
   const [first = ''] = about?.split('\n') ?? [];
   if (first === '') return;
-  const most = isSmallPage() ? ABOUT_LENGTH_SMALL : ABOUT_LENGTH;
-  const isShort = first.length <= most;
-  const watch = isShort ? first : `${first.slice(0, first.lastIndexOf(' ', most))} …`;
+  const maxLength = isSmallPage() ? MAX_ABOUT_LENGTH_SMALL : MAX_ABOUT_LENGTH;
+  const isShort = first.length <= maxLength;
+  const watch = isShort ? first : `${first.slice(0, first.lastIndexOf(' ', maxLength))} …`;
   const way = { key: 'notice.more', go: () => pageStore.setState({ dialog: 'about' }) };
   notify({ key: 'notice.watch', values: { watch }, tone: 'watch', way: isShort ? null : way });
 }
@@ -252,21 +252,21 @@ function tellAbout({ about }: Scenario): void {
  * Seeks to just after the first election. Seeks to the start instead if no leader is found or the
  * run ends soon afterward.
  */
-export function seekFirstReign(session: Session): void {
+export function seekToFirstLeader(session: Session): void {
   const chunkUs = 10_000;
-  while (session.reigns.length === 0 && session.frontier.us < FIRST_REIGN_US) {
-    if (session.ended !== null || session.frontier.event > FIRST_REIGN_EVENTS) break;
+  while (session.reigns.length === 0 && session.frontier.us < FIRST_LEADER_SEARCH_US) {
+    if (session.ended !== null || session.frontier.event > FIRST_LEADER_SEARCH_EVENTS) break;
     session.seekUs(session.frontier.us + chunkUs);
   }
   const first = session.reigns[0];
-  session.seekUs((first?.fromUs ?? 0) + AFTER_US);
+  session.seekUs((first?.fromUs ?? 0) + MIN_TIME_AFTER_ELECTION_US);
   const isOver = session.ended !== null && session.ended.reason !== 'until';
   if (first === undefined || isOver) session.seekEvent(0);
   else session.seekUs(first.fromUs);
 }
 
 /** Builds a name from the algorithm, node count and seed, such as `conclave-raft-5-7`. */
-export function fileName({ scenario }: Pick<Session, 'scenario'>): string {
+export function getRunFileName({ scenario }: Pick<Session, 'scenario'>): string {
   const { algorithm, nodes, seed } = scenario;
   const count = typeof nodes === 'number' ? nodes : nodes.length;
   const safe = (seed ?? '1').replaceAll(/[^\w-]+/g, '_');

@@ -4,4 +4,4 @@
  */
 import type { Scenario } from '../../../scenario/types';
 
-export const START_SCENARIO: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
+export const DEFAULT_SCENARIO: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };

@@ -5,55 +5,55 @@
 import { useSyncExternalStore } from 'react';
 import type { Theme } from '../stores/pageStore';
 import { pageStore } from '../stores/pageStore';
-import { textScale } from '../../lib/pageWidth';
-import { recall, remember } from '../../lib/storage';
+import { getTextScale } from '../../lib/pageWidth';
+import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
 
-const dark = (): MediaQueryList => window.matchMedia('(prefers-color-scheme: dark)');
+const getDarkModeQuery = (): MediaQueryList => window.matchMedia('(prefers-color-scheme: dark)');
 
-export function shownTheme(theme: Theme, systemIsDark: boolean): 'paper' | 'night' {
+export function resolveTheme(theme: Theme, systemIsDark: boolean): 'paper' | 'night' {
   if (theme === 'system') return systemIsDark ? 'night' : 'paper';
   return theme;
 }
 
-export function useDarkSystem(): boolean {
+export function usePrefersDarkMode(): boolean {
   return useSyncExternalStore(
     (callback) => {
-      const query = dark();
+      const query = getDarkModeQuery();
       query.addEventListener('change', callback);
       return () => query.removeEventListener('change', callback);
     },
-    () => dark().matches,
+    () => getDarkModeQuery().matches,
   );
 }
 
 /** Exposes the user's text size to CSS as `--text-scale`. */
-function tellTextScale(): void {
-  document.documentElement.style.setProperty('--text-scale', String(textScale(0)));
+function updateTextScaleProperty(): void {
+  document.documentElement.style.setProperty('--text-scale', String(getTextScale(0)));
 }
 
 /** Keeps the document's theme in sync with the page store and the system setting. */
-export function showTheme(): void {
-  tellTextScale();
-  window.addEventListener('resize', tellTextScale);
+export function applyTheme(): void {
+  updateTextScaleProperty();
+  window.addEventListener('resize', updateTextScaleProperty);
   const apply = (): void => {
-    const shown = shownTheme(pageStore.getState().theme, dark().matches);
+    const shown = resolveTheme(pageStore.getState().theme, getDarkModeQuery().matches);
     document.documentElement.dataset['theme'] = shown;
   };
   apply();
-  dark().addEventListener('change', apply);
+  getDarkModeQuery().addEventListener('change', apply);
   pageStore.subscribe(apply);
 }
 
 /** Applies the saved theme and saves later changes. */
-export function startTheme(): void {
-  const remembered = recall('theme');
-  if (remembered === 'paper' || remembered === 'night') pageStore.setState({ theme: remembered });
-  showTheme();
+export function initTheme(): void {
+  const saved = readLocalStorage('theme');
+  if (saved === 'paper' || saved === 'night') pageStore.setState({ theme: saved });
+  applyTheme();
   pageStore.subscribe(({ theme }, before) => {
-    if (theme !== before.theme) remember('theme', theme);
+    if (theme !== before.theme) writeLocalStorage('theme', theme);
   });
 }
 
-export function wantsStillness(): boolean {
+export function prefersReducedMotion(): boolean {
   return window.matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

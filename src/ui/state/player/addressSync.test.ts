@@ -1,14 +1,14 @@
 /** Tests when the URL is written, using a fake clock and history. */
 import { describe, expect, it } from 'vitest';
-import type { AddressPort } from './addressSync';
-import { createAddressSync } from './addressSync';
+import type { UrlSyncPort } from './addressSync';
+import { createUrlSync } from './addressSync';
 
 /** Creates a URL sync with a manual clock and a log of its writes. */
-function world() {
+function setUp() {
   let nowMs = 0;
   const timers: { atMs: number; callback: () => void }[] = [];
   const writes: string[] = [];
-  const port: AddressPort = {
+  const port: UrlSyncPort = {
     now: () => nowMs,
     later(ms, callback) {
       const timer = { atMs: nowMs + ms, callback };
@@ -17,7 +17,7 @@ function world() {
     },
     write: (how, withPlace) => writes.push(`${nowMs} ${how}${withPlace ? ' at' : ''}`),
   };
-  const pass = (ms: number): void => {
+  const advance = (ms: number): void => {
     const untilMs = nowMs + ms;
     for (;;) {
       const due = timers.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.atMs - b.atMs)[0];
@@ -28,15 +28,15 @@ function world() {
     }
     nowMs = untilMs;
   };
-  return { sync: createAddressSync(port), pass, writes };
+  return { sync: createUrlSync(port), pass: advance, writes };
 }
 
 describe("the URL", () => {
   it("is written immediately on the first edit, and then once per second", () => {
-    const { sync, pass, writes } = world();
+    const { sync, pass: advance, writes } = setUp();
     for (let ms = 0; ms < 30_000; ms += 10) {
       sync.edited();
-      pass(10);
+      advance(10);
     }
     expect(writes[0]).toBe('0 replace');
     expect(writes.length).toBeLessThanOrEqual(31);
@@ -44,61 +44,61 @@ describe("the URL", () => {
   });
 
   it("still gets an edit if the user pauses and resumes before the write", () => {
-    const { sync, pass, writes } = world();
+    const { sync, pass: advance, writes } = setUp();
     sync.edited();
-    pass(300);
+    advance(300);
     sync.edited();
     sync.settled();
-    pass(50);
+    advance(50);
     sync.moving();
-    pass(5000);
+    advance(5000);
     expect(writes).toEqual(['0 replace', '1000 replace']);
   });
 
   it("includes the position one second after a pause", () => {
-    const { sync, pass, writes } = world();
+    const { sync, pass: advance, writes } = setUp();
     sync.settled();
-    pass(999);
+    advance(999);
     expect(writes).toEqual([]);
-    pass(1);
+    advance(1);
     expect(writes).toEqual(['1000 replace at']);
   });
 
   it("is written only after the last of several steps", () => {
-    const { sync, pass, writes } = world();
+    const { sync, pass: advance, writes } = setUp();
     for (let step = 0; step < 20; step++) {
       sync.settled();
-      pass(100);
+      advance(100);
     }
-    pass(2000);
+    advance(2000);
     expect(writes).toEqual(['2900 replace at']);
   });
 
   it("omits the position if playback resumes first", () => {
-    const { sync, pass, writes } = world();
+    const { sync, pass: advance, writes } = setUp();
     sync.settled();
-    pass(500);
+    advance(500);
     sync.moving();
-    pass(5000);
+    advance(5000);
     expect(writes).toEqual([]);
   });
 
   it("gets a new history entry for a new run, even in quick succession", () => {
-    const { sync, pass, writes } = world();
+    const { sync, pass: advance, writes } = setUp();
     sync.opened();
-    pass(100);
+    advance(100);
     sync.opened();
     sync.opened();
-    pass(5000);
+    advance(5000);
     expect(writes).toEqual(['0 push', '1000 push']);
   });
 
   it("keeps the new history entry when a step follows opening a run", () => {
-    const { sync, pass, writes } = world();
+    const { sync, pass: advance, writes } = setUp();
     sync.edited();
     sync.opened();
     sync.settled();
-    pass(5000);
+    advance(5000);
     expect(writes).toEqual(['0 replace', '1000 push at']);
   });
 });

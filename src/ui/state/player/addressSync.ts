@@ -5,7 +5,7 @@
  */
 
 /** The clock and history APIs, so that tests can replace them. */
-export interface AddressPort {
+export interface UrlSyncPort {
   /** Wall-clock time in ms. Only differences are meaningful. */
   now(): number;
   /** Calls `callback` after `ms`. Returns a function that cancels the call. */
@@ -16,7 +16,7 @@ export interface AddressPort {
   write(how: 'push' | 'replace', withPlace: boolean): void;
 }
 
-export interface AddressSync {
+export interface UrlSync {
   /** Call after a command or an undo. Writes the URL as soon as possible. */
   edited(): void;
   /** Call after a pause, step or seek. Writes the position one second later. */
@@ -32,59 +32,59 @@ export interface AddressSync {
 }
 
 /** Also the delay between a pause and writing the position. */
-export const WRITE_EVERY_MS = 1000;
+export const MIN_URL_WRITE_INTERVAL_MS = 1000;
 
-interface Pending {
+interface PendingWrite {
   readonly how: 'push' | 'replace';
   readonly withPlace: boolean;
   readonly atMs: number;
   /** The run has changed since the last write, so this write may be delayed but not skipped. */
-  readonly owed: boolean;
+  readonly isRequired: boolean;
 }
 
-export function createAddressSync(port: AddressPort): AddressSync {
+export function createUrlSync(port: UrlSyncPort): UrlSync {
   let lastMs = -Infinity;
-  let pending: Pending | null = null;
-  let prevent: (() => void) | null = null;
+  let pending: PendingWrite | null = null;
+  let cancelTimer: (() => void) | null = null;
 
-  const plan = (next: Pending | null): void => {
-    prevent?.();
-    prevent = null;
+  const schedule = (next: PendingWrite | null): void => {
+    cancelTimer?.();
+    cancelTimer = null;
     pending = next;
     if (next === null) return;
     const waitMs = next.atMs - port.now();
     if (waitMs <= 0) flush();
-    else prevent = port.later(waitMs, flush);
+    else cancelTimer = port.later(waitMs, flush);
   };
   const flush = (): void => {
     const now = pending;
     pending = null;
-    prevent = null;
+    cancelTimer = null;
     if (now === null) return;
     lastMs = port.now();
     port.write(now.how, now.withPlace);
   };
-  const soonest = (): number => Math.max(port.now(), lastMs + WRITE_EVERY_MS);
+  const getEarliestWriteMs = (): number => Math.max(port.now(), lastMs + MIN_URL_WRITE_INTERVAL_MS);
 
   return {
     edited() {
-      if (pending !== null && !pending.withPlace && pending.atMs <= soonest()) return;
-      plan({ how: pending?.how ?? 'replace', withPlace: false, atMs: soonest(), owed: true });
+      if (pending !== null && !pending.withPlace && pending.atMs <= getEarliestWriteMs()) return;
+      schedule({ how: pending?.how ?? 'replace', withPlace: false, atMs: getEarliestWriteMs(), isRequired: true });
     },
     settled() {
-      const atMs = Math.max(port.now() + WRITE_EVERY_MS, soonest());
-      if (pending?.how === 'push') plan({ ...pending, withPlace: true });
-      else plan({ how: 'replace', withPlace: true, atMs, owed: pending?.owed ?? false });
+      const atMs = Math.max(port.now() + MIN_URL_WRITE_INTERVAL_MS, getEarliestWriteMs());
+      if (pending?.how === 'push') schedule({ ...pending, withPlace: true });
+      else schedule({ how: 'replace', withPlace: true, atMs, isRequired: pending?.isRequired ?? false });
     },
     moving() {
       if (pending === null || !pending.withPlace) return;
-      plan(pending.owed ? { ...pending, withPlace: false, atMs: soonest() } : null);
+      schedule(pending.isRequired ? { ...pending, withPlace: false, atMs: getEarliestWriteMs() } : null);
     },
     opened() {
-      plan({ how: 'push', withPlace: false, atMs: soonest(), owed: true });
+      schedule({ how: 'push', withPlace: false, atMs: getEarliestWriteMs(), isRequired: true });
     },
     cancel() {
-      plan(null);
+      schedule(null);
     },
   };
 }

@@ -6,30 +6,30 @@ import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import { noticeStore } from '../stores/noticeStore';
 import { createFrameLoop } from '../../lib/frame';
-import { intervention } from './interventions';
-import type { Standing } from '../stores/lessonStore';
-import { createStores } from '../stores/stores';
-import { createGate } from './gate';
-import { markLoop } from '../stores/timeStore';
-import type { AddressSync } from './addressSync';
+import { getQuickAction } from './interventions';
+import type { ActiveLesson } from '../stores/lessonStore';
+import { createRunStores } from '../stores/stores';
+import { createBreakpointGate } from './gate';
+import { setLoopMarker } from '../stores/timeStore';
+import type { UrlSync } from './addressSync';
 import { createControls } from './controls';
-import type { Edit } from './edits';
+import type { ScenarioEdit } from './edits';
 import { createPlayer } from './player';
 
 const START: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
 
-let stores = createStores();
+let stores = createRunStores();
 
 /** Creates the controls without a browser. Call `paint` to run a frame. */
-async function desk(more: Partial<Scenario> = {}) {
+async function setUp(overrides: Partial<Scenario> = {}) {
   const algorithm = (await loadAlgorithm('raft'))!;
   await loadProperties('raft');
-  const session = createSession({ ...START, ...more }, algorithm);
-  let asked: ((wallMs: number) => void) | null = null;
+  const session = createSession({ ...START, ...overrides }, algorithm);
+  let pendingCallback: ((wallMs: number) => void) | null = null;
   let nowMs = 0;
   const frames = createFrameLoop({
     request: (callback) => {
-      asked = callback;
+      pendingCallback = callback;
       return 1;
     },
     cancel: () => undefined,
@@ -39,14 +39,14 @@ async function desk(more: Partial<Scenario> = {}) {
       throw error;
     },
   });
-  const told: string[] = [];
-  const tell = (what: string) => (): void => void told.push(what);
-  const address: AddressSync = {
-    edited: tell('edited'),
-    settled: tell('settled'),
-    moving: tell('moving'),
-    opened: tell('opened'),
-    cancel: tell('cancel'),
+  const urlCalls: string[] = [];
+  const record = (what: string) => (): void => void urlCalls.push(what);
+  const address: UrlSync = {
+    edited: record('edited'),
+    settled: record('settled'),
+    moving: record('moving'),
+    opened: record('opened'),
+    cancel: record('cancel'),
   };
   const player = createPlayer({
     session,
@@ -54,7 +54,7 @@ async function desk(more: Partial<Scenario> = {}) {
     frames,
     onSettled: () => controls.changed('moved'),
   });
-  const edits: Edit[] = [];
+  const edits: ScenarioEdit[] = [];
   const controls = createControls({
     session,
     stores,
@@ -65,38 +65,38 @@ async function desk(more: Partial<Scenario> = {}) {
     drawSeed: () => '99',
   });
   const paint = (ms: number): void => {
-    const run = asked;
-    asked = null;
+    const run = pendingCallback;
+    pendingCallback = null;
     nowMs += ms;
     run?.(nowMs);
   };
-  return { session, controls, paint, told, edits };
+  return { session, controls, paint, told: urlCalls, edits };
 }
 
 beforeEach(() => {
-  stores = createStores();
+  stores = createRunStores();
   noticeStore.setState(noticeStore.getInitialState());
 });
 
 describe("playback", () => {
   it("skips to the first leader before it is simulated, and pauses there", async () => {
-    const { session, controls } = await desk();
+    const { session, controls } = await setUp();
     stores.player.setState({ playing: true });
     controls.nextReign();
-    expect(session.world.seats).toHaveLength(1);
+    expect(session.world.leaderships).toHaveLength(1);
     expect(stores.player.getState().playing).toBe(false);
   });
 
   it("shows a notification when no leader will be elected", async () => {
-    const { session, controls } = await desk();
+    const { session, controls } = await setUp();
     for (const node of ['n1', 'n2', 'n3']) controls.act({ do: 'crash', node });
     controls.nextReign();
-    expect(session.world.seats).toHaveLength(0);
+    expect(session.world.leaderships).toHaveLength(0);
     expect(noticeStore.getState().notices.map(({ key }) => key)).toEqual(['notice.noReign']);
   });
 
   it("leaves the playhead and frontier unchanged when a search finds nothing", async () => {
-    const { session, controls } = await desk();
+    const { session, controls } = await setUp();
     controls.nextReign();
     const { frontier, playhead } = session;
     const hash = session.hashAt();
@@ -114,7 +114,7 @@ describe("playback", () => {
     const END_MS = 1500;
     for (const press of ['beatForward', 'nextReign', 'storyForward'] as const) {
       noticeStore.setState(noticeStore.getInitialState());
-      const { session, controls } = await desk({ untilMs: END_MS });
+      const { session, controls } = await setUp({ untilMs: END_MS });
       let before = session.playhead;
       while (noticeStore.getState().notices.length === 0) {
         before = session.playhead;
@@ -127,7 +127,7 @@ describe("playback", () => {
   });
 
   it("skips routine events in Focus mode but not in All mode", async () => {
-    const { session, controls } = await desk();
+    const { session, controls } = await setUp();
     controls.nextReign();
     const start = session.playhead.event;
     stores.view.setState({ messages: 'all' });
@@ -142,7 +142,7 @@ describe("playback", () => {
   });
 
   it("returns to the same state after stepping back and forward", async () => {
-    const { session, controls } = await desk();
+    const { session, controls } = await setUp();
     controls.nextReign();
     const { event, us } = session.playhead;
     const hash = session.hashAt();
@@ -153,7 +153,7 @@ describe("playback", () => {
   });
 
   it("seeks on the next frame, and only to the latest target", async () => {
-    const { session, controls, paint } = await desk();
+    const { session, controls, paint } = await setUp();
     controls.seekUs(300_000);
     controls.seekUs(100_000);
     expect(session.playhead.us).toBe(0);
@@ -162,7 +162,7 @@ describe("playback", () => {
   });
 
   it("seeks to the frontier, and then to the end of the run over several frames", async () => {
-    const { session, controls, paint } = await desk({ untilMs: 600_000 });
+    const { session, controls, paint } = await setUp({ untilMs: 600_000 });
     controls.seekUs(200_000);
     paint(16);
     controls.seekUs(100_000);
@@ -186,7 +186,7 @@ describe("playback", () => {
   });
 
   it("cancels a long seek when another control is used", async () => {
-    const { session, controls, paint } = await desk({ untilMs: 600_000 });
+    const { session, controls, paint } = await setUp({ untilMs: 600_000 });
     controls.toEnd();
     paint(300);
     const { us } = session.playhead;
@@ -198,7 +198,7 @@ describe("playback", () => {
   });
 
   it("plays at the selected speed", async () => {
-    const { session, controls, paint } = await desk();
+    const { session, controls, paint } = await setUp();
     controls.setPace(1000);
     controls.play();
     for (let frame = 0; frame < 120; frame++) paint(16);
@@ -210,16 +210,16 @@ describe("playback", () => {
 
 describe("actions", () => {
   it("crashes the leader and updates the URL", async () => {
-    const { session, controls, told } = await desk();
+    const { session, controls, told: urlCalls } = await setUp();
     controls.nextReign();
-    told.length = 0;
-    controls.intervene(intervention('crash'), null);
-    expect(session.world.seats).toHaveLength(0);
-    expect(told).toEqual(['edited', 'settled']);
+    urlCalls.length = 0;
+    controls.intervene(getQuickAction('crash'), null);
+    expect(session.world.leaderships).toHaveLength(0);
+    expect(urlCalls).toEqual(['edited', 'settled']);
   });
 
   it("drops later actions when acting in the past, reports the count, and restores them on undo", async () => {
-    const { session, controls } = await desk();
+    const { session, controls } = await setUp();
     controls.nextReign();
     const { event } = session.playhead;
     controls.act({ do: 'crash', node: 'leader' });
@@ -237,7 +237,7 @@ describe("actions", () => {
   });
 
   it("can reapply the later actions that were dropped", async () => {
-    const { session, controls } = await desk();
+    const { session, controls } = await setUp();
     controls.nextReign();
     controls.act({ do: 'crash', node: 'leader' });
     const [{ command: crash } = { command: null }] = session.commands;
@@ -250,11 +250,11 @@ describe("actions", () => {
   });
 
   it("keeps the time when actions are amended, as one undo step, even in a lesson scene", async () => {
-    const { session, controls, paint } = await desk();
+    const { session, controls, paint } = await setUp();
     session.open({ ...START, untilMs: 5000 }, session.algorithm);
     controls.changed('opened');
     const standing = { loaded: { lesson: { scenes: [] } }, at: 0, phase: 'stands', run: null };
-    stores.lesson.setState({ standing: standing as unknown as Standing });
+    stores.lesson.setState({ active: standing as unknown as ActiveLesson });
     expect(controls.canUndo()).toBe(false);
     session.seekUs(1_000_000);
     controls.act({ do: 'crash', node: 'leader' });
@@ -271,7 +271,7 @@ describe("actions", () => {
   });
 
   it("generates a new seed", async () => {
-    const { controls, edits } = await desk();
+    const { controls, edits } = await setUp();
     controls.newSeed();
     expect(edits).toEqual([{ seed: '99' }]);
   });
@@ -279,32 +279,32 @@ describe("actions", () => {
 
 describe('the loop', () => {
   it("repeats between its markers without changing the run", async () => {
-    const { session, controls, paint } = await desk();
+    const { session, controls, paint } = await setUp();
     session.seekUs(500_000);
     const hash = session.hashAt();
     const events = session.trace.length;
-    markLoop(stores.time, 'fromUs', 200_000);
-    markLoop(stores.time, 'toUs', 300_000);
+    setLoopMarker(stores.time, 'fromUs', 200_000);
+    setLoopMarker(stores.time, 'toUs', 300_000);
     controls.setPace(100);
     controls.play();
-    const seen: number[] = [];
+    const times: number[] = [];
     for (let frame = 0; frame < 400; frame++) {
       paint(16);
-      seen.push(session.playhead.us);
+      times.push(session.playhead.us);
     }
-    const laps = seen.filter((us, at) => us < (seen[at - 1] ?? 0)).length;
+    const laps = times.filter((us, at) => us < (times[at - 1] ?? 0)).length;
     expect(laps).toBeGreaterThanOrEqual(3);
-    expect(Math.min(...seen)).toBeGreaterThanOrEqual(200_000);
-    expect(Math.max(...seen)).toBe(300_000);
+    expect(Math.min(...times)).toBeGreaterThanOrEqual(200_000);
+    expect(Math.max(...times)).toBe(300_000);
     expect(session.trace.length).toBe(events);
     expect(session.hashAt(events)).toBe(hash);
     expect(session.canUndo).toBe(false);
   });
 
   it("is cleared when another run is opened", async () => {
-    const { session, controls, paint } = await desk();
-    markLoop(stores.time, 'fromUs', 100_000);
-    markLoop(stores.time, 'toUs', 200_000);
+    const { session, controls, paint } = await setUp();
+    setLoopMarker(stores.time, 'fromUs', 100_000);
+    setLoopMarker(stores.time, 'toUs', 200_000);
     controls.setPace(1000);
     controls.play();
     for (let frame = 0; frame < 60; frame++) paint(16);
@@ -315,30 +315,30 @@ describe('the loop', () => {
   });
 
   it("wraps around when the run ends before the loop does", async () => {
-    const { session, controls, paint } = await desk({ untilMs: 400 });
-    markLoop(stores.time, 'fromUs', 300_000);
-    markLoop(stores.time, 'toUs', 900_000);
+    const { session, controls, paint } = await setUp({ untilMs: 400 });
+    setLoopMarker(stores.time, 'fromUs', 300_000);
+    setLoopMarker(stores.time, 'toUs', 900_000);
     controls.setPace(1000);
     controls.play();
-    let most = 0;
+    let maxUs = 0;
     let laps = 0;
     for (let frame = 0; frame < 200; frame++) {
       const before = session.playhead.us;
       paint(16);
       if (session.playhead.us < before) laps++;
-      most = Math.max(most, session.playhead.us);
+      maxUs = Math.max(maxUs, session.playhead.us);
     }
-    expect(most).toBe(400_000);
+    expect(maxUs).toBe(400_000);
     expect(laps).toBeGreaterThanOrEqual(2);
     expect(stores.player.getState().playing).toBe(true);
   });
 
   it("keeps its markers in order", () => {
-    markLoop(stores.time, 'toUs', 100);
-    markLoop(stores.time, 'fromUs', 200);
+    setLoopMarker(stores.time, 'toUs', 100);
+    setLoopMarker(stores.time, 'fromUs', 200);
     expect(stores.time.getState().loop).toEqual({ fromUs: 200, toUs: null });
-    markLoop(stores.time, 'toUs', 300);
-    markLoop(stores.time, 'toUs', 250.4);
+    setLoopMarker(stores.time, 'toUs', 300);
+    setLoopMarker(stores.time, 'toUs', 250.4);
     expect(stores.time.getState().loop).toEqual({ fromUs: 200, toUs: 250 });
   });
 });
@@ -346,11 +346,11 @@ describe('the loop', () => {
 describe('a breakpoint', () => {
   for (const pace of ['auto', 100_000] as const) {
     it(`pauses exactly at the matching event at speed ${pace}`, async () => {
-      const { session, controls, paint, told } = await desk();
-      const gate = createGate({
+      const { session, controls, paint, told: urlCalls } = await setUp();
+      const gate = createBreakpointGate({
         session,
-        stops: () => [{ when: 'seated' }],
-        onMet: () => controls.pause(),
+        getBreakpoints: () => [{ when: 'seated' }],
+        onHit: () => controls.pause(),
       });
       stores.time.setState({ gate });
       controls.setPace(pace);
@@ -359,7 +359,7 @@ describe('a breakpoint', () => {
       expect(stores.player.getState()).toMatchObject({ playing: false, behind: false });
       expect(session.playhead.event).toBe(session.reigns[0]!.fromEvent + 1);
       expect(session.frontier.event).toBe(session.playhead.event);
-      expect(told.at(-1)).toBe('settled');
+      expect(urlCalls.at(-1)).toBe('settled');
     });
   }
 });

@@ -3,21 +3,21 @@
  * so that panels re-render, a frame is drawn and the URL is updated. Does not use React.
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
-import type { Command, Deed, HeldKind } from '../../../scenario/types';
-import { NAMESPACE } from '../../../narration/words';
-import type { Acted, Session } from '../../../session/types';
+import type { Command, CommandAction, HeldEventKind } from '../../../scenario/types';
+import { NARRATION_NAMESPACE } from '../../../narration/words';
+import type { ActionResult, Session } from '../../../session/types';
 import { notify } from '../stores/noticeStore';
-import type { Pace } from '../stores/playerStore';
+import type { PlaybackSpeed } from '../stores/playerStore';
 import type { FrameLoop } from '../../lib/frame';
-import type { Intervention } from './interventions';
-import { playsOnAfter } from '../stores/lessonStore';
-import type { Stores } from '../stores/stores';
-import type { AddressSync } from './addressSync';
-import { showConsequences } from './consequences';
-import type { Edit } from './edits';
+import type { QuickAction } from './interventions';
+import { shouldPlayAfterCommand } from '../stores/lessonStore';
+import type { RunStores } from '../stores/stores';
+import type { UrlSync } from './addressSync';
+import { stepThroughImmediateEffects } from './consequences';
+import type { ScenarioEdit } from './edits';
 import type { Player } from './player';
-import { timeControls } from './timeControls';
-import { createUndoing } from './undoing';
+import { createPlaybackControls } from './timeControls';
+import { createUndoManager } from './undoing';
 
 export interface Controls {
   play(): void;
@@ -40,19 +40,19 @@ export interface Controls {
   /** Pauses and seeks on the next frame, simulating past the frontier if needed. */
   seekUs(us: Micros): void;
   seekEvent(event: number): void;
-  setPace(pace: Pace): void;
+  setPace(pace: PlaybackSpeed): void;
   faster(): void;
   slower(): void;
   /**
    * Runs a command at the playhead and then calls `then`. Without `then`, a paused run advances
    * past the command's immediate effects, and a lesson task resumes playback.
    */
-  act(deed: Deed, then?: () => void): Acted | null;
-  intervene(what: Intervention, node: NodeId | null): Acted | null;
+  act(command: CommandAction, then?: () => void): ActionResult | null;
+  intervene(what: QuickAction, node: NodeId | null): ActionResult | null;
   /** Replaces all of the user's commands in this run and keeps the playhead at the same time. */
-  amend(byPerson: readonly Command[]): void;
+  amend(userCommands: readonly Command[]): void;
   /** Holds all events, or only the given kinds, so that the user can choose what happens next. */
-  hold(kinds?: readonly HeldKind[]): void;
+  hold(kinds?: readonly HeldEventKind[]): void;
   /** Releases the held events in their original order. */
   unhold(): void;
   /** Records the current node positions as an undo step, after a manual move or reset. */
@@ -67,7 +67,7 @@ export interface Controls {
   /** Reopens the scenario with a new random seed. */
   newSeed(): void;
   /** Reopens the scenario with a change applied. The user's commands are discarded. */
-  edit(change: Edit): void;
+  edit(change: ScenarioEdit): void;
   /**
    * Notifies the page that the session changed outside these controls. `opened` is a new run that
    * needs a history entry, and `entered` is a new run that is already in the URL.
@@ -75,79 +75,79 @@ export interface Controls {
   changed(what: 'moved' | 'edited' | 'opened' | 'entered'): void;
 }
 
-export interface ControlsPorts {
+export interface ControlsDependencies {
   readonly session: Session;
-  readonly stores: Stores;
+  readonly stores: RunStores;
   readonly frames: FrameLoop;
   readonly player: Player;
-  readonly address: AddressSync;
+  readonly address: UrlSync;
   /** Reopens the scenario with a change applied, loading any code that it needs. */
-  readonly edit: (change: Edit) => Promise<void>;
+  readonly edit: (change: ScenarioEdit) => Promise<void>;
   /** Returns a random seed. */
   readonly drawSeed: () => string;
 }
 
-export function createControls(ports: ControlsPorts): Controls {
-  const time = timeControls(ports);
+export function createControls(ports: ControlsDependencies): Controls {
+  const time = createPlaybackControls(ports);
   const { session, stores, drawSeed } = ports;
-  const told = (): void => time.changed('edited');
-  const undoing = createUndoing({
+  const notifyEdited = (): void => time.changed('edited');
+  const undoManager = createUndoManager({
     session,
     stores,
     player: ports.player,
-    edited: told,
+    onChange: notifyEdited,
   });
 
-  const tellDropped = (acted: Acted): void => {
+  const notifyOfSideEffects = (acted: ActionResult): void => {
     if (acted.dropped.length > 0) {
       const way = { key: 'notice.undo', go: () => controls.undo() };
       notify({ key: 'notice.forked', values: { count: acted.dropped.length }, tone: 'info', way });
     }
     const outcome = session.commands[acted.index]?.outcome;
     if (outcome?.effect === 'missed') {
-      notify({ key: `missed.${outcome.why}`, values: { ns: NAMESPACE }, tone: 'info', way: null });
+      notify({ key: `missed.${outcome.why}`, values: { ns: NARRATION_NAMESPACE }, tone: 'info', way: null });
     }
   };
-  const doing = (deed: Deed, then?: () => void): Acted | null => {
-    const acted = session.act(deed);
-    undoing.acted();
+  const runCommand = (command: CommandAction, then?: () => void): ActionResult | null => {
+    const acted = session.act(command);
+    undoManager.recordRunChange();
     if (then !== undefined) then();
-    else if (!stores.player.getState().playing) showConsequences(session, acted.index);
-    ports.player.stay();
-    tellDropped(acted);
+    else if (!stores.player.getState().playing) stepThroughImmediateEffects(session, acted.index);
+    ports.player.cancelSeek();
+    notifyOfSideEffects(acted);
     time.changed('edited');
-    if (then === undefined && playsOnAfter(stores.lesson.getState(), deed)) time.play();
+    if (then === undefined && shouldPlayAfterCommand(stores.lesson.getState(), command)) time.play();
     return acted;
   };
-  const edit = (change: Edit): void => void ports.edit(change);
+  const edit = (change: ScenarioEdit): void => void ports.edit(change);
   const controls: Controls = {
     ...time,
-    act: doing,
-    intervene: (what, node) => doing(what.deed(session, node)),
-    amend: (byPerson) => {
+    act: runCommand,
+    intervene: (what, node) => runCommand(what.createCommand(session, node)),
+    amend: (userCommands) => {
       const { us } = session.playhead;
-      if (!session.amend(byPerson)) return;
-      undoing.acted();
+      if (!session.amend(userCommands)) return;
+      undoManager.recordRunChange();
       // A long re-simulation is spread over several frames, so the page stays responsive.
       time.seekUs(us);
-      told();
+      notifyEdited();
     },
     hold: (kinds) => {
       stores.player.setState({ playing: false });
-      doing({ do: 'hold', ...(kinds !== undefined && { kinds }) });
+      runCommand({ do: 'hold', ...(kinds !== undefined && { kinds }) });
       stores.view.setState({ panel: 'choosing' });
     },
     unhold: () => {
-      doing({ do: 'unhold' });
+      runCommand({ do: 'unhold' });
       if (stores.view.getState().panel === 'choosing') stores.view.setState({ panel: null });
     },
-    nodeMoved: undoing.nodeMoved,
-    undo: undoing.undo,
-    redo: undoing.redo,
-    canUndo: undoing.canUndo,
-    canRedo: undoing.canRedo,
+    nodeMoved: undoManager.nodeMoved,
+    undo: undoManager.undo,
+    redo: undoManager.redo,
+    canUndo: undoManager.canUndo,
+    canRedo: undoManager.canRedo,
     changed: (what) => {
-      if (what === 'opened' || what === 'entered') undoing.opened();
+      if (what === 'opened' || what === 'entered') undoManager.recordOpen();
       time.changed(what);
     },
     newSeed: () => edit({ seed: drawSeed() }),

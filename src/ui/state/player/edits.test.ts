@@ -1,15 +1,15 @@
 /** Tests what an edit keeps and drops, and that every edited scenario passes validation. */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import { libraryOf } from '../../../scenario/library';
-import { nodePriorities } from '../../../scenario/nodes';
-import { validate } from '../../../scenario/schema';
+import { getAlgorithmLibraryEntries } from '../../../scenario/library';
+import { getCandidatePriorities } from '../../../scenario/nodes';
+import { validateScenario } from '../../../scenario/schema';
 import type { Scenario } from '../../../scenario/types';
 import { runToEnd } from '../../../session/runToEnd';
-import { summarise } from '../../../session/summary';
+import { buildRunSummary } from '../../../session/summary';
 import { listEditNotices } from './editNotices';
-import type { Edit } from './edits';
-import { edited } from './edits';
+import type { ScenarioEdit } from './edits';
+import { editScenario } from './edits';
 
 const FULL: Scenario = {
   v: 2,
@@ -31,7 +31,7 @@ const FULL: Scenario = {
 describe("changing the seed", () => {
   it("keeps everything except the name, the description and the user's commands", () => {
     const { name: _name, about: _about, ...rest } = FULL;
-    expect(edited(FULL, { seed: '8' })).toEqual({
+    expect(editScenario(FULL, { seed: '8' })).toEqual({
       ...rest,
       seed: '8',
       commands: [FULL.commands![0]],
@@ -41,7 +41,7 @@ describe("changing the seed", () => {
 
 describe("changing the node count", () => {
   it("drops all settings that refer to a node", () => {
-    expect(edited(FULL, { nodes: 3 })).toEqual({
+    expect(editScenario(FULL, { nodes: 3 })).toEqual({
       v: 2,
       algorithm: 'raft',
       nodes: 3,
@@ -55,7 +55,7 @@ describe("changing the node count", () => {
 
 describe("changing the algorithm", () => {
   it("drops the parameters, the workload and the end time", () => {
-    const next = edited({ ...FULL, workload: { kind: 'payments' } }, { algorithm: 'bully' });
+    const next = editScenario({ ...FULL, workload: { kind: 'payments' } }, { algorithm: 'bully' });
     const network = { loss: 0.1 };
     expect(next).toEqual({ v: 2, algorithm: 'bully', nodes: 5, seed: '7', network });
   });
@@ -66,7 +66,7 @@ describe("the workload", () => {
     const workload = { kind: 'payments', fence: 'bank' };
     const on: Scenario = { ...FULL, workload };
     for (const change of [{ seed: '8' }, { nodes: 3 }]) {
-      expect(edited(on, change).workload).toEqual(workload);
+      expect(editScenario(on, change).workload).toEqual(workload);
     }
   });
 });
@@ -76,17 +76,17 @@ it("produces a valid scenario from every library scenario", async () => {
   const bully = (await loadAlgorithm('bully'))!;
   const ring = (await loadAlgorithm('ring'))!;
   let count = 0;
-  for (const entry of [...libraryOf(raft), ...libraryOf(bully), ...libraryOf(ring)]) {
+  for (const entry of [...getAlgorithmLibraryEntries(raft), ...getAlgorithmLibraryEntries(bully), ...getAlgorithmLibraryEntries(ring)]) {
     const loaded = entry.load();
     if (!loaded.ok) throw new Error(entry.id);
     const { scenario, algorithm } = loaded.value;
     for (const nodes of [1, 2, 25]) {
-      expect(validate(edited(scenario, { nodes }), algorithm, 'link').ok, entry.id).toBe(true);
+      expect(validateScenario(editScenario(scenario, { nodes }), algorithm, 'link').ok, entry.id).toBe(true);
     }
-    expect(validate(edited(scenario, { seed: 'x' }), algorithm, 'link').ok, entry.id).toBe(true);
+    expect(validateScenario(editScenario(scenario, { seed: 'x' }), algorithm, 'link').ok, entry.id).toBe(true);
     const other = algorithm === raft ? bully : raft;
-    const swapped = edited(scenario, { algorithm: other.id });
-    expect(validate(swapped, other, 'link').ok, entry.id).toBe(true);
+    const swapped = editScenario(scenario, { algorithm: other.id });
+    expect(validateScenario(swapped, other, 'link').ok, entry.id).toBe(true);
     count += 1;
   }
   expect(count).toBeGreaterThanOrEqual(8);
@@ -95,20 +95,20 @@ it("produces a valid scenario from every library scenario", async () => {
 it("drops the initiators when the node count changes, and keeps the other parameters", () => {
   const params = { variant: 'list', initiators: ['n4'], ackWaitMs: null, restartMs: 900 };
   const given = { v: 2 as const, algorithm: 'ring', nodes: 5, params };
-  expect(edited(given, { nodes: 3 }).params).toEqual({
+  expect(editScenario(given, { nodes: 3 }).params).toEqual({
     variant: 'list',
     ackWaitMs: null,
     restartMs: 900,
   });
-  expect(edited(given, { seed: '2' }).params).toEqual(params);
+  expect(editScenario(given, { seed: '2' }).params).toEqual(params);
 });
 
-const listNoticeKeys = (before: Scenario, change: Edit): readonly string[] =>
-  listEditNotices(before, edited(before, change)).map(({ key }) => key);
+const listNoticeKeys = (before: Scenario, change: ScenarioEdit): readonly string[] =>
+  listEditNotices(before, editScenario(before, change)).map(({ key }) => key);
 
 async function countElectionMessages(scenario: Scenario): Promise<number | undefined> {
   const session = runToEnd({ ...scenario, untilMs: 900 }, (await loadAlgorithm('ring'))!, () => []);
-  return summarise(session).messages.byType['ELECTION'];
+  return buildRunSummary(session).messages.byType['ELECTION'];
 }
 
 describe('resizing a scenario', () => {
@@ -120,13 +120,13 @@ describe('resizing a scenario', () => {
   });
 
   it('keeps the worst and the best order of a ring', async () => {
-    expect(await countElectionMessages(edited(createRing(5, 4, 3, 2, 1), { nodes: 8 }))).toBe(36);
-    expect(await countElectionMessages(edited(createRing(1, 2, 3, 4, 5), { nodes: 8 }))).toBe(15);
+    expect(await countElectionMessages(editScenario(createRing(5, 4, 3, 2, 1), { nodes: 8 }))).toBe(36);
+    expect(await countElectionMessages(editScenario(createRing(1, 2, 3, 4, 5), { nodes: 8 }))).toBe(15);
     expect(listNoticeKeys(createRing(5, 4, 3, 2, 1), { nodes: 8 })).toEqual([]);
   });
 
   it("notifies the user when it resets any other order", () => {
-    expect(nodePriorities(edited(createRing(3, 1, 2), { nodes: 4 }).nodes)).toEqual([1, 2, 3, 4]);
+    expect(getCandidatePriorities(editScenario(createRing(3, 1, 2), { nodes: 4 }).nodes)).toEqual([1, 2, 3, 4]);
     expect(listNoticeKeys(createRing(3, 1, 2), { nodes: 4 })).toEqual(['notice.reset.layout']);
   });
 
@@ -148,20 +148,20 @@ describe('FIFO channels', () => {
   const saved: Scenario = { v: 2, algorithm: 'ring', nodes: 4, seed: '79', params };
 
   it('keep a new ring within the textbook bound, and are announced', async () => {
-    const resized = edited({ ...saved, nodes: 5 }, { nodes: 4 });
+    const resized = editScenario({ ...saved, nodes: 5 }, { nodes: 4 });
     expect(await countElectionMessages(resized)).toBeLessThanOrEqual(10);
     expect(listNoticeKeys(saved, { nodes: 5 })).toEqual(['notice.fifo']);
-    expect(edited(FULL, { algorithm: 'ring' }).network).toEqual({ loss: 0.1, fifo: true });
+    expect(editScenario(FULL, { algorithm: 'ring' }).network).toEqual({ loss: 0.1, fifo: true });
     expect(listNoticeKeys(FULL, { algorithm: 'ring' })).toContain('notice.fifo');
   });
 
   it('are not added to an existing scenario, nor against its explicit choice', async () => {
-    expect(await countElectionMessages(edited(saved, { seed: '79' }))).toBe(14);
+    expect(await countElectionMessages(editScenario(saved, { seed: '79' }))).toBe(14);
     const network = { fifo: false };
-    expect(edited({ ...saved, network }, { nodes: 5 }).network).toEqual(network);
+    expect(editScenario({ ...saved, network }, { nodes: 5 }).network).toEqual(network);
   });
 
   it('do not carry over to the next algorithm', () => {
-    expect(edited(edited(saved, { nodes: 5 }), { algorithm: 'raft' }).network).toBeUndefined();
+    expect(editScenario(editScenario(saved, { nodes: 5 }), { algorithm: 'raft' }).network).toBeUndefined();
   });
 });

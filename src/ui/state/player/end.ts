@@ -2,6 +2,6 @@
 import type { Session } from '../../../session/types';
 
 /** True if the run has ended and the playhead is at its end. */
-export function atEnd({ ended, playhead, frontier }: Session): boolean {
+export function isAtRunEnd({ ended, playhead, frontier }: Session): boolean {
   return ended !== null && playhead.us >= ended.us && playhead.event >= frontier.event;
 }

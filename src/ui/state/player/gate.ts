@@ -4,40 +4,40 @@
  * breakpoints work at any speed.
  */
 import type { Micros } from '../../../engine/protocol';
-import type { Condition, Met } from '../../../session/conditions';
-import { firstMet } from '../../../session/conditions';
-import { INSTANTS } from '../../../session/instants';
+import type { EventCondition, ConditionMatch } from '../../../session/conditions';
+import { findFirstMatch } from '../../../session/conditions';
+import { EVENT_CONDITIONS } from '../../../session/instants';
 import type { Session } from '../../../session/types';
 
 /** Events are simulated in batches of this size when a condition is expensive to check. */
-const STRIDE = 16;
+const EXPENSIVE_CHECK_BATCH_SIZE = 16;
 
-export interface GatePorts {
+export interface BreakpointGateOptions {
   readonly session: Session;
   /** Returns the enabled breakpoints that apply to this run. */
-  readonly stops: () => readonly Condition[];
+  readonly getBreakpoints: () => readonly EventCondition[];
   /** Called once the playhead is just after the matching event. */
-  readonly onMet: (met: Met) => void;
+  readonly onHit: (met: ConditionMatch) => void;
 }
 
-export function createGate({ session, stops, onMet }: GatePorts): Pick<Session, 'advanceTo'> {
+export function createBreakpointGate({ session, getBreakpoints, onHit }: BreakpointGateOptions): Pick<Session, 'advanceTo'> {
   return {
     advanceTo(us: Micros, eventsMax: number): boolean {
-      const wanted = stops();
-      const stride = wanted.some(({ when }) => INSTANTS[when].dear) ? STRIDE : 1;
+      const conditions = getBreakpoints();
+      const batchSize = conditions.some(({ when }) => EVENT_CONDITIONS[when].isExpensive) ? EXPENSIVE_CHECK_BATCH_SIZE : 1;
       const last = session.playhead.event + Math.max(0, eventsMax);
-      let seen = session.playhead.event;
-      for (let isThere = false; ;) {
+      let checkedUpTo = session.playhead.event;
+      for (let hasReachedTarget = false; ;) {
         const end = Math.min(last, session.trace.countAt(us));
-        const met = firstMet(session, wanted, seen, end);
+        const met = findFirstMatch(session, conditions, checkedUpTo, end);
         if (met !== null) {
           session.seekEvent(met.event + 1);
-          onMet(met);
+          onHit(met);
           return false;
         }
-        seen = Math.max(seen, end);
-        if (isThere || seen >= last) return session.advanceTo(us, eventsMax);
-        isThere = session.computeTo(us, Math.min(stride, last - seen));
+        checkedUpTo = Math.max(checkedUpTo, end);
+        if (hasReachedTarget || checkedUpTo >= last) return session.advanceTo(us, eventsMax);
+        hasReachedTarget = session.computeTo(us, Math.min(batchSize, last - checkedUpTo));
       }
     },
   };

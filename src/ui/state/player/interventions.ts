@@ -5,11 +5,11 @@
 import type { LucideIcon } from 'lucide-react';
 import { CirclePause, CirclePlay, Power, PowerOff, Scissors, Send, TimerReset } from 'lucide-react';
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { networkRulesNow } from '../../../scene/networkRules';
-import type { Deed } from '../../../scenario/types';
+import { getCurrentNetworkRules } from '../../../scene/networkRules';
+import type { CommandAction } from '../../../scenario/types';
 import type { RunView } from '../../../session/types';
 
-export interface Intervention {
+export interface QuickAction {
   readonly id: 'crash' | 'restart' | 'pause' | 'resume' | 'timeout' | 'cutOff' | 'request';
   /** The i18n key of the label. */
   readonly labelKey: string;
@@ -19,15 +19,15 @@ export interface Intervention {
   /** True if the action currently applies. A null `node` targets the leader. */
   readonly appliesTo: (run: RunView, node: NodeId | null) => boolean;
   /** Returns the command for this node, or for the leader if `node` is null. */
-  readonly deed: (run: RunView, node: NodeId | null) => Deed;
+  readonly createCommand: (run: RunView, node: NodeId | null) => CommandAction;
 }
 
 /** True if any link is cut in either direction, or any message type is blocked. */
-export function canHeal(run: RunView): boolean {
+export function canHealNetwork(run: RunView): boolean {
   const { groups, ids, linked } = run.world;
   return (
     groups.length > 1 ||
-    networkRulesNow(run).blocked.length > 0 ||
+    getCurrentNetworkRules(run).blocked.length > 0 ||
     ids.some((from) => ids.some((to) => from !== to && !linked(from, to)))
   );
 }
@@ -36,44 +36,44 @@ export function canHeal(run: RunView): boolean {
  * Returns the most recently established leader. Falls back to the running node with the highest
  * attempt that believes it is the leader.
  */
-export function leaderNow(world: WorldView): NodeId | null {
-  const seat = world.seats.reduce<WorldView['seats'][number] | null>(
+export function findCurrentLeader(world: WorldView): NodeId | null {
+  const leadership = world.leaderships.reduce<WorldView['leaderships'][number] | null>(
     (latest, one) => (latest === null || one.sinceUs > latest.sinceUs ? one : latest),
     null,
   );
-  if (seat !== null) return seat.node;
+  if (leadership !== null) return leadership.node;
   let best: NodeId | null = null;
-  let greatest = -Infinity;
+  let highestAttempt = -Infinity;
   for (const id of world.candidates) {
     const { up, belief } = world.node(id);
-    if (!up || belief.leader !== id || (belief.attempt ?? 0) <= greatest) continue;
+    if (!up || belief.leader !== id || (belief.attempt ?? 0) <= highestAttempt) continue;
     best = id;
-    greatest = belief.attempt ?? 0;
+    highestAttempt = belief.attempt ?? 0;
   }
   return best;
 }
 
 /** True if the algorithm's candidate nodes handle client requests. */
-export function takesRequests(run: RunView): boolean {
+export function acceptsClientRequests(run: RunView): boolean {
   const kind = run.algorithm.kinds[run.algorithm.candidates];
   return kind?.order.some((name) => kind.parts[name]?.onRequest !== undefined) ?? false;
 }
 
 const isUp = (run: RunView, node: NodeId | null): boolean =>
-  node === null ? leaderNow(run.world) !== null : run.world.node(node).up;
+  node === null ? findCurrentLeader(run.world) !== null : run.world.node(node).up;
 const isPaused = (run: RunView, node: NodeId | null): boolean => {
-  const id = node ?? leaderNow(run.world);
+  const id = node ?? findCurrentLeader(run.world);
   return id !== null && run.world.node(id).up && run.world.node(id).paused;
 };
 
-export const INTERVENTIONS: readonly Intervention[] = [
+export const QUICK_ACTIONS: readonly QuickAction[] = [
   {
     id: 'crash',
     labelKey: 'do.crash',
     byKeys: ['crash'],
     icon: PowerOff,
     appliesTo: isUp,
-    deed: (_run, node) => ({ do: 'crash', node: node ?? 'leader' }),
+    createCommand: (_run, node) => ({ do: 'crash', node: node ?? 'leader' }),
   },
   {
     id: 'restart',
@@ -84,7 +84,7 @@ export const INTERVENTIONS: readonly Intervention[] = [
       node === null
         ? run.world.candidates.some((id) => !run.world.node(id).up)
         : !run.world.node(node).up,
-    deed: (_run, node) => ({ do: 'restart', node: node ?? 'crashed' }),
+    createCommand: (_run, node) => ({ do: 'restart', node: node ?? 'crashed' }),
   },
   {
     id: 'pause',
@@ -92,7 +92,7 @@ export const INTERVENTIONS: readonly Intervention[] = [
     byKeys: ['pause'],
     icon: CirclePause,
     appliesTo: (run, node) => isUp(run, node) && !isPaused(run, node),
-    deed: (_run, node) => ({ do: 'pause', node: node ?? 'leader' }),
+    createCommand: (_run, node) => ({ do: 'pause', node: node ?? 'leader' }),
   },
   {
     id: 'resume',
@@ -100,7 +100,7 @@ export const INTERVENTIONS: readonly Intervention[] = [
     byKeys: ['pause'],
     icon: CirclePlay,
     appliesTo: isPaused,
-    deed: (_run, node) => ({ do: 'resume', node: node ?? 'leader' }),
+    createCommand: (_run, node) => ({ do: 'resume', node: node ?? 'leader' }),
   },
   {
     id: 'timeout',
@@ -108,7 +108,7 @@ export const INTERVENTIONS: readonly Intervention[] = [
     byKeys: ['timeout'],
     icon: TimerReset,
     appliesTo: (run, node) => node !== null && isUp(run, node) && !isPaused(run, node),
-    deed: (_run, node) => ({ do: 'timeout', node: node ?? 'leader' }),
+    createCommand: (_run, node) => ({ do: 'timeout', node: node ?? 'leader' }),
   },
   {
     id: 'cutOff',
@@ -116,7 +116,7 @@ export const INTERVENTIONS: readonly Intervention[] = [
     byKeys: ['knife', 'cut'],
     icon: Scissors,
     appliesTo: ({ world }, node) => {
-      const id = node ?? leaderNow(world);
+      const id = node ?? findCurrentLeader(world);
       return (
         id !== null &&
         world.candidates.some(
@@ -124,14 +124,14 @@ export const INTERVENTIONS: readonly Intervention[] = [
         )
       );
     },
-    deed: (_run, node) => ({ do: 'partition', groups: [[node ?? 'leader'], ['rest']] }),
+    createCommand: (_run, node) => ({ do: 'partition', groups: [[node ?? 'leader'], ['rest']] }),
   },
   {
     id: 'request',
     labelKey: 'do.request',
     icon: Send,
-    appliesTo: (run, node) => takesRequests(run) && node !== null && isUp(run, node),
-    deed: (run, node) => ({
+    appliesTo: (run, node) => acceptsClientRequests(run) && node !== null && isUp(run, node),
+    createCommand: (run, node) => ({
       do: 'request',
       node: node ?? 'leader',
       op: { put: ['x', String(run.commands.length + 1)] },
@@ -139,8 +139,8 @@ export const INTERVENTIONS: readonly Intervention[] = [
   },
 ];
 
-export function intervention(id: Intervention['id']): Intervention {
-  const found = INTERVENTIONS.find((one) => one.id === id);
+export function getQuickAction(id: QuickAction['id']): QuickAction {
+  const found = QUICK_ACTIONS.find((one) => one.id === id);
   if (found === undefined) throw new Error(`no intervention ${id}`);
   return found;
 }

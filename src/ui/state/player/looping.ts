@@ -4,49 +4,49 @@
  */
 import type { Micros } from '../../../engine/protocol';
 import type { Session } from '../../../session/types';
-import type { Stores } from '../stores/stores';
-import { wholeLoop } from '../stores/timeStore';
-import { atEnd } from './end';
+import type { RunStores } from '../stores/stores';
+import { getLoopRange } from '../stores/timeStore';
+import { isAtRunEnd } from './end';
 
-interface LoopingPorts {
+interface LoopControllerOptions {
   readonly session: Session;
-  readonly stores: Stores;
+  readonly stores: RunStores;
 }
 
 /** Wall-clock pause at the end of the loop, so that the user can see the final state. */
-const REST_MS = 500;
+const END_PAUSE_MS = 500;
 
-export interface Looping {
+export interface LoopController {
   /** Limits a time to the end of the loop. */
   clamp(us: Micros): Micros;
   /**
    * Call before advancing playback. Returns `rests` if this frame should not advance, or `turned`
    * if the playhead returned to the loop's start.
    */
-  turn(elapsedMs: number): 'goesOn' | 'rests' | 'turned';
+  update(elapsedMs: number): 'goesOn' | 'rests' | 'turned';
   /** True if a finished run can return to the start of a loop. */
-  mayTurn(): boolean;
+  canWrapAround(): boolean;
 }
 
-export function createLooping({ session, stores }: LoopingPorts): Looping {
-  let restedMs = 0;
+export function createLoopController({ session, stores }: LoopControllerOptions): LoopController {
+  let pausedMs = 0;
   return {
-    clamp: (us) => Math.min(us, wholeLoop(stores.time)?.toUs ?? Infinity),
-    turn(elapsedMs) {
-      const loop = wholeLoop(stores.time);
+    clamp: (us) => Math.min(us, getLoopRange(stores.time)?.toUs ?? Infinity),
+    update(elapsedMs) {
+      const loop = getLoopRange(stores.time);
       if (loop === null) return 'goesOn';
       const { us } = session.playhead;
-      const isOver = us >= loop.toUs || atEnd(session);
+      const isOver = us >= loop.toUs || isAtRunEnd(session);
       if (!isOver && us >= loop.fromUs) return 'goesOn';
-      restedMs += elapsedMs;
+      pausedMs += elapsedMs;
       const isInside = us >= loop.fromUs && us <= loop.toUs;
-      if (isInside && restedMs < REST_MS) return 'rests';
-      restedMs = 0;
+      if (isInside && pausedMs < END_PAUSE_MS) return 'rests';
+      pausedMs = 0;
       session.seekUs(loop.fromUs);
       return 'turned';
     },
-    mayTurn() {
-      const loop = wholeLoop(stores.time);
+    canWrapAround() {
+      const loop = getLoopRange(stores.time);
       return loop !== null && loop.fromUs < session.playhead.us;
     },
   };

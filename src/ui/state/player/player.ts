@@ -4,35 +4,35 @@
  * frames. It does not draw.
  */
 import type { Micros } from '../../../engine/protocol';
-import { marking } from '../../../narration/beats';
-import { chronicleOf } from '../../../narration/chronicle';
-import { cruise } from '../../../narration/cruise';
-import type { AutoPace } from '../../../narration/pace';
-import { autoPace, eased } from '../../../narration/pace';
+import { highlightHooks } from '../../../narration/beats';
+import { getRunHistory } from '../../../narration/chronicle';
+import { advanceAutoPlayback } from '../../../narration/cruise';
+import type { AutoSpeed } from '../../../narration/pace';
+import { computeAutoSpeed, easeSpeed } from '../../../narration/pace';
 import type { Session } from '../../../session/types';
-import type { Frame, FrameLoop } from '../../lib/frame';
-import type { Stores } from '../stores/stores';
-import { atEnd } from './end';
-import { createLooping } from './looping';
-import { readablePace } from './pace';
+import type { FrameTiming, FrameLoop } from '../../lib/frame';
+import type { RunStores } from '../stores/stores';
+import { isAtRunEnd } from './end';
+import { createLoopController } from './looping';
+import { roundSpeedForDisplay } from './pace';
 
 /** About 6 ms of work with all properties checked. */
-export const EVENTS_PER_FRAME = 2000;
+export const MAX_EVENTS_PER_FRAME = 2000;
 
 /**
  * A long seek simulates events in batches until the frame's time budget or batch limit is reached.
  */
-const EVENTS_AT_A_TIME = 1000;
-const COMPUTING_MS = 8;
-const TIMES_PER_FRAME = 16;
+const SEEK_BATCH_SIZE = 1000;
+const SEEK_BUDGET_MS = 8;
+const MAX_SEEK_BATCHES_PER_FRAME = 16;
 
 /** The regular interval between panel updates during playback. */
-export const TICK_EVERY_MS = 250;
+export const TICK_INTERVAL_MS = 250;
 /**
  * A shorter interval for when a role or belief has changed, so that the caption keeps up with the
  * cluster view.
  */
-const TICK_NEWS_MS = 80;
+const URGENT_TICK_INTERVAL_MS = 80;
 
 export interface Player {
   /**
@@ -40,36 +40,36 @@ export interface Player {
    * until the events in between have been simulated.
    */
   seekUs(us: Micros): void;
-  stay(): void;
-  seeking(): boolean;
+  cancelSeek(): void;
+  isSeeking(): boolean;
   close(): void;
 }
 
-export interface PlayerPorts {
+export interface PlayerDependencies {
   readonly session: Session;
-  readonly stores: Stores;
+  readonly stores: RunStores;
   readonly frames: FrameLoop;
   /** Called when playback reaches the end of the run or a seek completes. */
   readonly onSettled: () => void;
   /** Wall-clock time in ms. Used only to budget frames, and never affects the run. */
   readonly now?: () => number;
   /** Overrides how the Auto speed is computed, for when it depends on more than this run. */
-  readonly paceAt?: typeof autoPace;
+  readonly paceAt?: typeof computeAutoSpeed;
 }
 
-export function createPlayer(ports: PlayerPorts): Player {
+export function createPlayer(ports: PlayerDependencies): Player {
   const { session, stores, frames, onSettled, now = () => performance.now(), paceAt } = ports;
   let goalUs: Micros | null = null;
   /** Simulated ms per real second, easing toward the target speed. */
-  let runningAt = autoPace(session, session.playhead.us).msPerSecond;
+  let currentSpeed = computeAutoSpeed(session, session.playhead.us).msPerSecond;
   /** The playhead's time, including the fraction of a microsecond that the playhead cannot hold. */
   let exactUs = session.playhead.us;
-  const looping = createLooping({ session, stores });
+  const loop = createLoopController({ session, stores });
   /** Stops at the end of the loop or at the first breakpoint hit. */
   const advanceTo = (us: Micros, eventsMax: number): boolean =>
-    (stores.time.getState().gate ?? session).advanceTo(looping.clamp(us), eventsMax);
+    (stores.time.getState().gate ?? session).advanceTo(loop.clamp(us), eventsMax);
 
-  const seekOn = (): boolean => {
+  const continueSeek = (): boolean => {
     if (goalUs === null) return false;
     const goal = goalUs;
     if (goal <= session.frontier.us || computeTo(session, goal, now)) {
@@ -84,26 +84,26 @@ export function createPlayer(ports: PlayerPorts): Player {
    * Recomputes the Auto speed several times per frame, so that no message passes too quickly to
    * see.
    */
-  const cruiseOn = (seconds: number): boolean => {
-    const from = { exactUs, msPerSecond: runningAt };
-    const now = cruise(session, from, seconds, EVENTS_PER_FRAME, advanceTo, paceAt);
+  const advanceAtAutoSpeed = (seconds: number): boolean => {
+    const from = { exactUs, msPerSecond: currentSpeed };
+    const now = advanceAutoPlayback(session, from, seconds, MAX_EVENTS_PER_FRAME, advanceTo, paceAt);
     exactUs = now.exactUs;
-    runningAt = now.msPerSecond;
-    tellAuto(stores, now.auto);
+    currentSpeed = now.msPerSecond;
+    updateAutoSpeed(stores, now.auto);
     return now.arrived;
   };
-  const runOn = (pace: number, seconds: number): boolean => {
-    runningAt = eased(runningAt, pace, seconds);
-    exactUs += runningAt * 1000 * seconds;
-    return advanceTo(Math.floor(exactUs), EVENTS_PER_FRAME);
+  const advanceAtFixedSpeed = (pace: number, seconds: number): boolean => {
+    currentSpeed = easeSpeed(currentSpeed, pace, seconds);
+    exactUs += currentSpeed * 1000 * seconds;
+    return advanceTo(Math.floor(exactUs), MAX_EVENTS_PER_FRAME);
   };
   /**
    * Playback pauses at the scenario's highlight so that the user can read the caption. Lessons and
    * loops have their own stopping points.
    */
-  const stoppedAtPoint = (from: number): boolean => {
-    if (looping.mayTurn() || stores.lesson.getState().standing !== null) return false;
-    const event = marking.reached?.(session, from, session.playhead.event) ?? null;
+  const pauseAtHighlight = (from: number): boolean => {
+    if (loop.canWrapAround() || stores.lesson.getState().active !== null) return false;
+    const event = highlightHooks.findReached?.(session, from, session.playhead.event) ?? null;
     if (event === null) return false;
     session.seekEvent(event);
     exactUs = session.playhead.us;
@@ -111,48 +111,48 @@ export function createPlayer(ports: PlayerPorts): Player {
     onSettled();
     return true;
   };
-  const playOn = ({ elapsedMs }: Frame): boolean => {
+  const advancePlayback = ({ elapsedMs }: FrameTiming): boolean => {
     const { playing, pace } = stores.player.getState();
     if (!playing) return false;
-    if (looping.turn(elapsedMs) === 'rests') return true;
+    if (loop.update(elapsedMs) === 'rests') return true;
     if (Math.abs(exactUs - session.playhead.us) >= 1) exactUs = session.playhead.us;
     const from = session.playhead.event;
-    const reached = pace === 'auto' ? cruiseOn(elapsedMs / 1000) : runOn(pace, elapsedMs / 1000);
+    const reached = pace === 'auto' ? advanceAtAutoSpeed(elapsedMs / 1000) : advanceAtFixedSpeed(pace, elapsedMs / 1000);
     if (!reached) exactUs = session.playhead.us;
     // A breakpoint paused playback.
     if (!stores.player.getState().playing) return true;
-    if (stoppedAtPoint(from)) return true;
+    if (pauseAtHighlight(from)) return true;
     if (reached === stores.player.getState().behind) stores.player.setState({ behind: !reached });
-    if (atEnd(session) && !looping.mayTurn()) {
+    if (isAtRunEnd(session) && !loop.canWrapAround()) {
       stores.player.setState({ playing: false });
       onSettled();
     }
     return true;
   };
-  const off = frames.on('player', (frame) => seekOn() || playOn(frame));
-  const offTick = tickWhilePlaying(ports, () => goalUs);
+  const unsubscribe = frames.on('player', (frame) => continueSeek() || advancePlayback(frame));
+  const unsubscribeTick = tickWhilePlaying(ports, () => goalUs);
 
   return {
     seekUs(us) {
       goalUs = Math.max(0, Math.floor(us));
       frames.invalidate();
     },
-    stay() {
+    cancelSeek() {
       goalUs = null;
       if (stores.player.getState().computing !== null) stores.player.setState({ computing: null });
       exactUs = session.playhead.us;
     },
-    seeking: () => goalUs !== null,
+    isSeeking: () => goalUs !== null,
     close() {
-      off();
-      offTick();
+      unsubscribe();
+      unsubscribeTick();
     },
   };
 }
 
 /** Triggers periodic panel updates during playback or a long seek. */
 function tickWhilePlaying(
-  { session, frames, stores, paceAt = autoPace }: PlayerPorts,
+  { session, frames, stores, paceAt = computeAutoSpeed }: PlayerDependencies,
   goalUs: () => Micros | null,
 ): () => void {
   let lastTickMs = -Infinity;
@@ -160,17 +160,17 @@ function tickWhilePlaying(
   return frames.on('after', ({ wallMs }) => {
     const { playing, pace, tick } = stores.player.getState();
     // While paused, the toolbar shows the speed that Auto would use from here.
-    if (!playing && pace === 'auto') tellAuto(stores, paceAt(session, session.playhead.us));
+    if (!playing && pace === 'auto') updateAutoSpeed(stores, paceAt(session, session.playhead.us));
     const goal = goalUs();
     if (!playing && goal === null) return;
     const { event } = session.playhead;
     const sinceMs = wallMs - lastTickMs;
-    const isNews = (): boolean =>
-      goal === null && chronicleOf(session).factsIn(Math.min(lastEvent, event), event).length > 0;
-    if (sinceMs >= TICK_EVERY_MS || (sinceMs >= TICK_NEWS_MS && isNews())) {
+    const hasNewFacts = (): boolean =>
+      goal === null && getRunHistory(session).factsIn(Math.min(lastEvent, event), event).length > 0;
+    if (sinceMs >= TICK_INTERVAL_MS || (sinceMs >= URGENT_TICK_INTERVAL_MS && hasNewFacts())) {
       lastTickMs = wallMs;
       lastEvent = event;
-      stores.player.setState({ tick: tick + 1, computing: percentTo(session, goal) });
+      stores.player.setState({ tick: tick + 1, computing: getSeekPercent(session, goal) });
     }
   });
 }
@@ -178,22 +178,22 @@ function tickWhilePlaying(
 /** Simulates for part of a frame. Returns true once the goal or the end of the run is reached. */
 function computeTo(session: Session, goal: Micros, now: () => number): boolean {
   const from = now();
-  for (let time = 0; time < TIMES_PER_FRAME; time++) {
-    if (session.computeTo(goal, EVENTS_AT_A_TIME)) return true;
-    if (now() - from >= COMPUTING_MS) return false;
+  for (let time = 0; time < MAX_SEEK_BATCHES_PER_FRAME; time++) {
+    if (session.computeTo(goal, SEEK_BATCH_SIZE)) return true;
+    if (now() - from >= SEEK_BUDGET_MS) return false;
   }
   return false;
 }
 
 /** Returns null if no seek is in progress. */
-function percentTo({ frontier }: Session, goalUs: Micros | null): number | null {
+function getSeekPercent({ frontier }: Session, goalUs: Micros | null): number | null {
   return goalUs === null ? null : Math.min(100, Math.floor((100 * frontier.us) / goalUs));
 }
 
 /** Updates the store only when the displayed speed or its reason changes. */
-function tellAuto(stores: Stores, { msPerSecond, why }: AutoPace): void {
+function updateAutoSpeed(stores: RunStores, { msPerSecond, why }: AutoSpeed): void {
   const { auto } = stores.player.getState();
-  const readable = readablePace(msPerSecond);
+  const readable = roundSpeedForDisplay(msPerSecond);
   if (auto.msPerSecond !== readable || auto.why !== why) {
     stores.player.setState({ auto: { msPerSecond: readable, why } });
   }

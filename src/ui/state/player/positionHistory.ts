@@ -5,12 +5,12 @@
 import type { Playhead } from '../../../session/types';
 import type { ViewState } from '../stores/viewStore';
 
-export type Positions = ViewState['positions'];
+export type NodePositions = ViewState['positions'];
 
 /** One move: the positions before and after it, and the playhead at the time. */
 export interface PositionChange {
-  readonly before: Positions;
-  readonly after: Positions;
+  readonly before: NodePositions;
+  readonly after: NodePositions;
   readonly at: Playhead;
 }
 
@@ -20,7 +20,7 @@ interface Entry extends PositionChange {
 }
 
 /** The next step for undo or redo to perform. */
-export type Turn =
+export type UndoStep =
   | { readonly of: 'move'; readonly change: PositionChange }
   | { readonly of: 'run' };
 
@@ -31,28 +31,28 @@ export class PositionHistory {
   private readonly openings = new Map<number, Pick<PositionChange, 'before' | 'after'>>();
   private depth = 0;
   /** Any new change resets this to the current depth. */
-  private top = 0;
-  private now: Positions = {};
+  private maxRedoDepth = 0;
+  private current: NodePositions = {};
 
-  moved(after: Positions, at: Playhead): void {
-    this.done.push({ before: this.now, after, at, depth: this.depth });
+  recordMove(after: NodePositions, at: Playhead): void {
+    this.done.push({ before: this.current, after, at, depth: this.depth });
     this.undone.length = 0;
-    this.top = this.depth;
-    this.now = after;
+    this.maxRedoDepth = this.depth;
+    this.current = after;
   }
 
-  acted(): void {
+  recordRunChange(): void {
     this.undone.length = 0;
     this.depth += 1;
     this.openings.delete(this.depth);
-    this.top = this.depth;
+    this.maxRedoDepth = this.depth;
   }
 
   /** Records that a different run was opened with the given positions. */
-  opened(after: Positions): void {
-    this.acted();
-    this.openings.set(this.depth, { before: this.now, after });
-    this.now = after;
+  recordOpen(after: NodePositions): void {
+    this.recordRunChange();
+    this.openings.set(this.depth, { before: this.current, after });
+    this.current = after;
   }
 
   /** True if no change to the run is in effect since it was opened. */
@@ -70,45 +70,45 @@ export class PositionHistory {
   }
 
   /** True if a move or a change to the run can be redone. */
-  canRedo(ofRun: boolean): boolean {
-    return this.nextMove() !== undefined || (ofRun && this.depth < this.top);
+  canRedo(isRunChangeAvailable: boolean): boolean {
+    return this.nextMove() !== undefined || (isRunChangeAvailable && this.depth < this.maxRedoDepth);
   }
 
   /**
    * Returns the latest step. `isRunChangeAvailable` says whether the session has a change to undo.
    */
-  undo(ofRun: boolean): Turn | null {
+  undo(isRunChangeAvailable: boolean): UndoStep | null {
     const last = this.done[this.done.length - 1];
-    if (last !== undefined && (last.depth === this.depth || !ofRun)) {
+    if (last !== undefined && (last.depth === this.depth || !isRunChangeAvailable)) {
       this.done.pop();
       this.undone.push(last);
-      this.now = last.before;
+      this.current = last.before;
       return { of: 'move', change: last };
     }
-    return ofRun ? { of: 'run' } : null;
+    return isRunChangeAvailable ? { of: 'run' } : null;
   }
 
-  redo(ofRun: boolean): Turn | null {
+  redo(isRunChangeAvailable: boolean): UndoStep | null {
     const next = this.nextMove();
     if (next !== undefined) {
       this.undone.pop();
       this.done.push(next);
-      this.now = next.after;
+      this.current = next.after;
       return { of: 'move', change: next };
     }
-    return ofRun && this.depth < this.top ? { of: 'run' } : null;
+    return isRunChangeAvailable && this.depth < this.maxRedoDepth ? { of: 'run' } : null;
   }
 
   /**
    * Records an undo (-1) or redo (1) of a run change. Returns the positions to restore, or null if
    * they are unaffected.
    */
-  stepped(by: -1 | 1): Positions | null {
+  stepRunHistory(by: -1 | 1): NodePositions | null {
     const opening = this.openings.get(by < 0 ? this.depth : this.depth + 1);
     this.depth += by;
     if (opening === undefined) return null;
-    this.now = by < 0 ? opening.before : opening.after;
-    return this.now;
+    this.current = by < 0 ? opening.before : opening.after;
+    return this.current;
   }
 
   private nextMove(): Entry | undefined {

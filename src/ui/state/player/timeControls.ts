@@ -3,22 +3,22 @@
  * speed. Each notifies the page once.
  */
 import type { Micros } from '../../../engine/protocol';
-import { beatsOf } from '../../../narration/beats';
-import { nextStory, previousStory } from '../../../narration/story';
-import { untilUsOf } from '../../../scenario/shift';
+import { getKeyEvents } from '../../../narration/beats';
+import { findNextNotableEvent, findPreviousNotableEvent } from '../../../narration/story';
+import { getRunEndUs } from '../../../scenario/shift';
 import { notify } from '../stores/noticeStore';
-import type { Stores } from '../stores/stores';
-import { clearLoop, wholeLoop } from '../stores/timeStore';
-import type { Controls, ControlsPorts } from './controls';
-import { faster, nearestPace, slower } from './pace';
-import { atEnd } from './end';
+import type { RunStores } from '../stores/stores';
+import { clearLoop, getLoopRange } from '../stores/timeStore';
+import type { Controls, ControlsDependencies } from './controls';
+import { getFasterSpeed, getNearestSpeed, getSlowerSpeed } from './pace';
+import { isAtRunEnd } from './end';
 
 /** Limits on how far a forward search simulates, in events and in simulated time. */
 const SEARCH_EVENTS = 60_000;
 const SEARCH_US = 60_000_000;
 const CHUNK_US = 10_000;
 
-export type TimeControls = Omit<
+export type PlaybackControls = Omit<
   Controls,
   | 'act'
   | 'intervene'
@@ -34,24 +34,24 @@ export type TimeControls = Omit<
   | 'edit'
 >;
 
-type TimePorts = Pick<ControlsPorts, 'session' | 'stores' | 'frames' | 'player' | 'address'>;
+type PlaybackDependencies = Pick<ControlsDependencies, 'session' | 'stores' | 'frames' | 'player' | 'address'>;
 
 /** Pauses, runs `move` and notifies the page. */
-type Moving = (move: () => void) => void;
+type PauseAndMove = (move: () => void) => void;
 
-export function timeControls({
+export function createPlaybackControls({
   session,
   frames,
   player,
   address,
   stores,
-}: TimePorts): TimeControls {
+}: PlaybackDependencies): PlaybackControls {
   const changed: Controls['changed'] = (what) => {
     const { tick, opened, playing } = stores.player.getState();
-    const another = what === 'opened' || what === 'entered';
-    stores.player.setState({ tick: tick + 1, opened: another ? opened + 1 : opened });
+    const isNewRun = what === 'opened' || what === 'entered';
+    stores.player.setState({ tick: tick + 1, opened: isNewRun ? opened + 1 : opened });
     // The loop belonged to the previous run.
-    if (another) clearLoop(stores.time);
+    if (isNewRun) clearLoop(stores.time);
     if (what === 'opened') address.opened();
     if (what === 'edited') address.edited();
     if (playing) address.moving();
@@ -59,47 +59,47 @@ export function timeControls({
     frames.invalidate();
   };
   /** With a loop set, playback can continue from the end of the run. */
-  const mayPlay = (): boolean => !atEnd(session) || wholeLoop(stores.time) !== null;
+  const canPlay = (): boolean => !isAtRunEnd(session) || getLoopRange(stores.time) !== null;
   const setPlaying = (playing: boolean): void => {
-    player.stay();
+    player.cancelSeek();
     if (playing) stores.time.setState({ stopped: null });
     stores.player.setState({ playing });
     changed('moved');
   };
-  const moving: Moving = (move) => {
-    player.stay();
+  const pauseAndMove: PauseAndMove = (move) => {
+    player.cancelSeek();
     stores.player.setState({ playing: false });
     move();
     changed('moved');
   };
   /** The seek is spread over several frames, so the page stays responsive. */
-  const goOn = (us: Micros): void => {
+  const seekAsync = (us: Micros): void => {
     if (stores.player.getState().playing) stores.player.setState({ playing: false });
     player.seekUs(us);
   };
   return {
     changed,
-    ...searches(stores, session, moving),
-    play: () => setPlaying(mayPlay()),
+    ...createSearchControls(stores, session, pauseAndMove),
+    play: () => setPlaying(canPlay()),
     pause: () => setPlaying(false),
-    toggle: () => setPlaying(!stores.player.getState().playing && mayPlay()),
-    eventForward: () => moving(() => void session.stepForward()),
-    eventBack: () => moving(() => void session.stepBack()),
-    toStart: () => moving(() => session.seekEvent(0)),
+    toggle: () => setPlaying(!stores.player.getState().playing && canPlay()),
+    eventForward: () => pauseAndMove(() => void session.stepForward()),
+    eventBack: () => pauseAndMove(() => void session.stepBack()),
+    toStart: () => pauseAndMove(() => session.seekEvent(0)),
     toEnd: () => {
       const { playhead, frontier, scenario } = session;
-      const isThere = player.seeking() || playhead.us >= frontier.us;
-      const endUs = untilUsOf(scenario);
-      if (isThere && endUs !== null) goOn(endUs);
-      else moving(() => session.seekUs(frontier.us));
+      const isAtFrontier = player.isSeeking() || playhead.us >= frontier.us;
+      const endUs = getRunEndUs(scenario);
+      if (isAtFrontier && endUs !== null) seekAsync(endUs);
+      else pauseAndMove(() => session.seekUs(frontier.us));
     },
-    seekUs: goOn,
-    seekEvent: (event) => moving(() => session.seekEvent(event)),
+    seekUs: seekAsync,
+    seekEvent: (event) => pauseAndMove(() => session.seekEvent(event)),
     setPace: (pace) => stores.player.setState({ pace }),
-    faster: () => stores.player.setState({ pace: faster(paceNow(stores)) }),
-    slower: () => stores.player.setState({ pace: slower(paceNow(stores)) }),
+    faster: () => stores.player.setState({ pace: getFasterSpeed(getCurrentSpeedPreset(stores)) }),
+    slower: () => stores.player.setState({ pace: getSlowerSpeed(getCurrentSpeedPreset(stores)) }),
     replay: () => {
-      player.stay();
+      player.cancelSeek();
       stores.selection.setState({ message: null });
       session.seekEvent(0);
       setPlaying(true);
@@ -107,71 +107,71 @@ export function timeControls({
   };
 }
 
-type Searches = Pick<
+type SearchControls = Pick<
   Controls,
   'storyForward' | 'storyBack' | 'beatForward' | 'beatBack' | 'toBeat' | 'nextReign'
 >;
 
 /** The controls that search for their destination. Forward searches may simulate more events. */
-function searches(stores: Stores, session: ControlsPorts['session'], moving: Moving): Searches {
+function createSearchControls(stores: RunStores, session: ControlsDependencies['session'], pauseAndMove: PauseAndMove): SearchControls {
   /**
    * Simulates until `findTarget` returns an event to seek to, but never past the scenario's end. If
    * nothing is found, discards the extra events and shows a notification.
    */
-  const search = (found: (from: number) => number | null, none: string): void =>
-    moving(() => {
+  const search = (findTarget: (from: number) => number | null, notFoundKey: string): void =>
+    pauseAndMove(() => {
       const { playhead, frontier, scenario } = session;
-      let at = found(playhead.event);
-      const untilUs = Math.min(frontier.us + SEARCH_US, untilUsOf(scenario) ?? Infinity);
-      const mostEvents = frontier.event + SEARCH_EVENTS;
+      let at = findTarget(playhead.event);
+      const untilUs = Math.min(frontier.us + SEARCH_US, getRunEndUs(scenario) ?? Infinity);
+      const maxEvents = frontier.event + SEARCH_EVENTS;
       while (at === null && session.ended === null) {
         const { us, event } = session.frontier;
-        if (us >= untilUs || event >= mostEvents) break;
+        if (us >= untilUs || event >= maxEvents) break;
         session.computeTo(Math.min(us + CHUNK_US, untilUs), Infinity);
-        at = found(playhead.event);
+        at = findTarget(playhead.event);
       }
       if (at !== null) return session.seekEvent(at);
       if (session.frontier.us > frontier.us) session.forgetFrom(frontier);
-      notify({ key: none, values: {}, tone: 'info', way: null });
+      notify({ key: notFoundKey, values: {}, tone: 'info', way: null });
     });
-  const anyMessage = (): boolean => stores.view.getState().messages === 'all';
+  const showsAllMessages = (): boolean => stores.view.getState().messages === 'all';
   /** The returned function examines each event only once, however often it is called. */
-  const storyAfter = (): ((from: number) => number | null) => {
-    let seen = 0;
+  const createNextStoryFinder = (): ((from: number) => number | null) => {
+    let searchedUpTo = 0;
     return (from) => {
-      const next = nextStory(session, Math.max(seen, from));
-      seen = session.frontier.event;
+      const next = findNextNotableEvent(session, Math.max(searchedUpTo, from));
+      searchedUpTo = session.frontier.event;
       return next;
     };
   };
   return {
     storyForward: () =>
-      anyMessage()
-        ? moving(() => void session.stepForward())
-        : search(storyAfter(), 'notice.noBeat'),
+      showsAllMessages()
+        ? pauseAndMove(() => void session.stepForward())
+        : search(createNextStoryFinder(), 'notice.noBeat'),
     storyBack: () =>
-      moving(() => {
-        if (anyMessage()) session.stepBack();
-        else session.seekEvent(previousStory(session, session.playhead.event));
+      pauseAndMove(() => {
+        if (showsAllMessages()) session.stepBack();
+        else session.seekEvent(findPreviousNotableEvent(session, session.playhead.event));
       }),
     beatForward: () =>
-      search((from) => beatsOf(session).next(from)?.until ?? null, 'notice.noBeat'),
+      search((from) => getKeyEvents(session).next(from)?.until ?? null, 'notice.noBeat'),
     beatBack: () =>
-      moving(() => {
-        session.seekEvent(beatsOf(session).previous(session.playhead.event)?.until ?? 0);
+      pauseAndMove(() => {
+        session.seekEvent(getKeyEvents(session).previous(session.playhead.event)?.until ?? 0);
       }),
     toBeat: (number) =>
       search(
-        () => (number === 0 ? 0 : (beatsOf(session).all[number - 1]?.until ?? null)),
+        () => (number === 0 ? 0 : (getKeyEvents(session).all[number - 1]?.until ?? null)),
         'notice.noBeat',
       ),
     nextReign: () =>
-      search((from) => beatsOf(session).nextReign(from)?.until ?? null, 'notice.noReign'),
+      search((from) => getKeyEvents(session).nextLeaderEstablished(from)?.until ?? null, 'notice.noReign'),
   };
 }
 
 /** For Auto, returns the preset closest to the current speed. */
-function paceNow(stores: Stores): number {
+function getCurrentSpeedPreset(stores: RunStores): number {
   const { pace, auto } = stores.player.getState();
-  return pace === 'auto' ? nearestPace(auto.msPerSecond) : pace;
+  return pace === 'auto' ? getNearestSpeed(auto.msPerSecond) : pace;
 }

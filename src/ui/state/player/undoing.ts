@@ -2,23 +2,23 @@
  * Undo and redo for changes to the run, which the session stores, and for node moves, which are
  * view state. Each step pauses playback and returns the playhead to just before the change.
  */
-import type { Change, Session } from '../../../session/types';
-import type { Stores } from '../stores/stores';
+import type { UndoableChange, Session } from '../../../session/types';
+import type { RunStores } from '../stores/stores';
 import type { Player } from './player';
-import type { PositionChange, Positions, Turn } from './positionHistory';
+import type { PositionChange, NodePositions, UndoStep } from './positionHistory';
 import { PositionHistory } from './positionHistory';
 
-export interface UndoPorts {
+export interface UndoDependencies {
   readonly session: Session;
-  readonly stores: Stores;
+  readonly stores: RunStores;
   readonly player: Player;
   /** Called after an undo, a redo or a node move, so that the page can update. */
-  readonly edited: () => void;
+  readonly onChange: () => void;
 }
 
-export interface Undoing {
-  acted(): void;
-  opened(): void;
+export interface UndoManager {
+  recordRunChange(): void;
+  recordOpen(): void;
   nodeMoved(): void;
   undo(): void;
   redo(): void;
@@ -26,50 +26,50 @@ export interface Undoing {
   canRedo(): boolean;
 }
 
-export function createUndoing({ session, stores, player, edited }: UndoPorts): Undoing {
+export function createUndoManager({ session, stores, player, onChange }: UndoDependencies): UndoManager {
   const history = new PositionHistory();
-  const takePositions = (positions: Positions | null): void => {
+  const applyPositions = (positions: NodePositions | null): void => {
     if (positions !== null) stores.view.setState({ positions });
   };
   /** Restores the positions and returns the playhead to where it was when the node was moved. */
-  const unmove = (positions: Positions, { at }: PositionChange): void => {
-    takePositions(positions);
+  const restoreMove = (positions: NodePositions, { at }: PositionChange): void => {
+    applyPositions(positions);
     session.seekEvent(at.event);
     if (session.trace.countAt(at.us) === at.event) session.seekUs(at.us);
   };
-  const unmake = (turn: Turn | null, by: -1 | 1): void => {
-    if (turn === null) return;
-    if (turn.of === 'move') unmove(by < 0 ? turn.change.before : turn.change.after, turn.change);
+  const applyStep = (step: UndoStep | null, direction: -1 | 1): void => {
+    if (step === null) return;
+    if (step.of === 'move') restoreMove(direction < 0 ? step.change.before : step.change.after, step.change);
     else {
-      const change: Change | null = by < 0 ? session.undo() : session.redo();
+      const change: UndoableChange | null = direction < 0 ? session.undo() : session.redo();
       if (change === null) return;
-      takePositions(history.stepped(by));
+      applyPositions(history.stepRunHistory(direction));
       // The scenario changed, so components that show its settings must update.
       if (change.kind === 'edit') stores.player.setState(({ opened }) => ({ opened: opened + 1 }));
     }
-    player.stay();
+    player.cancelSeek();
     stores.player.setState({ playing: false });
-    edited();
+    onChange();
   };
   /**
    * Undo must not go back past the opening of a lesson scene. The lesson restores the earlier run
    * itself.
    */
-  const isFresh = (): boolean =>
-    stores.lesson.getState().standing !== null && history.hasJustOpened;
+  const isAtSceneStart = (): boolean =>
+    stores.lesson.getState().active !== null && history.hasJustOpened;
   const canUndo = (): boolean =>
-    isFresh() ? history.hasJustMoved : session.canUndo || history.canUndo;
+    isAtSceneStart() ? history.hasJustMoved : session.canUndo || history.canUndo;
   return {
-    acted: () => history.acted(),
-    opened: () => history.opened(stores.view.getState().positions),
+    recordRunChange: () => history.recordRunChange(),
+    recordOpen: () => history.recordOpen(stores.view.getState().positions),
     nodeMoved: () => {
-      history.moved(stores.view.getState().positions, session.playhead);
-      edited();
+      history.recordMove(stores.view.getState().positions, session.playhead);
+      onChange();
     },
     undo: () => {
-      if (canUndo()) unmake(history.undo(session.canUndo), -1);
+      if (canUndo()) applyStep(history.undo(session.canUndo), -1);
     },
-    redo: () => unmake(history.redo(session.canRedo), 1),
+    redo: () => applyStep(history.redo(session.canRedo), 1),
     canUndo,
     canRedo: () => history.canRedo(session.canRedo),
   };

@@ -7,14 +7,14 @@ import type { NodeId } from '../../../engine/protocol';
  * The target of an action. If `role` is set, the command refers to the role rather than to the node
  * that currently has it.
  */
-export type Subject =
+export type ActionTarget =
   | { readonly of: 'node'; readonly node: NodeId; readonly role?: 'leader' | 'store-leader' }
   | { readonly of: 'link'; readonly from: NodeId; readonly to: NodeId }
   | { readonly of: 'message'; readonly sent: number }
   | { readonly of: 'network' };
 
-export interface ActState {
-  readonly subject: Subject | null;
+export interface ActionMenuState {
+  readonly subject: ActionTarget | null;
   /** The ID of the action whose choices are open, or null to show the list of actions. */
   readonly act: string | null;
   /**
@@ -28,13 +28,13 @@ export interface ActState {
    */
   readonly byKey: boolean;
   /** The target of the Network settings dialog. */
-  readonly rulesOf: Subject;
+  readonly rulesOf: ActionTarget;
 }
 
-export type ActStore = StoreApi<ActState>;
+export type ActionMenuStore = StoreApi<ActionMenuState>;
 
-export function createActs(): ActStore {
-  return createStore<ActState>(() => ({
+export function createActionMenuStore(): ActionMenuStore {
+  return createStore<ActionMenuState>(() => ({
     subject: null,
     act: null,
     at: null,
@@ -47,14 +47,14 @@ export function createActs(): ActStore {
  * Opens the menu for a target, at the choices of `act` if given. The menu keeps its position while
  * the target stays the same.
  */
-export function openActs(
-  acts: ActStore,
-  subject: Subject,
+export function openActionMenu(
+  store: ActionMenuStore,
+  subject: ActionTarget,
   byKey: boolean,
   act: string | null = null,
-  at: ActState['at'] = null,
+  at: ActionMenuState['at'] = null,
 ): void {
-  acts.setState((old) => ({
+  store.setState((old) => ({
     subject,
     byKey,
     act,
@@ -62,6 +62,6 @@ export function openActs(
   }));
 }
 
-export function closeActs(acts: ActStore): void {
-  acts.setState({ subject: null, act: null, at: null });
+export function closeActionMenu(store: ActionMenuStore): void {
+  store.setState({ subject: null, act: null, at: null });
 }

@@ -1,4 +1,4 @@
 /** The type of a run that is compared with the main run. */
-import type { Loaded } from '../../../scenario/load';
+import type { LoadedScenario } from '../../../scenario/load';
 
-export type BesideRun = Pick<Loaded, 'scenario' | 'algorithm'> & Partial<Pick<Loaded, 'at'>>;
+export type ComparedRun = Pick<LoadedScenario, 'scenario' | 'algorithm'> & Partial<Pick<LoadedScenario, 'at'>>;

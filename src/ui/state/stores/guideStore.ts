@@ -4,13 +4,13 @@
  */
 import { createStore } from 'zustand/vanilla';
 
-export interface GuideState {
+export interface SuggestionState {
   readonly done: readonly string[];
 }
 
-export const guideStore = createStore<GuideState>(() => ({ done: [] }));
+export const suggestionStore = createStore<SuggestionState>(() => ({ done: [] }));
 
 /** Prevents a suggestion from being shown again. */
-export function finishInvitation(id: string): void {
-  guideStore.setState(({ done }) => (done.includes(id) ? { done } : { done: [...done, id] }));
+export function markSuggestionDone(id: string): void {
+  suggestionStore.setState(({ done }) => (done.includes(id) ? { done } : { done: [...done, id] }));
 }

@@ -4,19 +4,19 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
-import type { LoadedLesson, Rehearsal } from '../../../lessons';
-import type { Deed, Scenario } from '../../../scenario/types';
+import type { LoadedLesson, SceneDryRun } from '../../../lessons';
+import type { CommandAction, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
-import type { BesideRun } from './comparedRun';
-import type { Tried } from './places';
+import type { ComparedRun } from './comparedRun';
+import type { FirstTryResults } from './places';
 
 /**
  * `opens`: the scene is loading. `stands`: it is waiting for the user. `plays`: it is playing to
  * its end. `seen`: it has ended or its task is solved. `failed`: it cannot be shown.
  */
-export type Phase = 'opens' | 'stands' | 'plays' | 'seen' | 'failed';
+export type LessonScenePhase = 'opens' | 'stands' | 'plays' | 'seen' | 'failed';
 
-export interface Standing {
+export interface ActiveLesson {
   readonly loaded: LoadedLesson;
   /** The key under which progress is stored on this device. */
   readonly id: string;
@@ -24,9 +24,9 @@ export interface Standing {
    * The index of the current scene. An index past the last scene means that the lesson is complete.
    */
   readonly at: number;
-  readonly phase: Phase;
+  readonly phase: LessonScenePhase;
   /** A dry run of the scene without user actions, or null if not yet computed. */
-  readonly run: Rehearsal | null;
+  readonly run: SceneDryRun | null;
   /** The scenario being shown, cut off at the end of the scene or at its question. */
   readonly onStage: Scenario | null;
   /**
@@ -49,62 +49,62 @@ export interface Standing {
    */
   readonly solved: string | null;
   /** Which questions were answered correctly on the first try. */
-  readonly tried: Tried;
+  readonly tried: FirstTryResults;
   /** The index of the question to return to after viewing the scene that explains it. */
-  readonly asker: number | null;
+  readonly questionIndex: number | null;
 }
 
 /** The run that was open before the lesson, restored when the lesson is closed. */
-export interface Before {
+export interface RunBeforeLesson {
   readonly scenario: Scenario;
   /** The scenario including all of the user's commands. */
-  readonly whole: Scenario;
+  readonly withCommands: Scenario;
   readonly place: Playhead;
   /** The runs that it was being compared with. */
-  readonly beside: readonly BesideRun[];
+  readonly beside: readonly ComparedRun[];
 }
 
 export interface LessonState {
   /** Reserves space for the panel while a lesson loads. */
-  readonly coming: boolean;
-  readonly standing: Standing | null;
-  readonly before: Before | null;
+  readonly isLoading: boolean;
+  readonly active: ActiveLesson | null;
+  readonly before: RunBeforeLesson | null;
   /** The lesson that the URL refers to, or null if the URL refers to a run. */
-  readonly addressed: LoadedLesson | null;
+  readonly lessonInUrl: LoadedLesson | null;
   /** Whether the lesson editor is open. An active lesson is shown in front of the editor. */
   readonly writing: boolean;
 }
 
 export type LessonStore = StoreApi<LessonState>;
 
-export function createLesson(): LessonStore {
+export function createLessonStore(): LessonStore {
   return createStore<LessonState>(() => ({
-    coming: false,
-    standing: null,
+    isLoading: false,
+    active: null,
     before: null,
-    addressed: null,
+    lessonInUrl: null,
     writing: false,
   }));
 }
 
 /** True while a lesson or the lesson editor occupies the panel to the right of the cluster view. */
-export const hasPlace = ({ coming, standing, writing }: LessonState): boolean =>
-  coming || standing !== null || writing;
+export const isLessonPanelOpen = ({ isLoading, active, writing }: LessonState): boolean =>
+  isLoading || active !== null || writing;
 
 /** True while the URL refers to the active lesson rather than to a run. */
-export const isAddressed = ({ standing, addressed }: LessonState): boolean =>
-  standing !== null && standing.loaded === addressed;
+export const isLessonInUrl = ({ active, lessonInUrl }: LessonState): boolean =>
+  active !== null && active.loaded === lessonInUrl;
 
 /** True while the lesson editor is open and no lesson is playing. */
-export const isWritten = ({ standing, writing }: LessonState): boolean =>
-  writing && standing === null;
+export const isEditingLesson = ({ active, writing }: LessonState): boolean =>
+  writing && active === null;
 
-export async function keepFree(store: LessonStore, loading: Promise<void>): Promise<void> {
-  store.setState({ coming: true });
+export async function reservePanelWhileLoading(store: LessonStore, loading: Promise<void>): Promise<void> {
+  store.setState({ isLoading: true });
   try {
     await loading;
   } finally {
-    store.setState({ coming: false });
+    store.setState({ isLoading: false });
   }
 }
 
@@ -112,22 +112,22 @@ export async function keepFree(store: LessonStore, loading: Promise<void>): Prom
  * True if captions should only describe events and not warn about a stuck run. A scene's end is
  * expected, and being stuck may be the answer to its question.
  */
-export function isTold({ standing }: LessonState): boolean {
-  if (standing === null) return false;
-  const { phase, loaded, at } = standing;
+export function isNarratedScene({ active }: LessonState): boolean {
+  if (active === null) return false;
+  const { phase, loaded, at } = active;
   return phase === 'opens' || loaded.lesson.scenes[at]?.task === undefined;
 }
 
 /** After these commands the user chooses the next event, so playback stays paused. */
-const HOLDS: readonly Deed['do'][] = ['hold', 'choose'];
+const PAUSING_COMMANDS: readonly CommandAction['do'][] = ['hold', 'choose'];
 
 /**
  * During a task, playback resumes after each command, so the user sees the result without pressing
  * Play.
  */
-export function playsOnAfter({ standing }: LessonState, deed: Deed): boolean {
-  if (standing === null || HOLDS.includes(deed.do)) return false;
-  const { phase, loaded, at } = standing;
+export function shouldPlayAfterCommand({ active }: LessonState, command: CommandAction): boolean {
+  if (active === null || PAUSING_COMMANDS.includes(command.do)) return false;
+  const { phase, loaded, at } = active;
   return phase !== 'seen' && loaded.lesson.scenes[at]?.task !== undefined;
 }
 
@@ -135,19 +135,19 @@ export function playsOnAfter({ standing }: LessonState, deed: Deed): boolean {
  * True if the playhead has reached the end of the scene, even if more events have the same
  * timestamp.
  */
-export function isThrough({ standing }: LessonState, { event, us }: Playhead): boolean {
-  const end = standing?.end ?? null;
+export function isAtSceneEnd({ active }: LessonState, { event, us }: Playhead): boolean {
+  const end = active?.end ?? null;
   return end !== null && event >= end.event && us >= end.us;
 }
 
 /** Playback is blocked until the question is answered. */
-export function isAsked({ phase, loaded, at }: Standing): boolean {
+export function isAwaitingAnswer({ phase, loaded, at }: ActiveLesson): boolean {
   return phase === 'stands' && loaded.lesson.scenes[at]?.ask !== undefined;
 }
 
 /** Replaces the scene's end time with the end time that the scenario itself specifies. */
-export function asWritten(store: LessonStore, scenario: Scenario): Scenario {
-  const { run = null } = store.getState().standing ?? {};
+export function restoreOriginalEndTime(store: LessonStore, scenario: Scenario): Scenario {
+  const { run = null } = store.getState().active ?? {};
   if (run === null) return scenario;
   const { untilMs: _scene, ...rest } = scenario;
   const { untilMs } = run.scene.scenario;

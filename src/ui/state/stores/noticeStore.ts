@@ -20,7 +20,7 @@ export interface NoticeState {
 }
 
 /** When the limit is exceeded, the oldest notification is removed. */
-const MOST = 3;
+const MAX_NOTICES = 3;
 
 export const noticeStore = createStore<NoticeState>(() => ({ notices: [], next: 1 }));
 
@@ -28,19 +28,19 @@ export const noticeStore = createStore<NoticeState>(() => ({ notices: [], next: 
 export function notify(notice: Omit<Notice, 'id'>): void {
   noticeStore.setState(({ notices, next }) => ({
     notices: [...notices.filter(({ key }) => key !== notice.key), { ...notice, id: next }].slice(
-      -MOST,
+      -MAX_NOTICES,
     ),
     next: next + 1,
   }));
 }
 
 /** The version warning is an alert, because an open panel closes `watch` notices. It still ends with its run. */
-export const OTHER_VERSION = 'opened.otherVersion';
+export const VERSION_WARNING_KEY = 'opened.otherVersion';
 
 /** Removes the notifications about a run that is no longer open. */
-export function forgetWatch(): void {
+export function clearRunNotices(): void {
   noticeStore.setState(({ notices }) => ({
-    notices: notices.filter(({ key, tone }) => tone !== 'watch' && key !== OTHER_VERSION),
+    notices: notices.filter(({ key, tone }) => tone !== 'watch' && key !== VERSION_WARNING_KEY),
   }));
 }
 

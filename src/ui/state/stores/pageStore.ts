@@ -25,7 +25,7 @@ export type DialogId =
  * The problems with a link or file that could not be opened. The error page shows them, and the
  * current run is kept.
  */
-export interface Trouble {
+export interface LoadError {
   readonly from: 'link' | 'file';
   readonly problems: readonly {
     readonly path: string;
@@ -41,11 +41,11 @@ export interface PageState {
   readonly singleKeys: boolean;
   /** The cluster view labels messages in plain words ("Vote for me?") instead of their real names. */
   readonly plainLabels: boolean;
-  readonly trouble: Trouble | null;
+  readonly loadError: LoadError | null;
   /** Presentation mode shows only the cluster view, legend, caption and leader bar, enlarged. */
   readonly present: boolean;
   /** True in the read-only embedded view, which has no panels. */
-  readonly framed: boolean;
+  readonly isEmbedded: boolean;
 }
 
 export const pageStore = createStore<PageState>(() => ({
@@ -53,7 +53,7 @@ export const pageStore = createStore<PageState>(() => ({
   dialog: null,
   singleKeys: true,
   plainLabels: false,
-  trouble: null,
+  loadError: null,
   present: false,
-  framed: false,
+  isEmbedded: false,
 }));

@@ -3,12 +3,12 @@
  * blocked, progress lasts only until the page closes.
  */
 import { createStore } from 'zustand/vanilla';
-import { recall, remember } from '../../lib/storage';
+import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
 
 /** Whether the first answer to each question was correct, keyed by scene index. */
-export type Tried = { readonly [scene: number]: boolean };
+export type FirstTryResults = { readonly [scene: number]: boolean };
 
-export interface Place {
+export interface LessonProgress {
   /**
    * The ID of a built-in lesson, or `file ` followed by the title of a lesson opened from a file.
    */
@@ -18,33 +18,33 @@ export interface Place {
    */
   readonly at: number;
   readonly of: number;
-  readonly tried?: Tried;
+  readonly tried?: FirstTryResults;
 }
 
-const MOST = 60;
+const MAX_LESSONS = 60;
 
-export const placeStore = createStore<{ readonly places: readonly Place[] }>(() => ({
-  places: readPlaces(recall('lessons')),
+export const lessonProgressStore = createStore<{ readonly places: readonly LessonProgress[] }>(() => ({
+  places: parseLessonProgress(readLocalStorage('lessons')),
 }));
 
 /** Skips malformed entries. */
-export function readPlaces(text: string | null): readonly Place[] {
-  let found: unknown;
+export function parseLessonProgress(text: string | null): readonly LessonProgress[] {
+  let parsed: unknown;
   try {
-    found = JSON.parse(text ?? '[]');
+    parsed = JSON.parse(text ?? '[]');
   } catch {
     return [];
   }
-  return Array.isArray(found) ? found.filter(isPlace) : [];
+  return Array.isArray(parsed) ? parsed.filter(isLessonProgress) : [];
 }
 
-function isPlace(value: unknown): value is Place {
+function isLessonProgress(value: unknown): value is LessonProgress {
   if (typeof value !== 'object' || value === null) return false;
   const { id, at, of, tried = {} } = value as Readonly<Record<string, unknown>>;
-  return typeof id === 'string' && isCount(at) && isCount(of) && at <= of && isTried(tried);
+  return typeof id === 'string' && isCount(at) && isCount(of) && at <= of && isFirstTryResults(tried);
 }
 
-function isTried(value: unknown): boolean {
+function isFirstTryResults(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
   return Object.values(value).every((right) => typeof right === 'boolean');
 }
@@ -54,15 +54,15 @@ function isCount(value: unknown): value is number {
 }
 
 /** Rereads storage first, because another tab may have written to it. */
-export function keepPlace(place: Place): void {
-  const stored = readPlaces(recall('lessons'));
-  const known = stored.length > 0 ? stored : placeStore.getState().places;
-  const places = [...known.filter(({ id }) => id !== place.id), place].slice(-MOST);
-  placeStore.setState({ places });
-  remember('lessons', JSON.stringify(places));
+export function saveLessonProgress(progress: LessonProgress): void {
+  const stored = parseLessonProgress(readLocalStorage('lessons'));
+  const known = stored.length > 0 ? stored : lessonProgressStore.getState().places;
+  const places = [...known.filter(({ id }) => id !== progress.id), progress].slice(-MAX_LESSONS);
+  lessonProgressStore.setState({ places });
+  writeLocalStorage('lessons', JSON.stringify(places));
 }
 
 /** Returns the most recent built-in lesson that was left unfinished, or null. */
-export function unfinished(places: readonly Place[]): Place | null {
+export function findUnfinishedLesson(places: readonly LessonProgress[]): LessonProgress | null {
   return places.findLast(({ id, at, of }) => !id.startsWith('file ') && at < of) ?? null;
 }

@@ -6,11 +6,11 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 
 /** Simulated ms per real second, or `auto` to let the narration choose. */
-export type Pace = 'auto' | number;
+export type PlaybackSpeed = 'auto' | number;
 
 export interface PlayerState {
   readonly playing: boolean;
-  readonly pace: Pace;
+  readonly pace: PlaybackSpeed;
   /** The current Auto speed, rounded for display, and a key for the reason. */
   readonly auto: { readonly msPerSecond: number; readonly why: string };
   /** True if the device cannot keep up with the requested speed. */

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../engine/protocol';
 export interface SelectionState {
   readonly node: NodeId | null;
   /** The nodes added with Shift+1 to Shift+9, in the order they were added. */
-  readonly gathered: readonly NodeId[];
+  readonly partitionGroup: readonly NodeId[];
   /** The selected message, as a `Sent.index`. */
   readonly message: number | null;
   /** The message being hovered in a list next to the cluster view, as a `Sent.index`. */
@@ -17,10 +17,10 @@ export interface SelectionState {
 
 export type SelectionStore = StoreApi<SelectionState>;
 
-export function createSelection(): SelectionStore {
+export function createSelectionStore(): SelectionStore {
   return createStore<SelectionState>(() => ({
     node: null,
-    gathered: [],
+    partitionGroup: [],
     message: null,
     pointed: null,
     byKey: false,
@@ -37,17 +37,17 @@ export function selectMessage(selection: SelectionStore, message: number | null)
   selection.setState({ node: null, message, byKey: false });
 }
 
-export function gather(selection: SelectionStore, node: NodeId): void {
-  selection.setState(({ gathered }) => ({
-    gathered: gathered.includes(node) ? gathered.filter((id) => id !== node) : [...gathered, node],
+export function toggleInPartitionGroup(selection: SelectionStore, node: NodeId): void {
+  selection.setState(({ partitionGroup }) => ({
+    partitionGroup: partitionGroup.includes(node) ? partitionGroup.filter((id) => id !== node) : [...partitionGroup, node],
   }));
 }
 
 /** Returns the partition group, or the selected node if the group is empty. */
-export function meantByKnife({ gathered, node }: SelectionState): readonly NodeId[] {
-  return gathered.length > 0 || node === null ? gathered : [node];
+export function getNodesToPartition({ partitionGroup, node }: SelectionState): readonly NodeId[] {
+  return partitionGroup.length > 0 || node === null ? partitionGroup : [node];
 }
 
 export function clearSelection(selection: SelectionStore): void {
-  selection.setState({ node: null, gathered: [], message: null, pointed: null });
+  selection.setState({ node: null, partitionGroup: [], message: null, pointed: null });
 }

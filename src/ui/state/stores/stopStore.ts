@@ -4,42 +4,42 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
-import type { Condition } from '../../../session/conditions';
+import type { EventCondition } from '../../../session/conditions';
 
 export interface Breakpoint {
-  readonly stop: Condition;
+  readonly stop: EventCondition;
   readonly on: boolean;
   /** Only breakpoints added by the user can be removed. */
-  readonly own: boolean;
+  readonly isCustom: boolean;
 }
 
-export type StopStore = StoreApi<{ readonly list: readonly Breakpoint[] }>;
+export type BreakpointStore = StoreApi<{ readonly list: readonly Breakpoint[] }>;
 
 /** Starts empty, because the default breakpoints load with their dialog. */
-export function createStops(): StopStore {
+export function createBreakpointStore(): BreakpointStore {
   return createStore(() => ({ list: [] }));
 }
 
 /** Two conditions have the same key if they have the same fields in the same order. */
-export const stopKey = (stop: Condition): string => JSON.stringify(stop);
+export const getBreakpointKey = (stop: EventCondition): string => JSON.stringify(stop);
 
 /** Adds an enabled breakpoint, or enables it if it already exists. */
-export function addStop(stops: StopStore, stop: Condition): void {
-  const key = stopKey(stop);
-  stops.setState(({ list }) => {
-    const isKnown = list.some((one) => stopKey(one.stop) === key);
+export function addBreakpoint(store: BreakpointStore, stop: EventCondition): void {
+  const key = getBreakpointKey(stop);
+  store.setState(({ list }) => {
+    const isKnown = list.some((one) => getBreakpointKey(one.stop) === key);
     return isKnown
-      ? { list: list.map((one) => (stopKey(one.stop) === key ? { ...one, on: true } : one)) }
-      : { list: [...list, { stop, on: true, own: true }] };
+      ? { list: list.map((one) => (getBreakpointKey(one.stop) === key ? { ...one, on: true } : one)) }
+      : { list: [...list, { stop, on: true, isCustom: true }] };
   });
 }
 
-export function switchStop(stops: StopStore, stop: Condition, on: boolean): void {
-  stops.setState(({ list }) => ({
+export function setBreakpointEnabled(store: BreakpointStore, stop: EventCondition, on: boolean): void {
+  store.setState(({ list }) => ({
     list: list.map((one) => (one.stop === stop ? { ...one, on } : one)),
   }));
 }
 
-export function removeStop(stops: StopStore, stop: Condition): void {
-  stops.setState(({ list }) => ({ list: list.filter((one) => one.stop !== stop) }));
+export function removeBreakpoint(store: BreakpointStore, stop: EventCondition): void {
+  store.setState(({ list }) => ({ list: list.filter((one) => one.stop !== stop) }));
 }

@@ -3,34 +3,34 @@
  * stores. Page-wide state is in `pageStore`.
  */
 import { createStore } from 'zustand/vanilla';
-import { createActs } from './actStore';
+import { createActionMenuStore } from './actStore';
 import { createPlayerStore } from './playerStore';
-import { createSelection } from './selectionStore';
-import { createStops } from './stopStore';
-import { createTool } from './toolStore';
-import { createView } from './viewStore';
-import { createLesson } from './lessonStore';
-import { FIRST_SPAN_US } from '../../../scene/leader-bar/stripGeometry';
-import { createTime } from './timeStore';
-import { createTimeline } from './timelineStore';
+import { createSelectionStore } from './selectionStore';
+import { createBreakpointStore } from './stopStore';
+import { createToolStore } from './toolStore';
+import { createViewStore } from './viewStore';
+import { createLessonStore } from './lessonStore';
+import { INITIAL_LEADER_BAR_SPAN_US } from '../../../scene/leader-bar/stripGeometry';
+import { createTimeStore } from './timeStore';
+import { createTimelineStore } from './timelineStore';
 
-export type Stores = ReturnType<typeof createStores>;
+export type RunStores = ReturnType<typeof createRunStores>;
 
-export function createStores() {
+export function createRunStores() {
   return {
-    selection: createSelection(),
-    tool: createTool(),
-    acts: createActs(),
+    selection: createSelectionStore(),
+    tool: createToolStore(),
+    acts: createActionMenuStore(),
     player: createPlayerStore(),
-    view: createView(),
-    time: createTime(),
-    stops: createStops(),
+    view: createViewStore(),
+    time: createTimeStore(),
+    stops: createBreakpointStore(),
     /**
      * The time span that the leader bar shows, in microseconds. Shared by everything that draws on
      * the bar.
      */
-    span: createStore(() => ({ opened: -1, us: FIRST_SPAN_US })),
-    timeline: createTimeline(),
-    lesson: createLesson(),
+    span: createStore(() => ({ opened: -1, us: INITIAL_LEADER_BAR_SPAN_US })),
+    timeline: createTimelineStore(),
+    lesson: createLessonStore(),
   };
 }

@@ -8,19 +8,19 @@ import type { Micros } from '../../../engine/protocol';
 import type { Session } from '../../../session/types';
 
 /** Playback loops between the two markers once both are set. */
-export interface Loop {
+export interface LoopMarkers {
   readonly fromUs: Micros | null;
   readonly toUs: Micros | null;
 }
 
 /** A loop with both markers set. */
-export interface WholeLoop {
+export interface LoopRange {
   readonly fromUs: Micros;
   readonly toUs: Micros;
 }
 
 /** The breakpoint that paused playback, as an i18n key with values. */
-export interface Stopped {
+export interface BreakpointHit {
   readonly key: string;
   readonly values: { readonly [name: string]: string };
   /** The event count at which playback paused. Valid only for this `revision` of the run. */
@@ -28,60 +28,60 @@ export interface Stopped {
   readonly revision: number;
 }
 
-interface Window {
+interface TimeWindow {
   readonly fromUs: Micros;
   readonly spanUs: Micros;
 }
 
-export type TimeSheetId = 'go' | 'stops' | 'key';
+export type TimeDialogId = 'go' | 'stops' | 'key';
 
 export interface TimeState {
-  readonly loop: Loop;
+  readonly loop: LoopMarkers;
   /**
    * Advances the playhead instead of the session while breakpoints are set, so that it can stop at
    * them.
    */
   readonly gate: Pick<Session, 'advanceTo'> | null;
-  readonly stopped: Stopped | null;
-  readonly sheet: TimeSheetId | null;
+  readonly stopped: BreakpointHit | null;
+  readonly sheet: TimeDialogId | null;
   /** The timeline's visible range, or null if the timeline is closed or not yet drawn. */
-  readonly timelineWindow: Window | null;
+  readonly timelineWindow: TimeWindow | null;
   /** A range requested by a share link. The timeline applies it on its next draw. */
-  readonly timelineAsked: Window | null;
+  readonly requestedTimelineWindow: TimeWindow | null;
 }
 
-const NO_LOOP: Loop = { fromUs: null, toUs: null };
+const NO_LOOP: LoopMarkers = { fromUs: null, toUs: null };
 
 export type TimeStore = StoreApi<TimeState>;
 
-export function createTime(): TimeStore {
+export function createTimeStore(): TimeStore {
   return createStore<TimeState>(() => ({
     loop: NO_LOOP,
     gate: null,
     stopped: null,
     sheet: null,
     timelineWindow: null,
-    timelineAsked: null,
+    requestedTimelineWindow: null,
   }));
 }
 
-export function showTimeSheet(time: TimeStore, sheet: TimeSheetId): void {
+export function toggleTimeDialog(time: TimeStore, sheet: TimeDialogId): void {
   time.setState((state) => ({ sheet: state.sheet === sheet ? null : sheet }));
 }
 
 /** Returns null unless both markers are set. */
-export function wholeLoop(time: TimeStore): WholeLoop | null {
+export function getLoopRange(time: TimeStore): LoopRange | null {
   const { fromUs, toUs } = time.getState().loop;
   return fromUs === null || toUs === null ? null : { fromUs, toUs };
 }
 
 /** Clears the other marker if the two would be out of order. */
-export function markLoop(time: TimeStore, mark: keyof Loop, us: Micros): void {
+export function setLoopMarker(time: TimeStore, marker: keyof LoopMarkers, us: Micros): void {
   const at = Math.max(0, Math.round(us));
   const { loop } = time.getState();
-  const other = mark === 'fromUs' ? loop.toUs : loop.fromUs;
-  const isRight = other === null || (mark === 'fromUs' ? at < other : at > other);
-  time.setState({ loop: { ...(isRight ? loop : NO_LOOP), [mark]: at } });
+  const other = marker === 'fromUs' ? loop.toUs : loop.fromUs;
+  const isOrdered = other === null || (marker === 'fromUs' ? at < other : at > other);
+  time.setState({ loop: { ...(isOrdered ? loop : NO_LOOP), [marker]: at } });
 }
 
 /** Returns false if there was no loop to clear. */
@@ -91,20 +91,20 @@ export function clearLoop(time: TimeStore): boolean {
   return true;
 }
 
-export function askForWindow(time: TimeStore, [fromMs, toMs]: readonly [number, number]): void {
-  const asked = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
-  time.setState({ timelineAsked: asked });
+export function requestTimelineWindow(time: TimeStore, [fromMs, toMs]: readonly [number, number]): void {
+  const requested = { fromUs: fromMs * 1000, spanUs: (toMs - fromMs) * 1000 };
+  time.setState({ requestedTimelineWindow: requested });
 }
 
 /** The latest time that a document may specify: four hours. */
-const LATEST_MS = 14_400_000;
+const MAX_TIME_MS = 14_400_000;
 
 /** Returns the visible range as `[from, to]` for a document, or null if the timeline is closed. */
-export function timelineWindowMs(time: TimeStore): readonly [number, number] | null {
-  const { timelineWindow, timelineAsked } = time.getState();
-  const shown = timelineAsked ?? timelineWindow;
+export function getTimelineWindowMs(time: TimeStore): readonly [number, number] | null {
+  const { timelineWindow, requestedTimelineWindow } = time.getState();
+  const shown = requestedTimelineWindow ?? timelineWindow;
   if (shown === null) return null;
   const { fromUs, spanUs } = shown;
-  const fromMs = Math.min(LATEST_MS - 1, Math.round(fromUs) / 1000);
-  return [fromMs, Math.min(LATEST_MS, Math.round(fromUs + spanUs) / 1000)];
+  const fromMs = Math.min(MAX_TIME_MS - 1, Math.round(fromUs) / 1000);
+  return [fromMs, Math.min(MAX_TIME_MS, Math.round(fromUs + spanUs) / 1000)];
 }

@@ -4,31 +4,31 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { Kind } from '../../../scene/timeline/messageKinds';
+import type { TimelineMessageKind } from '../../../scene/timeline/messageKinds';
 import type { TimelineHit } from '../../../scene/timeline/hit';
-import type { Preset } from '../../../scene/timeline/window';
+import type { TimeWindowPreset } from '../../../scene/timeline/window';
 
-export interface Place {
+export interface LaneEvent {
   readonly lane: number;
   readonly event: number;
 }
 
 export interface TimelineState {
   /** The preset that set the visible range, or null after a manual zoom or pan. */
-  readonly preset: Preset | null;
+  readonly preset: TimeWindowPreset | null;
   /** The keys of the hidden message kinds. */
   readonly hidden: ReadonlySet<string>;
   /** The selected event, whose causes and effects are highlighted. */
-  readonly event: Place | null;
+  readonly event: LaneEvent | null;
   /** The position of the keyboard cursor. */
-  readonly cursor: Place | null;
+  readonly cursor: LaneEvent | null;
   readonly pointed: TimelineHit | null;
   /** While true, the timeline shows its keyboard hints. */
-  readonly keyed: boolean;
+  readonly hasKeyboardFocus: boolean;
   /** Whether the list of events in the visible range is shown. */
   readonly list: boolean;
   /** The message kinds seen so far. */
-  readonly kinds: readonly Kind[];
+  readonly kinds: readonly TimelineMessageKind[];
   /** A recent copy of the visible range. */
   readonly fromUs: number;
   readonly spanUs: number;
@@ -42,14 +42,14 @@ export interface TimelineState {
 
 export type TimelineStore = StoreApi<TimelineState>;
 
-export function createTimeline(): TimelineStore {
+export function createTimelineStore(): TimelineStore {
   return createStore<TimelineState>(() => ({
     preset: 'election',
     hidden: new Set<string>(),
     event: null,
     cursor: null,
     pointed: null,
-    keyed: false,
+    hasKeyboardFocus: false,
     list: false,
     kinds: [],
     fromUs: 0,
@@ -60,16 +60,16 @@ export function createTimeline(): TimelineStore {
   }));
 }
 
-export function showKind(timeline: TimelineStore, key: string, shown: boolean): void {
+export function setMessageKindVisible(timeline: TimelineStore, key: string, isVisible: boolean): void {
   timeline.setState(({ hidden }) => {
     const next = new Set(hidden);
-    if (shown) next.delete(key);
+    if (isVisible) next.delete(key);
     else next.add(key);
     return { hidden: next };
   });
 }
 
 /** Clears references to events that may no longer exist after the run changes. */
-export function forgetPlaces(timeline: TimelineStore): void {
+export function clearTimelineSelection(timeline: TimelineStore): void {
   timeline.setState({ event: null, cursor: null, pointed: null, following: null });
 }

@@ -6,24 +6,24 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
 
-export type Tool = 'hand' | 'knife';
+export type PointerTool = 'hand' | 'knife';
 
 export interface ToolState {
-  readonly tool: Tool;
+  readonly tool: PointerTool;
   /** The node that the arrow keys are moving. If null, they move focus between nodes. */
   readonly moving: NodeId | null;
 }
 
 export type ToolStore = StoreApi<ToolState>;
 
-export function createTool(): ToolStore {
+export function createToolStore(): ToolStore {
   return createStore<ToolState>(() => ({ tool: 'hand', moving: null }));
 }
 
-export function holdTool(store: ToolStore, tool: Tool): void {
+export function selectTool(store: ToolStore, tool: PointerTool): void {
   store.setState({ tool });
 }
 
-export function moveByKey(store: ToolStore, moving: NodeId | null): void {
+export function setMovingNode(store: ToolStore, moving: NodeId | null): void {
   store.setState({ moving });
 }

@@ -4,26 +4,26 @@
  */
 import type { ViewHints } from '../../../scenario/types';
 import { selectNode } from './selectionStore';
-import type { Stores } from './stores';
-import { askForWindow, timelineWindowMs } from './timeStore';
+import type { RunStores } from './stores';
+import { requestTimelineWindow, getTimelineWindowMs } from './timeStore';
 
-export function takeHints(stores: Stores, view: ViewHints | undefined): void {
+export function applyViewHints(stores: RunStores, view: ViewHints | undefined): void {
   if (view?.messages !== undefined) stores.view.setState({ messages: view.messages });
   if (view?.seats !== undefined) stores.view.setState({ positions: view.seats });
   stores.player.setState({ pace: view?.pace ?? 'auto' });
   if (view?.select !== undefined) selectNode(stores.selection, view.select);
   if (view?.windowMs !== undefined) {
-    askForWindow(stores.time, view.windowMs);
+    requestTimelineWindow(stores.time, view.windowMs);
     stores.view.setState({ timeline: true, timelineByKey: false });
   }
 }
 
 /** Returns the view settings that differ from the defaults, or null if none do. */
-export function hintsNow(stores: Stores): ViewHints | null {
+export function getCurrentViewHints(stores: RunStores): ViewHints | null {
   const { messages, positions } = stores.view.getState();
   const { pace } = stores.player.getState();
   const { node } = stores.selection.getState();
-  const windowMs = timelineWindowMs(stores.time);
+  const windowMs = getTimelineWindowMs(stores.time);
   const hints: ViewHints = {
     ...(pace !== 'auto' && { pace }),
     ...(messages !== 'focus' && { messages }),

@@ -34,7 +34,7 @@ export interface ViewState {
 
 export type ViewStore = StoreApi<ViewState>;
 
-export function createView(): ViewStore {
+export function createViewStore(): ViewStore {
   return createStore<ViewState>(() => ({
     messages: 'focus',
     positions: {},
@@ -49,19 +49,19 @@ export function createView(): ViewStore {
 }
 
 /** `at` is a pair of fractions of the cluster view's size, from 0 to 1. */
-export function placeNode(view: ViewStore, node: NodeId, at: readonly [number, number]): void {
+export function setNodePosition(view: ViewStore, node: NodeId, at: readonly [number, number]): void {
   view.setState(({ positions }) => ({ positions: { ...positions, [node]: at } }));
 }
 
 /** Does not notify subscribers if the counts are unchanged. */
-export function countMessages(view: ViewStore, now: ViewState['counts']): void {
+export function setMessageCounts(view: ViewStore, next: ViewState['counts']): void {
   const { counts } = view.getState();
-  if (counts.shown !== now.shown || counts.quiet !== now.quiet || counts.ticks !== now.ticks) {
-    view.setState({ counts: now });
+  if (counts.shown !== next.shown || counts.quiet !== next.quiet || counts.ticks !== next.ticks) {
+    view.setState({ counts: next });
   }
 }
 
 /** Does not notify subscribers if the nodes are unchanged. */
-export function nameNodes(view: ViewStore, named: readonly NodeId[]): void {
+export function setCaptionNodes(view: ViewStore, named: readonly NodeId[]): void {
   if (view.getState().named.join(' ') !== named.join(' ')) view.setState({ named });
 }

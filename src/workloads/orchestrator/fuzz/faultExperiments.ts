@@ -3,17 +3,17 @@
  * workers themselves fail.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { figures } from '../metrics';
+import { computeMetrics } from '../metrics';
 import type { ObservedRun } from '../../../fuzz/observed';
-import type { Cell } from '../../../fuzz/coverage/types';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that must hold under every fault. */
-const SAFE = ['ORC1', 'ORC2', 'ORC3'];
+const SAFETY_PROPERTIES = ['ORC1', 'ORC2', 'ORC3'];
 
 /**
  * Builds a scenario with three workers that monitor one API server each. n1 starts as the leader.
  */
-function mending(seed: string, elect: boolean, commands: readonly Command[]): Scenario {
+function createScenario(seed: string, elect: boolean, commands: readonly Command[]): Scenario {
   return {
     v: 2,
     algorithm: 'raft',
@@ -26,37 +26,37 @@ function mending(seed: string, elect: boolean, commands: readonly Command[]): Sc
   };
 }
 
-function isRotten({ kernel, facts }: ObservedRun): boolean {
-  return (figures(kernel.view, facts, kernel.us)['apisUp'] ?? 0) < 3;
+function endsWithApiDown({ kernel, facts }: ObservedRun): boolean {
+  return (computeMetrics(kernel.view, facts, kernel.us)['apisUp'] ?? 0) < 3;
 }
 
-function cell(rest: Pick<Cell, 'id' | 'what' | 'fault' | 'scenario'>): Cell {
+function createExperiment(rest: Pick<FaultExperiment, 'id' | 'what' | 'fault' | 'scenario'>): FaultExperiment {
   return {
     ...rest,
     algorithm: 'orchestrator',
-    properties: SAFE,
-    unbroken: SAFE,
-    isSeen: isRotten,
+    properties: SAFETY_PROPERTIES,
+    unbroken: SAFETY_PROPERTIES,
+    isSeen: endsWithApiDown,
   };
 }
 
-export const cells: readonly Cell[] = [
-  cell({
+export const faultExperiments: readonly FaultExperiment[] = [
+  createExperiment({
     id: 'orchestrator/no-election',
     what: 'A crashed API server stays down, because no node restarts its crashed worker.',
     fault: 'no leader is elected (control: a leader monitors the workers)',
     scenario: (seed, isFaulty) =>
-      mending(seed, !isFaulty, [
+      createScenario(seed, !isFaulty, [
         { atMs: [1000, 1200], do: 'crash', node: 'n1' },
         { atMs: [1300, 1500], do: 'crash', node: 'a1' },
       ]),
   }),
-  cell({
+  createExperiment({
     id: 'orchestrator/majority',
     what: 'API servers stay down, because the remaining worker cannot be elected to restart the other workers.',
     fault: 'two of three workers crash at once (control: one worker crashes)',
     scenario: (seed, isFaulty) =>
-      mending(seed, true, [
+      createScenario(seed, true, [
         { atMs: [1000, 1200], do: 'crash', node: isFaulty ? ['n1', 'n2'] : ['n1'] },
         { atMs: 1300, do: 'crash', node: ['a1', 'a2', 'a3'] },
       ]),

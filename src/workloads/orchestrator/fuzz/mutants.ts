@@ -1,52 +1,52 @@
 /** Orchestrator mutants. Each has one deliberate bug in health checks, restarts or orders. */
 import type { WorkerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
-import { disguised, inServers, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
+import { overrideContext, mutateWorkloadServers, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
 import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
-const mutant = createWorkloadMutantFactory('orchestrator');
+const createMutant = createWorkloadMutantFactory('orchestrator');
 
 export const mutants: readonly WorkloadMutant[] = [
-  mutant(
+  createMutant(
     'starts-at-once',
     'A worker restarts a node in half the required time.',
     ['ORC1'],
-    inServers(
-      onTimer('checkWait', (handle) => (s, ctx, key) => {
+    mutateWorkloadServers(
+      wrapTimerHandler('checkWait', (handle) => (s, ctx, key) => {
         const spawn: typeof ctx.spawn = (node, us) => ctx.spawn(node, Math.floor(us / 2));
-        handle(s, disguised(ctx, { spawn }), key);
+        handle(s, overrideContext(ctx, { spawn }), key);
       }),
     ),
   ),
-  mutant(
+  createMutant(
     'everyone-watches-all',
     'A worker restarts other workers even though it is not the leader.',
     ['ORC2'],
-    inServers(
-      onTimer('checkRound', (handle) => (s, ctx, key) => {
+    mutateWorkloadServers(
+      wrapTimerHandler('checkRound', (handle) => (s, ctx, key) => {
         handle(s, ctx, key);
         const worker = s as object as WorkerState;
         worker.mine = true;
       }),
     ),
   ),
-  mutant(
+  createMutant(
     'knows-better',
     'A worker keeps its API servers in service regardless of the leader’s order.',
     ['ORC4'],
-    inServers(
-      onMessage('Order', (handle) => (s, _order, ctx) => {
+    mutateWorkloadServers(
+      wrapMessageHandler('Order', (handle) => (s, _order, ctx) => {
         handle(s, { type: 'Order', serve: true }, ctx);
       }),
     ),
   ),
-  mutant(
+  createMutant(
     'never-starts',
     'A worker notices that a server is down but does not restart it.',
     ['ORC3'],
-    inServers(
-      onTimer('checkWait', (handle) => (s, ctx, key) => {
-        handle(s, disguised(ctx, { spawn: () => undefined }), key);
+    mutateWorkloadServers(
+      wrapTimerHandler('checkWait', (handle) => (s, ctx, key) => {
+        handle(s, overrideContext(ctx, { spawn: () => undefined }), key);
       }),
     ),
   ),

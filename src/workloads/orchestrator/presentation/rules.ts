@@ -2,26 +2,26 @@
  * The orchestrator's rule table: pseudocode, conditions and captions. The handlers decide which
  * rules apply. Rules that run on a candidate are prefixed with the name of their layer (`app:OR1`).
  */
-import type { NodeId, Values } from '../../../engine/protocol';
-import { shown } from '../../../sdk/conditions';
-import type { Condition, RuleTable, Told } from '../../../sdk/ruleTable';
-import { describeRules } from '../../shared/rules';
-import type { Over } from '../../types';
+import type { NodeId, ConditionValues } from '../../../engine/protocol';
+import { formatPseudocodeValue } from '../../../sdk/conditions';
+import type { RuleCondition, RuleTable, RuleContext } from '../../../sdk/ruleTable';
+import { buildWorkloadRules } from '../../shared/rules';
+import type { WithWorkloadParams } from '../../types';
 import type { OrchestratorParams } from '../protocol/types';
 
-const OURS = 'our choice: unresponsive nodes are restarted';
-const WATCH = 'our choice: the workers also need to be monitored';
-const ROUND = 'Worker: every pingEveryMs';
+const RESTART_SOURCE = 'our choice: unresponsive nodes are restarted';
+const SUPERVISION_SOURCE = 'our choice: the workers also need to be monitored';
+const CHECK_ROUND_GROUP = 'Worker: every pingEveryMs';
 
 const HAS_APIS = 'I have API servers to monitor';
 
 /** The supervisor is the leader, or the first worker if elect is off. */
 const describeSupervisor =
-  (elected: string, fixed: string): Condition =>
+  (elected: string, fixed: string): RuleCondition =>
   ({ supervises }, { params, world }) =>
-    (params as Over<OrchestratorParams>).workload.elect
+    (params as WithWorkloadParams<OrchestratorParams>).workload.elect
       ? { text: elected, value: supervises ? 'yes' : 'no' }
-      : { text: fixed, value: shown(world.candidates[0]) };
+      : { text: fixed, value: formatPseudocodeValue(world.candidates[0]) };
 
 const isSupervisor = describeSupervisor(
   'I believe I am the leader',
@@ -29,108 +29,108 @@ const isSupervisor = describeSupervisor(
 );
 const isNotSupervisor = describeSupervisor('I am not the leader', 'I am not the first worker');
 
-function readSilent({ values }: Told<unknown, unknown>): Values {
+function readSilent({ values }: RuleContext<unknown, unknown>): ConditionValues {
   const silent = values['silent'] as readonly NodeId[];
   return { silent: silent.join(', '), isOne: silent.length === 1 };
 }
 
-function readSentOrder({ step }: Told<unknown, unknown>): Values {
+function readSentOrder({ step }: RuleContext<unknown, unknown>): ConditionValues {
   const sends = step.effects.filter((effect) => effect.do === 'send');
   const order = sends.find(({ message }) => message.type === 'Order');
   return order === undefined ? {} : { serve: order.message['serve'] === true };
 }
 
-const readReceivedOrder = ({ message }: Told<unknown, unknown>): Values => ({
-  serve: (message as Values)['serve'] ?? null,
+const readReceivedOrder = ({ message }: RuleContext<unknown, unknown>): ConditionValues => ({
+  serve: (message as ConditionValues)['serve'] ?? null,
 });
 
 const table: RuleTable = {
   'app:OR1': {
-    group: ROUND,
-    source: OURS,
+    group: CHECK_ROUND_GROUP,
+    source: RESTART_SOURCE,
     if: [isNotSupervisor, HAS_APIS],
     lines: ['if I am not the leader: send Check to my API servers'],
-    say: '{{node}} sends Check to its API servers.',
+    caption: '{{node}} sends Check to its API servers.',
   },
   'app:OR2': {
-    group: ROUND,
-    source: WATCH,
+    group: CHECK_ROUND_GROUP,
+    source: SUPERVISION_SOURCE,
     if: [isSupervisor, 'I have nodes to monitor'],
     lines: [
       'if I am the leader (or the first worker, if elect is off):',
       '  send Check to my API servers and to all other workers',
     ],
-    say: 'As the supervisor, {{node}} sends Check to its API servers and to all other workers.',
+    caption: 'As the supervisor, {{node}} sends Check to its API servers and to all other workers.',
   },
   'app:OR3': {
     group: 'Worker: on Check',
-    source: WATCH,
+    source: SUPERVISION_SOURCE,
     do: 'send CheckReply',
-    say: '{{node}} answers the health check from {{from}} with CheckReply.',
+    caption: '{{node}} answers the health check from {{from}} with CheckReply.',
   },
   'app:OR4': {
     group: 'Worker: pingWaitMs after sending Check',
-    source: OURS,
+    source: RESTART_SOURCE,
     if: 'a node has not replied',
     lines: ['restart every node that has not replied', '(only the leader restarts other workers)'],
-    say: {
+    caption: {
       by: 'isOne',
       true: '{{silent}} did not answer the health check, so {{node}} restarts it.',
       false: '{{silent}} did not answer the health check, so {{node}} restarts them.',
     },
-    tell: readSilent,
+    getValues: readSilent,
   },
   'app:OR5': {
-    group: ROUND,
+    group: CHECK_ROUND_GROUP,
     source: 'our choice: workers do not validate the leader’s orders',
     if: [
       isSupervisor,
-      ({ wrong }) => ({ text: 'orders are enabled', value: `wrong = ${shown(wrong)}` }),
+      ({ wrong }) => ({ text: 'orders are enabled', value: `wrong = ${formatPseudocodeValue(wrong)}` }),
     ],
     lines: [
       'if I am the leader and wrong is set: send Order{serve} to all workers',
       '(the faulty candidate sends Order{stop} instead)',
     ],
-    say: {
+    caption: {
       by: 'serve',
       true: '{{node}} sends an Order to keep all API servers in service.',
       false: '{{node}} is faulty and sends an Order to stop all API servers.',
     },
-    tell: readSentOrder,
+    getValues: readSentOrder,
   },
   'app:OR6': {
     group: 'Worker: on Order',
-    source: WATCH,
+    source: SUPERVISION_SOURCE,
     if: HAS_APIS,
     lines: ['forward the order to my API servers as Switch'],
-    say: {
+    caption: {
       by: 'serve',
       true: '{{node}} carries out the Order from {{from}} and keeps its API servers in service.',
       false: '{{node}} carries out the Order from {{from}} and stops its API servers.',
     },
-    tell: readReceivedOrder,
+    getValues: readReceivedOrder,
   },
   OA2: {
     group: 'API server: on Switch',
-    source: OURS,
+    source: RESTART_SOURCE,
     if: ({ serves }) => ({
       text: 'the order differs from my state',
       value: serves ? 'in service' : 'stopped',
     }),
     lines: ['if the order differs from my state: start or stop serving'],
-    say: {
+    caption: {
       by: 'serve',
       true: '{{node}} receives Switch and resumes serving users.',
       false: '{{node}} receives Switch and stops serving users.',
     },
-    tell: readReceivedOrder,
+    getValues: readReceivedOrder,
   },
   OA1: {
     group: 'API server: on Check',
-    source: OURS,
+    source: RESTART_SOURCE,
     do: 'send CheckReply',
-    say: '{{node}} answers the health check from {{from}} with CheckReply.',
+    caption: '{{node}} answers the health check from {{from}} with CheckReply.',
   },
 };
 
-export const { rules, guards, sentences, ruleTexts } = describeRules('orchestrator', table);
+export const { rules, guards, sentences, ruleTexts } = buildWorkloadRules('orchestrator', table);

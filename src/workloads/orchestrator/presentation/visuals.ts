@@ -3,50 +3,50 @@
  * which nodes it is restarting.
  */
 import type {
-  Face,
+  Presentation,
   Json,
   NodeId,
-  Ornament,
-  PartState,
+  Decoration,
+  LayerState,
   Phrase,
   WorldView,
 } from '../../../engine/protocol';
-import type { Over, WorkloadFace } from '../../types';
+import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
 import { en } from './texts';
 import type { ApiState, OrchestratorParams, WorkerState } from '../protocol/types';
-import { careOf } from '../protocol/worker';
+import { listAssignedApis } from '../protocol/worker';
 
-const messages: Face['messages'] = {
+const messages: Presentation['messages'] = {
   Check: () => ({
     word: 'orchestrator.word.Check',
     initial: 'CHK',
     shape: 'routine',
-    colour: 'quiet',
+    color: 'quiet',
   }),
   CheckReply: () => ({
     word: 'orchestrator.word.CheckReply',
     initial: 'CR',
     shape: 'routine',
-    colour: 'quiet',
+    color: 'quiet',
   }),
   Order: ({ serve }) => ({
     word: 'orchestrator.word.Order',
     initial: 'ORD',
     shape: 'announce',
-    colour: serve === true ? 'lead' : 'no',
+    color: serve === true ? 'lead' : 'no',
     ...(serve !== true && { carries: 'stop' }),
   }),
   Switch: ({ serve }) => ({
     word: 'orchestrator.word.Switch',
     initial: 'SW',
     shape: 'routine',
-    colour: serve === true ? 'quiet' : 'no',
+    color: serve === true ? 'quiet' : 'no',
     ...(serve !== true && { carries: 'stop' }),
   }),
 };
 
-function one(name: string, value: Json) {
+function createVariable(name: string, value: Json) {
   return { name, value, durable: false, help: `orchestrator.var.${name}` };
 }
 
@@ -54,21 +54,21 @@ function one(name: string, value: Json) {
  * Returns the nodes that this worker monitors: its API servers, plus the other workers if it is the
  * supervisor.
  */
-function watchedBy({ mine }: WorkerState, world: WorldView, self: NodeId): readonly NodeId[] {
-  const { workers, elect } = (world.params as Over<OrchestratorParams>).workload;
+function listMonitoredNodes({ mine }: WorkerState, world: WorldView, self: NodeId): readonly NodeId[] {
+  const { workers, elect } = (world.params as WithWorkloadParams<OrchestratorParams>).workload;
   const all = world.candidates;
   const apis = world.ids.filter((id) => world.node(id).kind === 'api');
-  const isBoss = elect ? mine : all[0] === self;
-  const others = isBoss ? all.filter((id) => id !== self) : [];
-  return [...careOf(self, all, apis, workers), ...others];
+  const isSupervisor = elect ? mine : all[0] === self;
+  const others = isSupervisor ? all.filter((id) => id !== self) : [];
+  return [...listAssignedApis(self, all, apis, workers), ...others];
 }
 
 function isFaulty({ candidates, params }: WorldView, node: NodeId): boolean {
-  return candidates.indexOf(node) + 1 === (params as Over<OrchestratorParams>).workload.wrong;
+  return candidates.indexOf(node) + 1 === (params as WithWorkloadParams<OrchestratorParams>).workload.wrong;
 }
 
 /** Reports a faulty leader, or API servers that are still stopped by an earlier leader's order. */
-function underLeader(_app: PartState, world: WorldView, leader: NodeId): Phrase | null {
+function describeLeaderProblem(_app: LayerState, world: WorldView, leader: NodeId): Phrase | null {
   if (isFaulty(world, leader)) return { key: 'orchestrator.under.faulty', values: { leader } };
   const isOff = world.ids
     .map((id) => world.node(id))
@@ -76,7 +76,7 @@ function underLeader(_app: PartState, world: WorldView, leader: NodeId): Phrase 
   return isOff ? { key: 'orchestrator.under.stopped', values: { leader } } : null;
 }
 
-export const face: WorkloadFace = {
+export const presentation: WorkloadPresentation = {
   roles: {
     inService: { glyph: 'plain', word: 'orchestrator.role.inService' },
     switchedOff: { glyph: 'plain', word: 'orchestrator.role.switchedOff' },
@@ -89,7 +89,7 @@ export const face: WorkloadFace = {
       badge: () => null,
       variables: (state) => {
         const { checks, serves } = state as ApiState;
-        return [one('checks', checks), one('serves', serves)];
+        return [createVariable('checks', checks), createVariable('serves', serves)];
       },
     },
   },
@@ -102,24 +102,24 @@ export const face: WorkloadFace = {
   sentences,
   onCandidate: (app, world, node) => {
     const worker = app as WorkerState;
-    const worn: Ornament[] = watchedBy(worker, world, node).map((to) => ({
+    const decorations: Decoration[] = listMonitoredNodes(worker, world, node).map((to) => ({
       kind: 'sight',
       to,
       label: 'orchestrator.mark.watches',
     }));
     if (isFaulty(world, node)) {
-      worn.push({ kind: 'count', word: 'orchestrator.count.faulty', alarm: true });
+      decorations.push({ kind: 'count', word: 'orchestrator.count.faulty', alarm: true });
     }
     if (worker.mending.length > 0) {
       const value = worker.mending.join(' ');
-      worn.push({ kind: 'count', word: 'orchestrator.count.mending', value });
+      decorations.push({ kind: 'count', word: 'orchestrator.count.mending', value });
     }
-    return worn;
+    return decorations;
   },
-  ornaments: (state) =>
+  decorations: (state) =>
     (state as ApiState).serves
       ? []
       : [{ kind: 'count', word: 'orchestrator.count.stopped', alarm: true }],
-  underLeader,
+  underLeader: describeLeaderProblem,
   texts: { en: { ...en, ...ruleTexts } },
 };

@@ -1,13 +1,13 @@
 /** The orchestrator's properties, which apply with any underlying algorithm. */
-import { asOrdered } from './orders';
-import { backInTime, nobodyByItself, onlyTheLeader } from './starts';
+import { workersFollowOrders } from './orders';
+import { apiRestartsInTime, noSpontaneousRestart, onlyLeaderRestartsWorkers } from './starts';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
-  nobodyByItself,
-  onlyTheLeader,
-  backInTime,
-  asOrdered,
+  noSpontaneousRestart,
+  onlyLeaderRestartsWorkers,
+  apiRestartsInTime,
+  workersFollowOrders,
 ];
 
 /** The workload's message types, which are hidden from the algorithm's checkers. */

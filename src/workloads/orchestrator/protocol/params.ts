@@ -1,15 +1,15 @@
 /**
  * The orchestrator's scenario parameters, and their conversion to the values that handlers read.
  */
-import type { OtherNode, ParamSpec } from '../../../engine/protocol';
-import { count, flag, numbered, time, usOf } from '../../shared/params';
-import type { Below, Given } from '../../types';
+import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
+import { createCountParam, createFlagParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/params';
+import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { OrchestratorParams } from './types';
 
-const OURS = 'our choice: ';
-const APIS_MAX = 20;
+const OWN_CHOICE_PREFIX = 'our choice: ';
+const MAX_APIS = 20;
 
-export const params: readonly ParamSpec[] = [
+export const paramSpecs: readonly ParamSpec[] = [
   {
     name: 'workers',
     unit: 'count',
@@ -19,14 +19,14 @@ export const params: readonly ParamSpec[] = [
 
     min: 1,
     max: 50,
-    source: `${OURS}every candidate monitors API servers`,
+    source: `${OWN_CHOICE_PREFIX}every candidate monitors API servers`,
     help: 'orchestrator.param.workers',
   },
-  count('orchestrator', 'apis', 4, [1, APIS_MAX], `${OURS}at least one worker has several`),
-  time('orchestrator', 'pingEveryMs', 200, `${OURS}a few health checks per second`),
-  time('orchestrator', 'pingWaitMs', 50, `${OURS}longer than one round trip`),
-  time('orchestrator', 'spawnMs', 300, `${OURS}a server needs a moment to start`),
-  flag('orchestrator', 'elect', true, `${OURS}the leader monitors the workers`),
+  createCountParam('orchestrator', 'apis', 4, [1, MAX_APIS], `${OWN_CHOICE_PREFIX}at least one worker has several`),
+  createDurationParam('orchestrator', 'pingEveryMs', 200, `${OWN_CHOICE_PREFIX}a few health checks per second`),
+  createDurationParam('orchestrator', 'pingWaitMs', 50, `${OWN_CHOICE_PREFIX}longer than one round trip`),
+  createDurationParam('orchestrator', 'spawnMs', 300, `${OWN_CHOICE_PREFIX}a server needs a moment to start`),
+  createFlagParam('orchestrator', 'elect', true, `${OWN_CHOICE_PREFIX}the leader monitors the workers`),
   {
     name: 'wrong',
     unit: 'count',
@@ -36,24 +36,24 @@ export const params: readonly ParamSpec[] = [
 
     min: 1,
     max: 50,
-    source: `${OURS}no candidate is faulty`,
+    source: `${OWN_CHOICE_PREFIX}no candidate is faulty`,
     help: 'orchestrator.param.wrong',
   },
 ];
 
 /** Creates the API servers a1, a2 and so on. */
-export function otherNodes(given: Given): readonly OtherNode[] {
-  return numbered('a', 'api', given['apis'], APIS_MAX);
+export function createApiNodes(given: ScenarioParams): readonly NonCandidateNode[] {
+  return createNumberedNodes('a', 'api', given['apis'], MAX_APIS);
 }
 
-export function resolveParams(given: Given, { candidates }: Below): OrchestratorParams {
+export function resolveParams(given: ScenarioParams, { candidates }: HostAlgorithmInfo): OrchestratorParams {
   const workers = given['workers'];
   return {
     hosts: candidates,
     workers: typeof workers === 'number' ? workers : null,
-    pingEveryUs: usOf(given, 'pingEveryMs'),
-    pingWaitUs: usOf(given, 'pingWaitMs'),
-    spawnUs: usOf(given, 'spawnMs'),
+    pingEveryUs: readDurationUs(given, 'pingEveryMs'),
+    pingWaitUs: readDurationUs(given, 'pingWaitMs'),
+    spawnUs: readDurationUs(given, 'spawnMs'),
     elect: given['elect'] === true,
     wrong: typeof given['wrong'] === 'number' ? given['wrong'] : null,
   };

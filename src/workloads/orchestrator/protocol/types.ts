@@ -4,7 +4,7 @@
  * import them.
  */
 import type { Context, MessageContext, NodeId, Micros } from '../../../engine/protocol';
-import type { Over } from '../../types';
+import type { WithWorkloadParams } from '../../types';
 
 /** Resolved parameters, as handlers read them. */
 export interface OrchestratorParams {
@@ -70,7 +70,7 @@ export interface ApiState {
 }
 
 export type WorkerTimer = 'checkRound' | 'checkWait';
-type P = Over<OrchestratorParams>;
+type P = WithWorkloadParams<OrchestratorParams>;
 
 export type WorkerContext = Context<CheckMessages, WorkerTimer, P>;
 export type WorkerMessageContext = MessageContext<CheckMessages, WorkerTimer, P>;

@@ -3,8 +3,8 @@
  * leader also checks the other workers. Nodes that do not reply in time are restarted. Only the
  * election detects a failed leader.
  */
-import type { Leads, NodeId, Part } from '../../../engine/protocol';
-import type { Over } from '../../types';
+import type { LeaderBeliefChange, NodeId, ProtocolLayer } from '../../../engine/protocol';
+import type { WithWorkloadParams } from '../../types';
 import type {
   ApiContext,
   ApiState,
@@ -19,7 +19,7 @@ import type {
   WorkerTimer,
 } from './types';
 
-const FIELDS = {
+const MESSAGE_FIELDS = {
   Check: { round: 'int' },
   CheckReply: { round: 'int' },
   Order: { serve: 'bool' },
@@ -27,7 +27,7 @@ const FIELDS = {
 } as const;
 
 /** Returns the API servers that a worker monitors. Servers are assigned round-robin. */
-export function careOf(
+export function listAssignedApis(
   self: NodeId,
   all: readonly NodeId[],
   apis: readonly NodeId[],
@@ -42,27 +42,27 @@ export function careOf(
  * True if this worker monitors the other workers: the leader or, with elections off, always the
  * first worker.
  */
-function isBoss(s: WorkerState, ctx: WorkerContext): boolean {
+function isSupervisor(s: WorkerState, ctx: WorkerContext): boolean {
   return ctx.params.workload.elect ? s.mine : ctx.all[0] === ctx.self;
 }
 
-function begin(_s: WorkerState, ctx: WorkerContext): void {
+function startHealthChecks(_s: WorkerState, ctx: WorkerContext): void {
   ctx.setTimer('checkRound', ctx.params.workload.pingEveryUs);
 }
 
-function onLeads(s: WorkerState, { mine }: Leads): void {
+function onLeads(s: WorkerState, { mine }: LeaderBeliefChange): void {
   s.mine = mine;
 }
 
-function onRound(s: WorkerState, ctx: WorkerContext): void {
+function onCheckRound(s: WorkerState, ctx: WorkerContext): void {
   const { workers, pingEveryUs, pingWaitUs } = ctx.params.workload;
-  const apis = careOf(ctx.self, ctx.all, ctx.of('api'), workers);
-  const supervises = isBoss(s, ctx);
+  const apis = listAssignedApis(ctx.self, ctx.all, ctx.of('api'), workers);
+  const supervises = isSupervisor(s, ctx);
   const asked = supervises ? [...apis, ...ctx.peers] : apis;
   s.round += 1;
   s.asked = asked;
   ctx.setTimer('checkRound', pingEveryUs);
-  if (ctx.given('OR5', supervises, { supervises })) order(s, ctx);
+  if (ctx.given('OR5', supervises, { supervises })) sendOrder(s, ctx);
   if (ctx.given('OR1', !supervises, { supervises })) ctx.when('OR1', apis.length > 0, { apis });
   if (ctx.given('OR2', supervises, { supervises })) ctx.when('OR2', asked.length > 0, { asked });
   if (asked.length === 0) return;
@@ -74,17 +74,17 @@ function onRound(s: WorkerState, ctx: WorkerContext): void {
  * The leader orders all workers to keep serving. A faulty leader orders them to stop, and they do
  * not validate the order.
  */
-function order(s: WorkerState, ctx: WorkerContext): void {
+function sendOrder(s: WorkerState, ctx: WorkerContext): void {
   const { wrong } = ctx.params.workload;
   if (!ctx.when('OR5', wrong !== null, { wrong })) return;
   const serve = ctx.all.indexOf(ctx.self) + 1 !== wrong;
   ctx.broadcast({ type: 'Order', serve });
-  obey(s, { serve }, ctx);
+  forwardOrder(s, { serve }, ctx);
 }
 
-function obey(_s: WorkerState, { serve }: Order, ctx: WorkerContext): void {
+function forwardOrder(_s: WorkerState, { serve }: Order, ctx: WorkerContext): void {
   const { workers } = ctx.params.workload;
-  const apis = careOf(ctx.self, ctx.all, ctx.of('api'), workers);
+  const apis = listAssignedApis(ctx.self, ctx.all, ctx.of('api'), workers);
   if (!ctx.when('OR6', apis.length > 0, { apis })) return;
   for (const node of apis) ctx.send(node, { type: 'Switch', serve });
 }
@@ -103,31 +103,31 @@ function onCheckReply(s: WorkerState, { round }: CheckReply, ctx: WorkerMessageC
 /**
  * Restarts every node that has not replied. Restarting a node that is actually up has no effect.
  */
-function onWait(s: WorkerState, ctx: WorkerContext): void {
-  const silent = s.asked.filter((node) => isBoss(s, ctx) || !ctx.peers.includes(node));
+function onCheckTimeout(s: WorkerState, ctx: WorkerContext): void {
+  const silent = s.asked.filter((node) => isSupervisor(s, ctx) || !ctx.peers.includes(node));
   if (!ctx.when('OR4', silent.length > 0, { silent })) return;
   s.mending = silent;
   for (const node of silent) ctx.spawn(node, ctx.params.workload.spawnUs);
 }
 
-export const workerPart: Part<
+export const workerLayer: ProtocolLayer<
   WorkerState,
   Omit<CheckMessages, 'Switch'>,
   WorkerTimer,
-  Over<OrchestratorParams>
+  WithWorkloadParams<OrchestratorParams>
 > = {
   plain: true,
-  messages: { Check: FIELDS.Check, CheckReply: FIELDS.CheckReply, Order: FIELDS.Order },
+  messages: { Check: MESSAGE_FIELDS.Check, CheckReply: MESSAGE_FIELDS.CheckReply, Order: MESSAGE_FIELDS.Order },
   timers: ['checkRound', 'checkWait'],
   suspect: '',
   init: () => ({ stable: {}, mine: false, round: 0, asked: [], mending: [] }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: begin,
-  onRestart: begin,
+  onStart: startHealthChecks,
+  onRestart: startHealthChecks,
   onLeads,
-  on: { Check: onCheck, CheckReply: onCheckReply, Order: obey },
-  sends: { Switch: FIELDS.Switch },
-  timeouts: { checkRound: onRound, checkWait: onWait },
+  on: { Check: onCheck, CheckReply: onCheckReply, Order: forwardOrder },
+  sends: { Switch: MESSAGE_FIELDS.Switch },
+  timeouts: { checkRound: onCheckRound, checkWait: onCheckTimeout },
 };
 
 function onApiCheck(s: ApiState, { round }: Check, ctx: ApiContext): void {
@@ -146,15 +146,15 @@ function onSwitch(s: ApiState, { serve }: Order, ctx: ApiContext): void {
 }
 
 /** An API server answers health checks and can be ordered to stop or resume serving. */
-export const apiPart: Part<
+export const apiServerLayer: ProtocolLayer<
   ApiState,
   Pick<CheckMessages, 'Check' | 'Switch'>,
   never,
-  Over<OrchestratorParams>
+  WithWorkloadParams<OrchestratorParams>
 > = {
   plain: true,
-  messages: { Check: FIELDS.Check, Switch: FIELDS.Switch },
-  sends: { CheckReply: FIELDS.CheckReply },
+  messages: { Check: MESSAGE_FIELDS.Check, Switch: MESSAGE_FIELDS.Switch },
+  sends: { CheckReply: MESSAGE_FIELDS.CheckReply },
   timers: [],
   suspect: '',
   init: () => ({ stable: {}, checks: 0, serves: true }),

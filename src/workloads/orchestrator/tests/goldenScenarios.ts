@@ -1,7 +1,7 @@
 /** Golden scenarios for the orchestrator, in which both API servers and their workers fail. */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-export const golden: readonly Trouble[] = [
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'workers and servers fall, clocks run apart',
     algorithm: 'raft',

@@ -1,15 +1,15 @@
 /** Each orchestrator scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/summary';
-import { outcomeOf } from '../../testing/outcome';
-import { presets } from '../scenarios';
+import { summarizePreset } from '../../testing/outcome';
+import { scenarios } from '../scenarios';
 import { en } from '../presentation/texts';
 
-const outcome = (id: string): Promise<Summary> => outcomeOf(presets, id);
+const outcome = (id: string): Promise<Summary> => summarizePreset(scenarios, id);
 
 describe("orchestrator scenarios", () => {
   it("have texts and cause no unexpected violations", async () => {
-    for (const { id, title, watch } of presets) {
+    for (const { id, title, watch } of scenarios) {
       expect(en[title], id).toBeTruthy();
       expect(en[watch], id).toBeTruthy();
       const { properties, ended, commands } = await outcome(id);
@@ -42,9 +42,9 @@ describe("orchestrator scenarios", () => {
     const healed = await outcome('leader');
     expect(healed.workload).toMatchObject({ apisUp: 3, respawns: 4 });
     expect(healed.workload?.['apiUptime']).toBeGreaterThan(0.8);
-    const rotten = await outcome('no-election');
-    expect(rotten.workload).toMatchObject({ apisUp: 1, respawns: 0 });
-    expect(rotten.workload?.['apiUptime']).toBeLessThan(0.6);
+    const degraded = await outcome('no-election');
+    expect(degraded.workload).toMatchObject({ apisUp: 1, respawns: 0 });
+    expect(degraded.workload?.['apiUptime']).toBeLessThan(0.6);
   });
 
   it("bad-leader: API servers stay stopped until the faulty leader is replaced", async () => {

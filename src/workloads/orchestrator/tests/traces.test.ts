@@ -1,9 +1,9 @@
 /** Golden trace. `npx vitest run -u` updates it. */
 import { expect, it } from 'vitest';
-import { traceOnRaft } from '../../testing/trace';
+import { recordTraceOnRaft } from '../../testing/trace';
 
 it('golden trace: a worker restarts a crashed API server', async () => {
-  const trace = await traceOnRaft({
+  const trace = await recordTraceOnRaft({
     workload: { kind: 'orchestrator', apis: 2, spawnMs: 200 },
     commands: [{ atMs: 250, do: 'crash', node: ['n2', 'a2'] }],
     untilMs: 1100,

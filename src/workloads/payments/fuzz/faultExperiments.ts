@@ -3,22 +3,22 @@
  * ms of every 200, so a randomly timed fault often interrupts it.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { figures } from '../metrics';
+import { computeMetrics } from '../metrics';
 import type { ObservedRun } from '../../../fuzz/observed';
-import type { Cell } from '../../../fuzz/coverage/types';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that must hold under every fault. */
-const SAFE = ['PAY1', 'PAY2', 'PAY3', 'PAY5', 'PAY6'];
+const SAFETY_PROPERTIES = ['PAY1', 'PAY2', 'PAY3', 'PAY5', 'PAY6'];
 
-type Workload = NonNullable<Scenario['workload']>;
+type WorkloadConfig = NonNullable<Scenario['workload']>;
 
 /**
  * Builds a scenario with three servers, n1 as the leader, and one customer whose orders arrive at
  * 210 ms, 410 ms and so on.
  */
-function paying(
+function createScenario(
   seed: string,
-  workload: Omit<Workload, 'kind'>,
+  workload: Omit<WorkloadConfig, 'kind'>,
   commands: readonly Command[],
 ): Scenario {
   return {
@@ -34,50 +34,50 @@ function paying(
   };
 }
 
-function isDouble({ kernel }: ObservedRun): boolean {
-  return (figures(kernel.view)['doubleCharges'] ?? 0) > 0;
+function hasDoubleCharge({ kernel }: ObservedRun): boolean {
+  return (computeMetrics(kernel.view)['doubleCharges'] ?? 0) > 0;
 }
 
 /** Pauses the leader for one second between its leadership check and its charge. */
-const STOPPED: Command = { atMs: [235, 325], do: 'pause', node: 'n1', forMs: 1000 };
+const PAUSE_LEADER: Command = { atMs: [235, 325], do: 'pause', node: 'n1', forMs: 1000 };
 
-function cell(rest: Pick<Cell, 'id' | 'what' | 'fault' | 'scenario'>): Cell {
+function createExperiment(rest: Pick<FaultExperiment, 'id' | 'what' | 'fault' | 'scenario'>): FaultExperiment {
   return {
     ...rest,
     algorithm: 'payments',
-    properties: SAFE,
-    unbroken: SAFE,
-    isSeen: isDouble,
+    properties: SAFETY_PROPERTIES,
+    unbroken: SAFETY_PROPERTIES,
+    isSeen: hasDoubleCharge,
   };
 }
 
-export const cells: readonly Cell[] = [
-  cell({
+export const faultExperiments: readonly FaultExperiment[] = [
+  createExperiment({
     id: 'payments/no-election',
     what: 'An invoice is charged more than once.',
     fault: 'no leader is elected (control: only the leader processes orders)',
-    scenario: (seed, isFaulty) => paying(seed, { elect: !isFaulty }, []),
+    scenario: (seed, isFaulty) => createScenario(seed, { elect: !isFaulty }, []),
   }),
-  cell({
+  createExperiment({
     id: 'payments/paused',
     what: 'An invoice is charged twice, once by the paused leader and once by its successor.',
     fault:
       'the leader pauses while processing an order, without fencing (control: fencing at the bank)',
-    scenario: (seed, isFaulty) => paying(seed, { fence: isFaulty ? 'none' : 'bank' }, [STOPPED]),
+    scenario: (seed, isFaulty) => createScenario(seed, { fence: isFaulty ? 'none' : 'bank' }, [PAUSE_LEADER]),
   }),
-  cell({
+  createExperiment({
     id: 'payments/wrong-door',
     what: 'An invoice is charged twice even though the database rejects the stale leader.',
     fault: 'only the database checks fencing tokens (control: charges carry idempotency keys)',
     scenario: (seed, isFaulty) =>
-      paying(seed, { fence: 'database', idempotency: !isFaulty }, [STOPPED]),
+      createScenario(seed, { fence: 'database', idempotency: !isFaulty }, [PAUSE_LEADER]),
   }),
-  cell({
+  createExperiment({
     id: 'payments/crash-between',
     what: 'An invoice is charged twice. The second charge has a higher token, so fencing does not stop it.',
     fault: 'the leader crashes between Charge and Mark (control: it crashes before Charge)',
     scenario: (seed, isFaulty) =>
-      paying(seed, { fence: 'bank' }, [
+      createScenario(seed, { fence: 'bank' }, [
         { atMs: isFaulty ? [331, 349] : [235, 325], do: 'crash', node: 'n1' },
       ]),
   }),

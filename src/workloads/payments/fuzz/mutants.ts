@@ -2,72 +2,72 @@
 import type { Context } from '../../../engine/protocol';
 import type { BankState, DatabaseState, ServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
-import { disguised, inKind, inServers, onMessage, onTimer } from '../../../fuzz/mutation/wrap';
-import type { Change } from '../../../fuzz/mutation/wrap';
+import { overrideContext, mutateWorkloadNodeKind, mutateWorkloadServers, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
+import type { LayerMutation } from '../../../fuzz/mutation/wrap';
 import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
 const as = <S>(state: object): S => state as S;
 
 /** Clears the highest fencing token before each message of this type. */
-const forgetsTop = (type: string): Change =>
-  onMessage(type, (handle) => (state, m, ctx) => {
+const forgetsMaxToken = (type: string): LayerMutation =>
+  wrapMessageHandler(type, (handle) => (state, m, ctx) => {
     const s = as<BankState | DatabaseState>(state);
     Object.assign(s, { stable: { ...s.stable, maxToken: null } });
     handle(state, m, ctx);
   });
 
-const mutant = createWorkloadMutantFactory('payments');
+const createMutant = createWorkloadMutantFactory('payments');
 
 export const mutants: readonly WorkloadMutant[] = [
-  mutant(
+  createMutant(
     'open-door',
     'The bank forgets the highest token between two charges.',
     ['PAY2'],
-    inKind('bank', forgetsTop('Charge')),
+    mutateWorkloadNodeKind('bank', forgetsMaxToken('Charge')),
   ),
-  mutant(
+  createMutant(
     'open-file',
     'The database forgets the highest token between two marks.',
     ['PAY3'],
-    inKind('database', forgetsTop('Mark')),
+    mutateWorkloadNodeKind('database', forgetsMaxToken('Mark')),
   ),
-  mutant(
+  createMutant(
     'key-of-the-attempt',
     'The idempotency key depends on the server as well as the invoice, so the bank does not recognize a retry.',
     ['PAY1'],
-    inKind(
+    mutateWorkloadNodeKind(
       'bank',
-      onMessage('Charge', (handle) => (s, m, ctx) => handle(s, { ...m, key: null }, ctx)),
+      wrapMessageHandler('Charge', (handle) => (s, m, ctx) => handle(s, { ...m, key: null }, ctx)),
     ),
   ),
-  mutant(
+  createMutant(
     'charges-twice',
     'A server sends each Charge twice.',
     ['PAY4'],
-    inServers(
-      onTimer('work', (handle) => (s, ctx, key) => {
+    mutateWorkloadServers(
+      wrapTimerHandler('work', (handle) => (s, ctx, key) => {
         const send: Context['send'] = (to, message) => {
           ctx.send(to, message);
           ctx.send(to, message);
         };
-        handle(s, disguised(ctx, { send }), key);
+        handle(s, overrideContext(ctx, { send }), key);
       }),
     ),
   ),
-  mutant(
+  createMutant(
     'says-paid-at-once',
     'A server treats an unpaid invoice as paid.',
     ['PAY5'],
-    inServers(
-      onMessage('LookupReply', (handle) => (s, m, ctx) => handle(s, { ...m, paid: true }, ctx)),
+    mutateWorkloadServers(
+      wrapMessageHandler('LookupReply', (handle) => (s, m, ctx) => handle(s, { ...m, paid: true }, ctx)),
     ),
   ),
-  mutant(
+  createMutant(
     'everyone-leads',
     'A server accepts orders even when it is not the leader.',
     ['PAY6'],
-    inServers(
-      onMessage('Order', (handle) => (s, m, ctx) => {
+    mutateWorkloadServers(
+      wrapMessageHandler('Order', (handle) => (s, m, ctx) => {
         as<ServerState>(s).mine = true;
         handle(s, m, ctx);
       }),

@@ -2,17 +2,17 @@
  * The payments rule table: pseudocode, conditions and captions. The handlers decide which rules
  * apply. Rules that run on a candidate are prefixed with the name of their layer (`app:PY1`).
  */
-import type { Values } from '../../../engine/protocol';
-import { shown } from '../../../sdk/conditions';
-import type { Condition, RuleTable, Told } from '../../../sdk/ruleTable';
-import { describeRules } from '../../shared/rules';
-import type { Fence } from '../protocol/types';
+import type { ConditionValues } from '../../../engine/protocol';
+import { formatPseudocodeValue } from '../../../sdk/conditions';
+import type { RuleCondition, RuleTable, RuleContext } from '../../../sdk/ruleTable';
+import { buildWorkloadRules } from '../../shared/rules';
+import type { FencingMode } from '../protocol/types';
 
-const GAP =
+const PAUSE_SOURCE =
   'Kleppmann 2016, "How to do distributed locking": a pause between the check and the write';
-const FENCE = 'Burrows 2006, 2.4 (sequencers); Kleppmann 2016 (fencing tokens)';
-const KEY = 'Kleppmann 2017, chapter 12: a request ID makes an operation idempotent';
-const OURS = 'our choice: customers retry and do not know which server is the leader';
+const FENCING_SOURCE = 'Burrows 2006, 2.4 (sequencers); Kleppmann 2016 (fencing tokens)';
+const IDEMPOTENCY_SOURCE = 'Kleppmann 2017, chapter 12: a request ID makes an operation idempotent';
+const RETRY_SOURCE = 'our choice: customers retry and do not know which server is the leader';
 const ORDER = 'Server: on Order';
 const LOOKUP = 'Server: on LookupReply';
 const CHARGED = 'Server: on ChargeReply, MarkReply';
@@ -22,12 +22,12 @@ const CUSTOMER = 'Customer';
 
 const AT_STAGE = 'a job is at this stage';
 
-const mayTakeOrder: Condition = ({ elect, mine, token }) =>
+const mayTakeOrder: RuleCondition = ({ elect, mine, token }) =>
   elect
-    ? { text: 'I believe I am the leader', value: mine ? `token ${shown(token)}` : 'no' }
+    ? { text: 'I believe I am the leader', value: mine ? `token ${formatPseudocodeValue(token)}` : 'no' }
     : { text: 'elect is off', value: '' };
 
-const isRejected: Condition = (_, { message }) => ({
+const isRejected: RuleCondition = (_, { message }) => ({
   text:
     message?.type === 'ChargeReply'
       ? 'the bank rejected the charge'
@@ -36,30 +36,30 @@ const isRejected: Condition = (_, { message }) => ({
 });
 
 const describeKey =
-  (text: string): Condition =>
-  ({ count }) => ({ text, value: count === null ? 'no key' : `charges so far: ${shown(count)}` });
+  (text: string): RuleCondition =>
+  ({ count }) => ({ text, value: count === null ? 'no key' : `charges so far: ${formatPseudocodeValue(count)}` });
 
 /** The token comparison if `service` checks tokens, and the text `otherwise` if it does not. */
 const describeFence =
-  (service: Fence, comparison: string, otherwise: string): Condition =>
+  (service: FencingMode, comparison: string, otherwise: string): RuleCondition =>
   ({ fence, token, maxToken }) =>
     fence === service
-      ? { text: comparison, value: `${shown(token)}, ${shown(maxToken)}` }
-      : { text: otherwise, value: shown(fence) };
+      ? { text: comparison, value: `${formatPseudocodeValue(token)}, ${formatPseudocodeValue(maxToken)}` }
+      : { text: otherwise, value: formatPseudocodeValue(fence) };
 
-const isFenced = (service: Fence) =>
+const isFenced = (service: FencingMode) =>
   describeFence(service, 'token < maxToken', `fence = ${service}`);
-const passesFence = (service: Fence) =>
+const passesFence = (service: FencingMode) =>
   describeFence(service, 'token ≥ maxToken', 'this service does not check tokens');
 
 /** The invoice and token of the message or timer that the step handles. */
-function readRequest({ step, message }: Told<unknown, unknown>): Values {
-  const { invoice = Number(step.event.timer?.key), token = null } = message as Values;
+function readRequest({ step, message }: RuleContext<unknown, unknown>): ConditionValues {
+  const { invoice = Number(step.event.timer?.key), token = null } = message as ConditionValues;
   return { invoice, token, hasToken: token !== null };
 }
 
 /** With a slow disk, a new Order is only sent in a later step. */
-function readOrder({ step }: Told<unknown, unknown>): Values {
+function readOrder({ step }: RuleContext<unknown, unknown>): ConditionValues {
   const sent = step.effects.find((effect) => effect.do === 'send');
   return { invoice: Number(sent?.message['invoice']), isSent: sent !== undefined };
 }
@@ -67,83 +67,83 @@ function readOrder({ step }: Told<unknown, unknown>): Values {
 const table: RuleTable = {
   'app:PY1': {
     group: ORDER,
-    source: GAP,
+    source: PAUSE_SOURCE,
     if: [mayTakeOrder, 'the invoice has no job yet'],
     lines: [
       'if (I am the leader or elect is off) and the invoice has no job:',
       '  token := my fencing token; send Lookup to the database',
     ],
-    say: '{{node}} accepts the order and sends Lookup to check whether invoice {{invoice}} is paid.',
+    caption: '{{node}} accepts the order and sends Lookup to check whether invoice {{invoice}} is paid.',
   },
   'app:PY2': {
     group: LOOKUP,
-    source: OURS,
+    source: RETRY_SOURCE,
     if: [AT_STAGE, 'the invoice is paid'],
     lines: ['if the invoice is paid: send Paid to the customer'],
-    say: 'Invoice {{invoice}} is already paid, so {{node}} just sends Paid to the customer.',
+    caption: 'Invoice {{invoice}} is already paid, so {{node}} just sends Paid to the customer.',
   },
   'app:PY3': {
     group: LOOKUP,
-    source: GAP,
+    source: PAUSE_SOURCE,
     else: { of: 'app:PY2', if: 'the invoice is unpaid' },
     do: 'else: process the order for workMs',
-    say: 'Invoice {{invoice}} is unpaid, so {{node}} starts processing it.',
+    caption: 'Invoice {{invoice}} is unpaid, so {{node}} starts processing it.',
   },
   'app:PY4': {
     group: 'Server: when processing is complete',
-    source: GAP,
+    source: PAUSE_SOURCE,
     if: AT_STAGE,
     lines: ['send Charge{token, key} to the bank', '(leadership is not checked again)'],
-    say: '{{node}} sends Charge for invoice {{invoice}} without checking that it is still the leader.',
+    caption: '{{node}} sends Charge for invoice {{invoice}} without checking that it is still the leader.',
   },
   'app:PY5': {
     group: CHARGED,
-    source: OURS,
+    source: RETRY_SOURCE,
     if: [AT_STAGE, 'the charge succeeded'],
     lines: ['if the charge succeeded: send Mark{token} to the database'],
-    say: 'The bank has charged invoice {{invoice}}, so {{node}} sends Mark to the database.',
+    caption: 'The bank has charged invoice {{invoice}}, so {{node}} sends Mark to the database.',
   },
   'app:PY6': {
     group: CHARGED,
-    source: FENCE,
+    source: FENCING_SOURCE,
     if: [AT_STAGE, isRejected],
     lines: ['if the request was rejected: abandon the job'],
-    say: '{{from}} rejected {{node}}’s request for invoice {{invoice}} because its fencing token is stale.',
+    caption: '{{from}} rejected {{node}}’s request for invoice {{invoice}} because its fencing token is stale.',
   },
   'app:PY7': {
     group: CHARGED,
-    source: OURS,
+    source: RETRY_SOURCE,
     if: [AT_STAGE, 'the invoice was marked'],
     lines: ['if the invoice was marked: send Paid to the customer'],
-    say: 'Invoice {{invoice}} is charged and marked as paid, so {{node}} sends Paid to the customer.',
+    caption: 'Invoice {{invoice}} is charged and marked as paid, so {{node}} sends Paid to the customer.',
   },
   'app:PY8': {
     group: 'Server: on reply timeout',
-    source: OURS,
+    source: RETRY_SOURCE,
     lines: ['after 2 × everyMs: abandon the job', '(the outcome is unknown)'],
-    say: '{{node}} times out waiting for a reply about invoice {{invoice}}. It abandons the job without knowing the outcome.',
+    caption: '{{node}} times out waiting for a reply about invoice {{invoice}}. It abandons the job without knowing the outcome.',
   },
   PB2: {
     group: BANK,
-    source: KEY,
+    source: IDEMPOTENCY_SOURCE,
     if: describeKey('the key was seen before'),
     lines: ['if the key was seen before: reply success without charging'],
-    say: '{{node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
+    caption: '{{node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
   },
   PB1: {
     group: BANK,
-    source: FENCE,
+    source: FENCING_SOURCE,
     else: { of: 'PB2', if: describeKey('the key is new or absent') },
     if: isFenced('bank'),
     lines: ['else if fence = bank and token < maxToken: reject'],
-    say: '{{node}} rejects the Charge from {{from}} because it has already seen a token higher than {{token}}.',
+    caption: '{{node}} rejects the Charge from {{from}} because it has already seen a token higher than {{token}}.',
   },
   PB3: {
     group: BANK,
-    source: FENCE,
+    source: FENCING_SOURCE,
     else: { of: 'PB1', if: passesFence('bank') },
     do: 'else: charge; maxToken := max(maxToken, token); persist; reply',
-    say: {
+    caption: {
       by: 'hasToken',
       true: '{{node}} charges invoice {{invoice}} at the request of {{from}} (token {{token}}).',
       false: '{{node}} charges invoice {{invoice}} at the request of {{from}}.',
@@ -151,49 +151,49 @@ const table: RuleTable = {
   },
   PD1: {
     group: DATABASE,
-    source: OURS,
+    source: RETRY_SOURCE,
     do: 'on Lookup: reply whether the invoice is marked as paid',
   },
   PD2: {
     group: DATABASE,
-    source: FENCE,
+    source: FENCING_SOURCE,
     if: isFenced('database'),
     lines: ['on Mark: if fence = database and token < maxToken: reject'],
-    say: '{{node}} rejects the Mark from {{from}} because it has already seen a token higher than {{token}}.',
+    caption: '{{node}} rejects the Mark from {{from}} because it has already seen a token higher than {{token}}.',
   },
   PD3: {
     group: DATABASE,
-    source: FENCE,
+    source: FENCING_SOURCE,
     else: { of: 'PD2', if: passesFence('database') },
     do: 'else: mark the invoice as paid; persist; reply',
-    say: '{{node}} marks invoice {{invoice}} as paid.',
+    caption: '{{node}} marks invoice {{invoice}} as paid.',
   },
   PC1: {
     group: CUSTOMER,
-    source: OURS,
+    source: RETRY_SOURCE,
     if: 'no invoice is open',
     lines: ['every everyMs: if no invoice is open, send a new Order to all servers'],
-    say: { by: 'isSent', true: '{{node}} sends an Order for invoice {{invoice}} to every server.' },
-    tell: readOrder,
+    caption: { by: 'isSent', true: '{{node}} sends an Order for invoice {{invoice}} to every server.' },
+    getValues: readOrder,
   },
   PC2: {
     group: CUSTOMER,
-    source: OURS,
+    source: RETRY_SOURCE,
     else: { of: 'PC1', if: 'an invoice is open' },
     do: 'else: resend the Order for the open invoice',
-    say: '{{node}} has no confirmation for invoice {{invoice}}, so it resends the Order.',
-    tell: readOrder,
+    caption: '{{node}} has no confirmation for invoice {{invoice}}, so it resends the Order.',
+    getValues: readOrder,
   },
   PC3: {
     group: CUSTOMER,
-    source: OURS,
+    source: RETRY_SOURCE,
     if: 'the message is for the open invoice',
     lines: ['on Paid for the open invoice: close the invoice'],
-    say: '{{node}} receives confirmation that invoice {{invoice}} is paid.',
+    caption: '{{node}} receives confirmation that invoice {{invoice}} is paid.',
   },
 };
 
-export const { rules, guards, sentences, ruleTexts } = describeRules(
+export const { rules, guards, sentences, ruleTexts } = buildWorkloadRules(
   'payments',
   table,
   readRequest,

@@ -1,5 +1,5 @@
 /** Titles and descriptions of the payments scenarios. */
-export const presetTexts: { readonly [key: string]: string } = {
+export const scenarioTexts: { readonly [key: string]: string } = {
   'payments.preset.no-election.title': 'Payments without a leader',
   'payments.preset.no-election.watch':
     'Three servers handle one customer’s orders without electing a leader. Every server processes every order, so each invoice is charged three times.',

@@ -1,5 +1,5 @@
 /** English text for the payments workload, by translation key. Includes the scenario texts. */
-import { presetTexts } from './scenarioTexts';
+import { scenarioTexts } from './scenarioTexts';
 
 export const en: { readonly [key: string]: string } = {
   'payments.kind.customer': 'customer',
@@ -73,5 +73,5 @@ export const en: { readonly [key: string]: string } = {
   'payments.onWaking.again': 'it will charge an invoice that has already been paid',
   'payments.onWaking': 'it will charge the invoice it was processing',
 
-  ...presetTexts,
+  ...scenarioTexts,
 };

@@ -5,94 +5,94 @@
  */
 import type {
   AnyMessage,
-  Face,
+  Presentation,
   Json,
-  MessageFace,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
+  Decoration,
+  LayerState,
   WorldView,
 } from '../../../engine/protocol';
-import { NONE, countAt, total } from '../../shared/counts';
-import type { Over, WorkloadFace } from '../../types';
+import { EMPTY_COUNTS, getCountAt, sumCounts } from '../../shared/counts';
+import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { getInvoiceNumber } from '../protocol/customer';
-import { beyondFirst } from '../metrics';
+import { countDuplicateCharges } from '../metrics';
 import { ruleTexts, sentences } from './rules';
 import { en } from './texts';
 import type {
   BankState,
   CustomerState,
   DatabaseState,
-  Fence,
+  FencingMode,
   PaymentsParams,
   ServerState,
 } from '../protocol/types';
 
-function looks(
+function createStyle(
   type: string,
   initial: string,
-  shape: MessageFace['shape'],
-  colour: MessageFace['colour'],
-): (message: AnyMessage) => MessageFace {
+  shape: MessageStyle['shape'],
+  color: MessageStyle['color'],
+): (message: AnyMessage) => MessageStyle {
   return ({ invoice }) => ({
     word: `payments.word.${type}`,
     initial,
     shape,
-    colour,
+    color,
     carries: Number(invoice),
   });
 }
 
 /** Styles a request with its fencing token, if it has one, instead of its invoice number. */
-function underToken(type: string, initial: string): (message: AnyMessage) => MessageFace {
-  const face = looks(type, initial, 'request', 'lead');
+function createTokenStyle(type: string, initial: string): (message: AnyMessage) => MessageStyle {
+  const presentation = createStyle(type, initial, 'request', 'lead');
   return (message) => {
     const { token } = message;
-    if (token === null) return face(message);
-    return { ...face(message), word: `payments.word.${type}.token`, carries: Number(token) };
+    if (token === null) return presentation(message);
+    return { ...presentation(message), word: `payments.word.${type}.token`, carries: Number(token) };
   };
 }
 
 /** Styles a reply as a grant or a rejection, depending on one message field. */
-function answers(
+function createYesNoStyle(
   type: string,
   initial: string,
   field: string,
-): (message: AnyMessage) => MessageFace {
-  const yes = looks(`${type}.yes`, initial, 'grant', 'yes');
-  const no = looks(`${type}.no`, initial, 'refusal', 'no');
+): (message: AnyMessage) => MessageStyle {
+  const yes = createStyle(`${type}.yes`, initial, 'grant', 'yes');
+  const no = createStyle(`${type}.no`, initial, 'refusal', 'no');
   return (message) => (message[field] === true ? yes(message) : no(message));
 }
 
-const messages: Face['messages'] = {
-  Order: looks('Order', 'ORD', 'request', 'ask'),
-  Lookup: looks('Lookup', 'L', 'request', 'quiet'),
+const messages: Presentation['messages'] = {
+  Order: createStyle('Order', 'ORD', 'request', 'ask'),
+  Lookup: createStyle('Lookup', 'L', 'request', 'quiet'),
   LookupReply: (message) => ({
-    ...looks(message['paid'] === true ? 'paidAlready' : 'unpaid', 'LR', 'answer', 'quiet')(message),
+    ...createStyle(message['paid'] === true ? 'paidAlready' : 'unpaid', 'LR', 'answer', 'quiet')(message),
   }),
-  Charge: underToken('Charge', 'CH'),
-  ChargeReply: answers('ChargeReply', 'CR', 'done'),
-  Mark: underToken('Mark', 'M'),
-  MarkReply: answers('MarkReply', 'MR', 'done'),
-  Paid: looks('Paid', 'PD', 'announce', 'yes'),
+  Charge: createTokenStyle('Charge', 'CH'),
+  ChargeReply: createYesNoStyle('ChargeReply', 'CR', 'done'),
+  Mark: createTokenStyle('Mark', 'M'),
+  MarkReply: createYesNoStyle('MarkReply', 'MR', 'done'),
+  Paid: createStyle('Paid', 'PD', 'announce', 'yes'),
 };
 
 /** Background traffic that accompanies every order. */
-const ROUTINE: readonly string[] = ['Order', 'Lookup', 'LookupReply', 'Mark', 'MarkReply'];
+const ROUTINE_MESSAGES: readonly string[] = ['Order', 'Lookup', 'LookupReply', 'Mark', 'MarkReply'];
 
-function door(
-  at: Fence,
-  fence: Fence,
+function getFenceDecorations(
+  at: FencingMode,
+  fence: FencingMode,
   number: number | null,
   refused: number | null,
-): readonly Ornament[] {
+): readonly Decoration[] {
   if (at !== fence) return [];
-  const turned = refused === null ? {} : { refused };
-  return [{ kind: 'door', number, ...turned, label: 'payments.mark.door' }];
+  const rejection = refused === null ? {} : { refused };
+  return [{ kind: 'door', number, ...rejection, label: 'payments.mark.door' }];
 }
 
 /** Counts the bank's charges to a customer, including those not yet confirmed. */
-function countCharges(world: WorldView, customer: NodeId): Ornament {
+function countCharges(world: WorldView, customer: NodeId): Decoration {
   const nodes = world.ids.map((id) => world.node(id));
   const customers = nodes.filter(({ kind }) => kind === 'customer');
   const bank = nodes.find(({ kind }) => kind === 'bank')?.state as BankState | undefined;
@@ -102,39 +102,39 @@ function countCharges(world: WorldView, customer: NodeId): Ornament {
   let alarm = false;
   for (let order = 0; order < made; order++) {
     const invoice = getInvoiceNumber(order, index, customers.length);
-    const charges = countAt(bank?.stable.charges ?? NONE, invoice - 1);
+    const charges = getCountAt(bank?.stable.charges ?? EMPTY_COUNTS, invoice - 1);
     value += charges;
     alarm ||= charges > 1;
   }
   return { kind: 'count', word: 'payments.count.charged', value, alarm };
 }
 
-function ornaments(state: PartState, world: WorldView, node: NodeId): Ornament[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): Decoration[] {
   const { kind } = world.node(node);
-  const { fence } = (world.params as Over<PaymentsParams>).workload;
+  const { fence } = (world.params as WithWorkloadParams<PaymentsParams>).workload;
   if (kind === 'bank') {
     const { stable, refused } = state as BankState;
-    const doubles = total(stable.charges, beyondFirst);
+    const doubles = sumCounts(stable.charges, countDuplicateCharges);
     return [
-      ...door('bank', fence, stable.maxToken, refused),
+      ...getFenceDecorations('bank', fence, stable.maxToken, refused),
       // Duplicate charges come first, so that they are shown when there is space for only one
       // number.
       ...(doubles > 0
         ? [{ kind: 'count', word: 'payments.count.double', value: doubles, alarm: true } as const]
         : []),
-      { kind: 'count', word: 'payments.count.charges', value: total(stable.charges) },
+      { kind: 'count', word: 'payments.count.charges', value: sumCounts(stable.charges) },
     ];
   }
   if (kind === 'database') {
     const { stable, refused } = state as DatabaseState;
-    return [...door('database', fence, stable.maxToken, refused)];
+    return [...getFenceDecorations('database', fence, stable.maxToken, refused)];
   }
   return [countCharges(world, node)];
 }
 
 // Variables
 
-function one(name: string, value: Json, durable = false) {
+function createVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `payments.var.${name}` };
 }
 
@@ -142,19 +142,19 @@ function one(name: string, value: Json, durable = false) {
  * Returns the text key for an invoice that the server has looked up but not yet charged, with a
  * warning if the bank has charged it since.
  */
-function onWaking(app: PartState, world: WorldView): string | null {
+function describePendingCharge(app: LayerState, world: WorldView): string | null {
   const job = (app as ServerState).jobs.find(({ stage }) => stage === 'work');
   if (job === undefined) return null;
   const isCharged = world.ids
     .map((id) => world.node(id))
     .some(
       ({ kind, state }) =>
-        kind === 'bank' && countAt((state as BankState).stable.charges, job.invoice - 1) > 0,
+        kind === 'bank' && getCountAt((state as BankState).stable.charges, job.invoice - 1) > 0,
     );
   return isCharged ? 'payments.onWaking.again' : 'payments.onWaking';
 }
 
-export const face: WorkloadFace = {
+export const presentation: WorkloadPresentation = {
   roles: {
     open: { glyph: 'plain', word: 'payments.role.open' },
     shopping: { glyph: 'plain', word: 'payments.role.shopping' },
@@ -167,7 +167,7 @@ export const face: WorkloadFace = {
       badge: () => null,
       variables: (state) => {
         const { stable, open, paid } = state as CustomerState;
-        return [one('made', stable.made, true), one('open', open), one('paid', paid)];
+        return [createVariable('made', stable.made, true), createVariable('open', open), createVariable('paid', paid)];
       },
     },
     bank: {
@@ -178,11 +178,11 @@ export const face: WorkloadFace = {
       variables: (state) => {
         const { stable, refused, refusals } = state as BankState;
         return [
-          one('maxToken', stable.maxToken, true),
-          one('charges', total(stable.charges), true),
-          one('doubleCharges', total(stable.charges, beyondFirst), true),
-          one('refused', refused),
-          one('refusals', refusals),
+          createVariable('maxToken', stable.maxToken, true),
+          createVariable('charges', sumCounts(stable.charges), true),
+          createVariable('doubleCharges', sumCounts(stable.charges, countDuplicateCharges), true),
+          createVariable('refused', refused),
+          createVariable('refusals', refusals),
         ];
       },
     },
@@ -193,17 +193,17 @@ export const face: WorkloadFace = {
       badge: () => null,
       variables: (state) => {
         const { stable, refused } = state as DatabaseState;
-        const marked = total(stable.paid, (times) => Math.min(times, 1));
+        const marked = sumCounts(stable.paid, (times) => Math.min(times, 1));
         return [
-          one('maxToken', stable.maxToken, true),
-          one('marked', marked, true),
-          one('refused', refused),
+          createVariable('maxToken', stable.maxToken, true),
+          createVariable('marked', marked, true),
+          createVariable('refused', refused),
         ];
       },
     },
   },
   messages,
-  routine: ({ type }) => ROUTINE.includes(type),
+  routine: ({ type }) => ROUTINE_MESSAGES.includes(type),
   waits: {
     order: { word: 'payments.wait.order', arc: false },
     work: { word: 'payments.wait.work', arc: false },
@@ -216,7 +216,7 @@ export const face: WorkloadFace = {
     const value = jobs.map(({ invoice }) => invoice).join(' ');
     return [{ kind: 'count', word: 'payments.count.jobs', value }];
   },
-  ornaments,
-  onWaking,
+  decorations: getDecorations,
+  onWaking: describePendingCharge,
   texts: { en: { ...en, ...ruleTexts } },
 };

@@ -2,17 +2,17 @@
  * The payments properties, which apply with any underlying algorithm. The checkers read only states
  * and messages, never handlers.
  */
-import { onceEach, onceForAKey, nothingUntrue, onlyTheLeader } from './charges';
-import { risingAtBank, risingAtDatabase } from './fences';
+import { oneChargePerInvoice, oneChargePerKey, noFalseConfirmation, onlyLeaderAcceptsOrders } from './charges';
+import { fencingAtBank, fencingAtDatabase } from './fences';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [
-  onceForAKey,
-  risingAtBank,
-  risingAtDatabase,
-  onceEach,
-  nothingUntrue,
-  onlyTheLeader,
+  oneChargePerKey,
+  fencingAtBank,
+  fencingAtDatabase,
+  oneChargePerInvoice,
+  noFalseConfirmation,
+  onlyLeaderAcceptsOrders,
 ];
 
 /** The workload's message types, which are hidden from the algorithm's checkers. */

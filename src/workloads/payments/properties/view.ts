@@ -4,15 +4,15 @@
  */
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import type { BankState, PaymentsParams } from '../protocol/types';
-import type { Ledger } from '../../../properties/types';
+import type { FaultStats } from '../../../properties/types';
 import { readWorkloadParams } from '../../../properties/steps';
 
-export const paramsOf = readWorkloadParams<PaymentsParams>;
+export const getWorkloadParams = readWorkloadParams<PaymentsParams>;
 
 /**
  * Returns the step's node if it is of this kind and handled a message of this type; otherwise null.
  */
-export function handled(step: Step, kind: string, type: string): NodeId | null {
+export function findHandlingNode(step: Step, kind: string, type: string): NodeId | null {
   const { node, event, message } = step;
   if (node === null || event.kind !== 'deliver' || message?.type !== type) return null;
   return step.world.node(node).kind === kind ? node : null;
@@ -22,7 +22,7 @@ export function handled(step: Step, kind: string, type: string): NodeId | null {
  * Returns the messages of one type sent in the step. Duplicates made by the network are not
  * distinguished.
  */
-export function sent(step: Step, type: string): readonly { readonly [field: string]: unknown }[] {
+export function getSentMessages(step: Step, type: string): readonly { readonly [field: string]: unknown }[] {
   const found: { readonly [field: string]: unknown }[] = [];
   for (const effect of step.effects) {
     if (effect.do === 'send' && effect.message.type === type) found.push(effect.message);
@@ -31,7 +31,7 @@ export function sent(step: Step, type: string): readonly { readonly [field: stri
 }
 
 /** Returns how many times the bank has charged an invoice. Invoice numbers start at 1. */
-export function timesOf({ stable }: BankState, invoice: number): number {
+export function getChargeCount({ stable }: BankState, invoice: number): number {
   for (let at = 0, left = invoice - 1; at < stable.charges.length; at++) {
     const chunk = stable.charges[at] ?? [];
     if (left < 64) return chunk[left] ?? 0;
@@ -41,11 +41,11 @@ export function timesOf({ stable }: BankState, invoice: number): number {
 }
 
 /** Returns how many times an invoice has been charged across all banks. */
-export function chargedIn(world: WorldView, invoice: number): number {
+export function getTotalChargeCount(world: WorldView, invoice: number): number {
   let times = 0;
   for (const id of world.ids) {
     const { kind, state } = world.node(id);
-    if (kind === 'bank') times += timesOf(state as BankState, invoice);
+    if (kind === 'bank') times += getChargeCount(state as BankState, invoice);
   }
   return times;
 }
@@ -53,6 +53,6 @@ export function chargedIn(world: WorldView, invoice: number): number {
 /**
  * A disk wipe erases fencing tokens, idempotency keys and paid marks. Returns '' if there was none.
  */
-export function forgotten({ wiped }: Ledger): string {
+export function explainDiskWipe({ wiped }: FaultStats): string {
   return wiped > 0 ? 'a disk was wiped' : '';
 }

@@ -2,16 +2,16 @@
  * A customer has one open invoice at a time. It does not know the leader, so it sends the order to
  * every server and retries until one confirms payment. Invoice numbers are unique across customers.
  */
-import type { Part } from '../../../engine/protocol';
-import type { Over } from '../../types';
-import { TO_CUSTOMERS, TO_SERVERS } from './schemas';
+import type { ProtocolLayer } from '../../../engine/protocol';
+import type { WithWorkloadParams } from '../../types';
+import { MESSAGES_TO_CUSTOMERS, MESSAGES_TO_SERVERS } from './schemas';
 import type {
   CustomerContext,
   CustomerState,
   CustomerTimer,
-  Paid,
+  PaidNotice,
   PaymentsParams,
-  ToCustomers,
+  CustomerMessages,
 } from './types';
 
 /** Invoice numbers start at 1 and are interleaved among the customers. `order` and `customer` count from 0. */
@@ -19,12 +19,12 @@ export function getInvoiceNumber(order: number, customer: number, customers: num
   return order * customers + customer + 1;
 }
 
-function begin(s: CustomerState, ctx: CustomerContext): void {
+function startOrdering(s: CustomerState, ctx: CustomerContext): void {
   ctx.becomes('shopping', 'payments.begins');
-  const place = ctx.all.indexOf(ctx.self);
+  const index = ctx.all.indexOf(ctx.self);
   const { everyUs } = ctx.params.workload;
   // Stagger the customers' first orders over one interval.
-  ctx.setTimer('order', Math.floor((everyUs * (place + 1)) / ctx.all.length));
+  ctx.setTimer('order', Math.floor((everyUs * (index + 1)) / ctx.all.length));
 }
 
 /** Orders a new invoice, or retries the open one. */
@@ -41,22 +41,22 @@ function onOrderDue(s: CustomerState, ctx: CustomerContext): void {
   for (const server of ctx.of(servers)) ctx.send(server, { type: 'Order', invoice: s.open ?? 0 });
 }
 
-function onPaid(s: CustomerState, { invoice }: Paid, ctx: CustomerContext): void {
+function onPaid(s: CustomerState, { invoice }: PaidNotice, ctx: CustomerContext): void {
   if (!ctx.when('PC3', s.open === invoice, { invoice, open: s.open })) return;
   s.open = null;
   s.paid += 1;
 }
 
-export const customerPart: Part<CustomerState, ToCustomers, CustomerTimer, Over<PaymentsParams>> = {
+export const customerLayer: ProtocolLayer<CustomerState, CustomerMessages, CustomerTimer, WithWorkloadParams<PaymentsParams>> = {
   plain: true,
-  messages: TO_CUSTOMERS,
-  sends: { Order: TO_SERVERS.Order },
+  messages: MESSAGES_TO_CUSTOMERS,
+  sends: { Order: MESSAGES_TO_SERVERS.Order },
   timers: ['order'],
   suspect: '',
   init: () => ({ stable: { made: 0 }, open: null, paid: 0 }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: begin,
-  onRestart: begin,
+  onStart: startOrdering,
+  onRestart: startOrdering,
   on: { Paid: onPaid },
   timeouts: { order: onOrderDue },
 };

@@ -1,41 +1,41 @@
 /** The payments scenario parameters, and their conversion to the values that handlers read. */
-import type { OtherNode, ParamSpec } from '../../../engine/protocol';
-import { choice, count, flag, numbered, time, usOf } from '../../shared/params';
-import type { Below, Given } from '../../types';
-import type { Fence, PaymentsParams } from './types';
+import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
+import { createChoiceParam, createCountParam, createFlagParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/params';
+import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
+import type { FencingMode, PaymentsParams } from './types';
 
-const OURS = 'our choice: ';
-const CUSTOMERS_MAX = 20;
+const OWN_CHOICE_PREFIX = 'our choice: ';
+const MAX_CUSTOMERS = 20;
 
-export const params: readonly ParamSpec[] = [
-  count('payments', 'customers', 2, [1, CUSTOMERS_MAX], `${OURS}enough to show concurrent orders`),
-  time('payments', 'everyMs', 200, `${OURS}on the order of one election timeout`),
-  time('payments', 'workMs', 20, `${OURS}about one round trip`),
-  flag('payments', 'elect', true, `${OURS}only the leader may charge`),
-  choice('payments', 'fence', ['none', 'database', 'bank'], 'Kleppmann 2016: fencing tokens'),
-  flag('payments', 'idempotency', false, `${OURS}off, so that a retry can cause a second charge`),
+export const paramSpecs: readonly ParamSpec[] = [
+  createCountParam('payments', 'customers', 2, [1, MAX_CUSTOMERS], `${OWN_CHOICE_PREFIX}enough to show concurrent orders`),
+  createDurationParam('payments', 'everyMs', 200, `${OWN_CHOICE_PREFIX}on the order of one election timeout`),
+  createDurationParam('payments', 'workMs', 20, `${OWN_CHOICE_PREFIX}about one round trip`),
+  createFlagParam('payments', 'elect', true, `${OWN_CHOICE_PREFIX}only the leader may charge`),
+  createChoiceParam('payments', 'fence', ['none', 'database', 'bank'], 'Kleppmann 2016: fencing tokens'),
+  createFlagParam('payments', 'idempotency', false, `${OWN_CHOICE_PREFIX}off, so that a retry can cause a second charge`),
 ];
 
 /** Creates the customers u1, u2 and so on, the bank b1 and the database d1. */
-export function otherNodes(given: Given): readonly OtherNode[] {
+export function createPaymentNodes(given: ScenarioParams): readonly NonCandidateNode[] {
   return [
-    ...numbered('u', 'customer', given['customers'], CUSTOMERS_MAX),
+    ...createNumberedNodes('u', 'customer', given['customers'], MAX_CUSTOMERS),
     { id: 'b1', kind: 'bank' },
     { id: 'd1', kind: 'database' },
   ];
 }
 
-export function resolveParams(given: Given, { candidates }: Below): PaymentsParams {
-  const everyUs = usOf(given, 'everyMs');
+export function resolveParams(given: ScenarioParams, { candidates }: HostAlgorithmInfo): PaymentsParams {
+  const everyUs = readDurationUs(given, 'everyMs');
   return {
     servers: candidates,
     customers: Number(given['customers']),
     everyUs,
-    workUs: usOf(given, 'workMs'),
+    workUs: readDurationUs(given, 'workMs'),
     // Longer than the customer's retry interval, because giving up sooner would waste the work.
     patienceUs: everyUs * 2,
     elect: given['elect'] === true,
-    fence: String(given['fence']) as Fence,
+    fence: String(given['fence']) as FencingMode,
     idempotency: given['idempotency'] === true,
   };
 }

@@ -3,39 +3,39 @@
  * fencing by rejecting tokens lower than the highest it has seen. The check and the effect are
  * atomic, and the highest token survives a crash (Burrows 2006, 2.4; Kleppmann 2016).
  */
-import type { Part } from '../../../engine/protocol';
-import { NONE, countAt, counted } from '../../shared/counts';
-import type { Over } from '../../types';
-import { TO_BANK, TO_DATABASE, TO_SERVERS } from './schemas';
+import type { ProtocolLayer } from '../../../engine/protocol';
+import { EMPTY_COUNTS, getCountAt, incrementCountAt } from '../../shared/counts';
+import type { WithWorkloadParams } from '../../types';
+import { MESSAGES_TO_BANK, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './schemas';
 import type {
   BankContext,
   BankState,
-  Charge,
+  ChargeRequest,
   DatabaseState,
-  Lookup,
-  Mark,
+  LookupRequest,
+  MarkRequest,
   PaymentsParams,
-  ToBank,
-  ToDatabase,
+  BankMessages,
+  DatabaseMessages,
 } from './types';
 
 /** True if the token is lower than the highest one seen. An equal token is accepted. */
-function isOld(token: number | null, maxToken: number | null): boolean {
+function isStaleToken(token: number | null, maxToken: number | null): boolean {
   return token !== null && maxToken !== null && token < maxToken;
 }
 
-function higher(a: number | null, b: number | null): number | null {
+function getHigherToken(a: number | null, b: number | null): number | null {
   if (a === null || b === null) return a ?? b;
   return Math.max(a, b);
 }
 
-function onCharge(s: BankState, { invoice, token, key }: Charge, ctx: BankContext): void {
+function onCharge(s: BankState, { invoice, token, key }: ChargeRequest, ctx: BankContext): void {
   const { fence } = ctx.params.workload;
   const { maxToken, charges } = s.stable;
   // A known idempotency key always gets the saved result, regardless of the sender or its token.
-  const count = key === null ? null : countAt(charges, key - 1);
+  const count = key === null ? null : getCountAt(charges, key - 1);
   const isKnown = ctx.when('PB2', count !== null && count > 0, { count });
-  const isStale = fence === 'bank' && isOld(token, maxToken);
+  const isStale = fence === 'bank' && isStaleToken(token, maxToken);
   if (!isKnown && ctx.when('PB1', isStale, { fence, token, maxToken })) {
     s.refused = token;
     s.refusals += 1;
@@ -44,20 +44,20 @@ function onCharge(s: BankState, { invoice, token, key }: Charge, ctx: BankContex
   }
   if (!isKnown) ctx.rule('PB3');
   s.stable = {
-    maxToken: higher(maxToken, token),
-    charges: isKnown ? charges : counted(charges, invoice - 1),
+    maxToken: getHigherToken(maxToken, token),
+    charges: isKnown ? charges : incrementCountAt(charges, invoice - 1),
   };
   ctx.persist();
   ctx.reply({ type: 'ChargeReply', invoice, done: true });
 }
 
-export const bankPart: Part<BankState, ToBank, never, Over<PaymentsParams>> = {
+export const bankLayer: ProtocolLayer<BankState, BankMessages, never, WithWorkloadParams<PaymentsParams>> = {
   plain: true,
-  messages: TO_BANK,
-  sends: { ChargeReply: TO_SERVERS.ChargeReply },
+  messages: MESSAGES_TO_BANK,
+  sends: { ChargeReply: MESSAGES_TO_SERVERS.ChargeReply },
   timers: [],
   suspect: '',
-  init: () => ({ stable: { maxToken: null, charges: NONE }, refused: null, refusals: 0 }),
+  init: () => ({ stable: { maxToken: null, charges: EMPTY_COUNTS }, refused: null, refusals: 0 }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
   onStart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
   onRestart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
@@ -65,33 +65,33 @@ export const bankPart: Part<BankState, ToBank, never, Over<PaymentsParams>> = {
   timeouts: {},
 };
 
-function onLookup(s: DatabaseState, { invoice }: Lookup, ctx: BankContext): void {
+function onLookup(s: DatabaseState, { invoice }: LookupRequest, ctx: BankContext): void {
   ctx.rule('PD1');
-  ctx.reply({ type: 'LookupReply', invoice, paid: countAt(s.stable.paid, invoice - 1) > 0 });
+  ctx.reply({ type: 'LookupReply', invoice, paid: getCountAt(s.stable.paid, invoice - 1) > 0 });
 }
 
-function onMark(s: DatabaseState, { invoice, token }: Mark, ctx: BankContext): void {
+function onMark(s: DatabaseState, { invoice, token }: MarkRequest, ctx: BankContext): void {
   const { maxToken, paid } = s.stable;
   const { fence } = ctx.params.workload;
-  const isStale = fence === 'database' && isOld(token, maxToken);
+  const isStale = fence === 'database' && isStaleToken(token, maxToken);
   if (ctx.when('PD2', isStale, { fence, token, maxToken })) {
     s.refused = token;
     ctx.reply({ type: 'MarkReply', invoice, done: false });
     return;
   }
   ctx.rule('PD3');
-  s.stable = { maxToken: higher(maxToken, token), paid: counted(paid, invoice - 1) };
+  s.stable = { maxToken: getHigherToken(maxToken, token), paid: incrementCountAt(paid, invoice - 1) };
   ctx.persist();
   ctx.reply({ type: 'MarkReply', invoice, done: true });
 }
 
-export const databasePart: Part<DatabaseState, ToDatabase, never, Over<PaymentsParams>> = {
+export const databaseLayer: ProtocolLayer<DatabaseState, DatabaseMessages, never, WithWorkloadParams<PaymentsParams>> = {
   plain: true,
-  messages: TO_DATABASE,
-  sends: { LookupReply: TO_SERVERS.LookupReply, MarkReply: TO_SERVERS.MarkReply },
+  messages: MESSAGES_TO_DATABASE,
+  sends: { LookupReply: MESSAGES_TO_SERVERS.LookupReply, MarkReply: MESSAGES_TO_SERVERS.MarkReply },
   timers: [],
   suspect: '',
-  init: () => ({ stable: { maxToken: null, paid: NONE }, refused: null }),
+  init: () => ({ stable: { maxToken: null, paid: EMPTY_COUNTS }, refused: null }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
   onStart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
   onRestart: (_, ctx) => ctx.becomes('open', 'payments.opens'),

@@ -5,23 +5,23 @@
 import { intOrNull } from '../../../lib/orNull';
 
 /** `done` is false if the request was rejected for a stale fencing token. */
-const DONE = { invoice: 'int', done: 'bool' } as const;
+const RESULT_FIELDS = { invoice: 'int', done: 'bool' } as const;
 
-export const TO_SERVERS = {
+export const MESSAGES_TO_SERVERS = {
   Order: { invoice: 'int' },
   LookupReply: { invoice: 'int', paid: 'bool' },
-  ChargeReply: DONE,
-  MarkReply: DONE,
+  ChargeReply: RESULT_FIELDS,
+  MarkReply: RESULT_FIELDS,
 } as const;
-export const TO_BANK = {
+export const MESSAGES_TO_BANK = {
   /**
    * `token` is the server's fencing token at the time it accepted the job, or null if the algorithm
    * has none. `key` is the idempotency key, or null if keys are off.
    */
   Charge: { invoice: 'int', token: intOrNull, key: intOrNull },
 } as const;
-export const TO_DATABASE = {
+export const MESSAGES_TO_DATABASE = {
   Lookup: { invoice: 'int' },
   Mark: { invoice: 'int', token: intOrNull },
 } as const;
-export const TO_CUSTOMERS = { Paid: { invoice: 'int' } } as const;
+export const MESSAGES_TO_CUSTOMERS = { Paid: { invoice: 'int' } } as const;

@@ -4,13 +4,13 @@
  * the order is accepted, not again before the charge; that gap is the point of the workload
  * (Kleppmann 2016).
  */
-import type { Leads, Part } from '../../../engine/protocol';
+import type { LeaderBeliefChange, ProtocolLayer } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
-import type { Over } from '../../types';
-import { TO_BANK, TO_CUSTOMERS, TO_DATABASE, TO_SERVERS } from './schemas';
+import type { WithWorkloadParams } from '../../types';
+import { MESSAGES_TO_BANK, MESSAGES_TO_CUSTOMERS, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './schemas';
 import type {
   ChargeReply,
-  Job,
+  PaymentJob,
   LookupReply,
   MarkReply,
   Order,
@@ -19,8 +19,8 @@ import type {
   ServerMessageContext,
   ServerState,
   ServerTimer,
-  Stage,
-  ToServers,
+  JobStage,
+  ServerMessages,
 } from './types';
 
 /**
@@ -30,10 +30,10 @@ import type {
 function findJob(
   s: ServerState,
   invoice: number,
-  stage: Stage,
+  stage: JobStage,
   rules: readonly string[],
   ctx: ServerContext,
-): Job | undefined {
+): PaymentJob | undefined {
   const job = s.jobs.find((one) => one.invoice === invoice);
   return givenAll(ctx, rules, job?.stage === stage, { stage: job?.stage ?? null })
     ? job
@@ -41,17 +41,17 @@ function findJob(
 }
 
 /** Moves a job to a stage that awaits a reply, and starts the reply timeout. */
-function goOn(s: ServerState, job: Job, stage: Stage, ctx: ServerContext): void {
+function advanceJob(s: ServerState, job: PaymentJob, stage: JobStage, ctx: ServerContext): void {
   s.jobs = s.jobs.map((one) => (one === job ? { ...job, stage } : one));
   ctx.setTimer('patience', ctx.params.workload.patienceUs, String(job.invoice));
 }
 
-function drop(s: ServerState, invoice: number, ctx: ServerContext): void {
+function removeJob(s: ServerState, invoice: number, ctx: ServerContext): void {
   s.jobs = s.jobs.filter((job) => job.invoice !== invoice);
   ctx.cancelTimer('patience', String(invoice));
 }
 
-function onLeads(s: ServerState, { mine, token }: Leads): void {
+function onLeads(s: ServerState, { mine, token }: LeaderBeliefChange): void {
   s.mine = mine;
   s.token = mine ? token : null;
 }
@@ -61,7 +61,7 @@ function onOrder(s: ServerState, { invoice }: Order, ctx: ServerMessageContext):
   if (!ctx.given('PY1', !elect || s.mine, { elect, mine: s.mine, token: s.token })) return;
   const running = s.jobs.find((job) => job.invoice === invoice);
   if (!ctx.when('PY1', running === undefined, running && { stage: running.stage })) return;
-  const job: Job = { invoice, customer: ctx.from, stage: 'lookup', token: s.token };
+  const job: PaymentJob = { invoice, customer: ctx.from, stage: 'lookup', token: s.token };
   s.jobs = [...s.jobs, job];
   ctx.setTimer('patience', ctx.params.workload.patienceUs, String(invoice));
   for (const database of ctx.of('database')) ctx.send(database, { type: 'Lookup', invoice });
@@ -71,7 +71,7 @@ function onLookupReply(s: ServerState, m: LookupReply, ctx: ServerMessageContext
   const job = findJob(s, m.invoice, 'lookup', ['PY2'], ctx);
   if (job === undefined) return;
   if (ctx.when('PY2', m.paid)) {
-    drop(s, m.invoice, ctx);
+    removeJob(s, m.invoice, ctx);
     ctx.send(job.customer, { type: 'Paid', invoice: m.invoice });
     return;
   }
@@ -82,11 +82,11 @@ function onLookupReply(s: ServerState, m: LookupReply, ctx: ServerMessageContext
 }
 
 /** Processing is complete, so the server sends the charge without rechecking its leadership. */
-function onWork(s: ServerState, ctx: ServerContext, key: string): void {
+function onWorkDone(s: ServerState, ctx: ServerContext, key: string): void {
   const job = findJob(s, Number(key), 'work', ['PY4'], ctx);
   if (job === undefined) return;
   ctx.rule('PY4');
-  goOn(s, job, 'charge', ctx);
+  advanceJob(s, job, 'charge', ctx);
   const { invoice, token } = job;
   const { idempotency } = ctx.params.workload;
   for (const bank of ctx.of('bank')) {
@@ -97,9 +97,9 @@ function onWork(s: ServerState, ctx: ServerContext, key: string): void {
 function onChargeReply(s: ServerState, m: ChargeReply, ctx: ServerMessageContext): void {
   const job = findJob(s, m.invoice, 'charge', ['PY5', 'PY6'], ctx);
   if (job === undefined) return;
-  if (ctx.when('PY6', !m.done)) drop(s, m.invoice, ctx);
+  if (ctx.when('PY6', !m.done)) removeJob(s, m.invoice, ctx);
   if (!ctx.when('PY5', m.done)) return;
-  goOn(s, job, 'mark', ctx);
+  advanceJob(s, job, 'mark', ctx);
   const { invoice, token } = job;
   for (const database of ctx.of('database')) ctx.send(database, { type: 'Mark', invoice, token });
 }
@@ -107,7 +107,7 @@ function onChargeReply(s: ServerState, m: ChargeReply, ctx: ServerMessageContext
 function onMarkReply(s: ServerState, m: MarkReply, ctx: ServerMessageContext): void {
   const job = findJob(s, m.invoice, 'mark', ['PY6', 'PY7'], ctx);
   if (job === undefined) return;
-  drop(s, m.invoice, ctx);
+  removeJob(s, m.invoice, ctx);
   ctx.when('PY6', !m.done);
   if (!ctx.when('PY7', m.done)) return;
   ctx.send(job.customer, { type: 'Paid', invoice: m.invoice });
@@ -117,23 +117,23 @@ function onMarkReply(s: ServerState, m: MarkReply, ctx: ServerMessageContext): v
  * No reply arrived, so the outcome is unknown. The server drops the job, and the customer will
  * retry.
  */
-function onPatience(s: ServerState, ctx: ServerContext, key: string): void {
+function onReplyTimeout(s: ServerState, ctx: ServerContext, key: string): void {
   ctx.rule('PY8');
   s.jobs = s.jobs.filter((job) => job.invoice !== Number(key));
 }
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
-export const serverPart: Part<ServerState, ToServers, ServerTimer, Over<PaymentsParams>> = {
+export const serverLayer: ProtocolLayer<ServerState, ServerMessages, ServerTimer, WithWorkloadParams<PaymentsParams>> = {
   plain: true,
-  messages: TO_SERVERS,
-  sends: { ...TO_BANK, ...TO_DATABASE, ...TO_CUSTOMERS },
+  messages: MESSAGES_TO_SERVERS,
+  sends: { ...MESSAGES_TO_BANK, ...MESSAGES_TO_DATABASE, ...MESSAGES_TO_CUSTOMERS },
   timers: ['work', 'patience'],
   suspect: '',
   init: () => ({ stable: {}, mine: false, token: null, jobs: [] }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: nothing,
-  onRestart: nothing,
+  onStart: noop,
+  onRestart: noop,
   onLeads,
   on: {
     Order: onOrder,
@@ -141,5 +141,5 @@ export const serverPart: Part<ServerState, ToServers, ServerTimer, Over<Payments
     ChargeReply: onChargeReply,
     MarkReply: onMarkReply,
   },
-  timeouts: { work: onWork, patience: onPatience },
+  timeouts: { work: onWorkDone, patience: onReplyTimeout },
 };

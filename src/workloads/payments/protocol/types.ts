@@ -4,12 +4,12 @@
  * import them.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { Counts } from '../../shared/counts';
-import type { Over } from '../../types';
-import type { TO_BANK, TO_CUSTOMERS, TO_DATABASE, TO_SERVERS } from './schemas';
+import type { ChunkedCounts } from '../../shared/counts';
+import type { WithWorkloadParams } from '../../types';
+import type { MESSAGES_TO_BANK, MESSAGES_TO_CUSTOMERS, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './schemas';
 
 /** The service that rejects requests from stale leaders. */
-export type Fence = 'none' | 'database' | 'bank';
+export type FencingMode = 'none' | 'database' | 'bank';
 
 /** Resolved parameters, as handlers read them. */
 export interface PaymentsParams {
@@ -24,38 +24,38 @@ export interface PaymentsParams {
    */
   readonly patienceUs: Micros;
   readonly elect: boolean;
-  readonly fence: Fence;
+  readonly fence: FencingMode;
   readonly idempotency: boolean;
 }
 
 // Messages
 
-export type ToServers = MessagesOf<typeof TO_SERVERS>;
-export type ToBank = MessagesOf<typeof TO_BANK>;
-export type ToDatabase = MessagesOf<typeof TO_DATABASE>;
-export type ToCustomers = MessagesOf<typeof TO_CUSTOMERS>;
-export type Order = ToServers['Order'];
-export type LookupReply = ToServers['LookupReply'];
-export type ChargeReply = ToServers['ChargeReply'];
-export type MarkReply = ToServers['MarkReply'];
-export type Charge = ToBank['Charge'];
-export type Lookup = ToDatabase['Lookup'];
-export type Mark = ToDatabase['Mark'];
-export type Paid = ToCustomers['Paid'];
+export type ServerMessages = MessagesOf<typeof MESSAGES_TO_SERVERS>;
+export type BankMessages = MessagesOf<typeof MESSAGES_TO_BANK>;
+export type DatabaseMessages = MessagesOf<typeof MESSAGES_TO_DATABASE>;
+export type CustomerMessages = MessagesOf<typeof MESSAGES_TO_CUSTOMERS>;
+export type Order = ServerMessages['Order'];
+export type LookupReply = ServerMessages['LookupReply'];
+export type ChargeReply = ServerMessages['ChargeReply'];
+export type MarkReply = ServerMessages['MarkReply'];
+export type ChargeRequest = BankMessages['Charge'];
+export type LookupRequest = DatabaseMessages['Lookup'];
+export type MarkRequest = DatabaseMessages['Mark'];
+export type PaidNotice = CustomerMessages['Paid'];
 
-export type PaymentMessages = ToServers & ToBank & ToDatabase & ToCustomers;
+export type PaymentMessages = ServerMessages & BankMessages & DatabaseMessages & CustomerMessages;
 
 // State
 
 /**
  * A server's progress on one invoice: looking it up, processing it, charging it or marking it paid.
  */
-export type Stage = 'lookup' | 'work' | 'charge' | 'mark';
+export type JobStage = 'lookup' | 'work' | 'charge' | 'mark';
 
-export interface Job {
+export interface PaymentJob {
   readonly invoice: number;
   readonly customer: NodeId;
-  readonly stage: Stage;
+  readonly stage: JobStage;
   readonly token: number | null;
 }
 
@@ -64,7 +64,7 @@ export interface ServerState {
   stable: object;
   mine: boolean;
   token: number | null;
-  jobs: readonly Job[];
+  jobs: readonly PaymentJob[];
 }
 
 export interface BankState {
@@ -72,7 +72,7 @@ export interface BankState {
     /** The highest fencing token seen on a charge. */
     maxToken: number | null;
     /** The number of charges of each invoice, indexed by invoice number minus one. */
-    charges: Counts;
+    charges: ChunkedCounts;
   };
   /** The most recently rejected token, or null if there is none. */
   refused: number | null;
@@ -83,7 +83,7 @@ export interface DatabaseState {
   stable: {
     maxToken: number | null;
     /** At least 1 for each invoice that is marked paid. */
-    paid: Counts;
+    paid: ChunkedCounts;
   };
   refused: number | null;
 }
@@ -99,7 +99,7 @@ export interface CustomerState {
 
 export type ServerTimer = 'work' | 'patience';
 export type CustomerTimer = 'order';
-type P = Over<PaymentsParams>;
+type P = WithWorkloadParams<PaymentsParams>;
 
 export type ServerContext = Context<PaymentMessages, ServerTimer, P>;
 export type ServerMessageContext = MessageContext<PaymentMessages, ServerTimer, P>;

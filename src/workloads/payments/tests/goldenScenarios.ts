@@ -1,7 +1,7 @@
 /** Golden scenarios for payments: fencing and idempotency keys on Raft, Bully and etcd. */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-export const golden: readonly Trouble[] = [
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {
     name: 'a fence at the bank, a pause and a crash',
     algorithm: 'raft',

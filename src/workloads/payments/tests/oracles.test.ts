@@ -5,16 +5,16 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../engine/protocol';
-import { outcomeOf, outcomeOfDocument } from '../../testing/outcome';
-import { presets } from '../scenarios';
+import { summarizePreset, summarizeDocument } from '../../testing/outcome';
+import { scenarios } from '../scenarios';
 
-type Some = { readonly [name: string]: Json };
+type JsonObject = { readonly [name: string]: Json };
 
 /**
  * The leader n1 accepts an order at 210 ms, pauses at 240 ms before sending the charge, and resumes
  * at 1240 ms.
  */
-function paused(workload: Some, more: readonly Json[] = []): Some {
+function createPauseScenario(workload: JsonObject, more: readonly Json[] = []): JsonObject {
   return {
     v: 2,
     algorithm: 'raft',
@@ -28,10 +28,10 @@ function paused(workload: Some, more: readonly Json[] = []): Some {
   };
 }
 
-const figures = async (document: Some) => (await outcomeOfDocument(document)).workload ?? {};
+const getMetrics = async (document: JsonObject) => (await summarizeDocument(document)).workload ?? {};
 
 /** Coordination services, each with a pause that outlasts the holder's session, lease or lock. */
-const SERVICES: readonly (readonly [algorithm: string, params: Some, forMs: number])[] = [
+const SERVICES: readonly (readonly [algorithm: string, params: JsonObject, forMs: number])[] = [
   ['etcd', { ttlMs: 3000, keepAliveMs: 800, careful: true }, 8000],
   [
     'consul',
@@ -64,32 +64,32 @@ const SERVICES: readonly (readonly [algorithm: string, params: Some, forMs: numb
 
 describe("C-F1: a leader that pauses between its check and its charge", () => {
   it("C-F1: charges an invoice that the new leader has already charged", async () => {
-    expect(await figures(paused({}))).toMatchObject({ doubleCharges: 1, refused: 0 });
+    expect(await getMetrics(createPauseScenario({}))).toMatchObject({ doubleCharges: 1, refused: 0 });
   });
 });
 
 describe('C-F2: a resource that remembers the highest token', () => {
   it("C-F2: rejects the late charge, even after a crash and restart", async () => {
     const fenced = { fence: 'bank' };
-    expect(await figures(paused(fenced))).toMatchObject({ doubleCharges: 0, refused: 1 });
+    expect(await getMetrics(createPauseScenario(fenced))).toMatchObject({ doubleCharges: 0, refused: 1 });
     const crash = [
       { atMs: 1100, do: 'crash', node: 'b1' },
       { atMs: 1150, do: 'restart', node: 'b1' },
     ];
-    expect(await figures(paused(fenced, crash))).toMatchObject({ doubleCharges: 0, refused: 1 });
+    expect(await getMetrics(createPauseScenario(fenced, crash))).toMatchObject({ doubleCharges: 0, refused: 1 });
   });
 
   it("C-F2: accepts the late charge if it has not seen the new leader’s token", async () => {
     // No order reaches the other servers, so the next leader has nothing to charge.
-    const deaf = { atMs: 200, do: 'block', types: ['Order'], to: ['n2', 'n3'] };
-    const { refused, charges = 0 } = await figures(paused({ fence: 'bank' }, [deaf]));
+    const blockOrders = { atMs: 200, do: 'block', types: ['Order'], to: ['n2', 'n3'] };
+    const { refused, charges = 0 } = await getMetrics(createPauseScenario({ fence: 'bank' }, [blockOrders]));
     expect(refused).toBe(0);
     expect(charges).toBeGreaterThan(0);
   });
 
   it("C-F2: accepts repeated charges with the same token", async () => {
-    const calm = { ...paused({ fence: 'bank' }), commands: [] };
-    const { charges = 0, refused } = await figures(calm);
+    const faultFree = { ...createPauseScenario({ fence: 'bank' }), commands: [] };
+    const { charges = 0, refused } = await getMetrics(faultFree);
     expect(charges).toBeGreaterThan(10);
     expect(refused).toBe(0);
   });
@@ -97,7 +97,7 @@ describe('C-F2: a resource that remembers the highest token', () => {
   it.each(SERVICES)(
     "C-F2: rejects the late charge using the token that %s grants",
     async (algorithm, params, forMs) => {
-      const run = (workload: Some): Some => ({
+      const run = (workload: JsonObject): JsonObject => ({
         v: 2,
         algorithm,
         nodes: 3,
@@ -107,30 +107,30 @@ describe('C-F2: a resource that remembers the highest token', () => {
         workload: { kind: 'payments', customers: 1, everyMs: 400, workMs: 700, ...workload },
         commands: [{ atMs: 3000, do: 'pause', node: 'leader', forMs }],
       });
-      const open = await figures(run({}));
-      expect(open).toMatchObject({ doubleCharges: 1 });
-      expect(await figures(run({ fence: 'bank' }))).toMatchObject({ doubleCharges: 0, refused: 1 });
+      const unfenced = await getMetrics(run({}));
+      expect(unfenced).toMatchObject({ doubleCharges: 1 });
+      expect(await getMetrics(run({ fence: 'bank' }))).toMatchObject({ doubleCharges: 0, refused: 1 });
     },
   );
 });
 
 describe("C-F3: safeguards against double charges", () => {
   it("C-F3: an idempotency key prevents the double charge, but fencing at the database does not", async () => {
-    expect(await figures(paused({ fence: 'database' }))).toMatchObject({ doubleCharges: 1 });
-    expect(await figures(paused({ idempotency: true }))).toMatchObject({ doubleCharges: 0 });
+    expect(await getMetrics(createPauseScenario({ fence: 'database' }))).toMatchObject({ doubleCharges: 1 });
+    expect(await getMetrics(createPauseScenario({ idempotency: true }))).toMatchObject({ doubleCharges: 0 });
   });
 
   it("C-F3: a retry with a known key gets the saved result even if its token is stale", async () => {
     const both = { fence: 'bank', idempotency: true };
-    expect(await figures(paused(both))).toMatchObject({ doubleCharges: 0, refused: 0 });
+    expect(await getMetrics(createPauseScenario(both))).toMatchObject({ doubleCharges: 0, refused: 0 });
   });
 
   it("C-F3: only an idempotency key helps after a crash between Charge and Mark", async () => {
-    const crashed = presets.find(({ id }) => id === 'crash-between')?.scenario as Some;
-    expect((await outcomeOf(presets, 'crash-between')).workload).toMatchObject({
+    const crashed = scenarios.find(({ id }) => id === 'crash-between')?.scenario as JsonObject;
+    expect((await summarizePreset(scenarios, 'crash-between')).workload).toMatchObject({
       doubleCharges: 1,
     });
     const keyed = { kind: 'payments', customers: 1, idempotency: true };
-    expect(await figures({ ...crashed, workload: keyed })).toMatchObject({ doubleCharges: 0 });
+    expect(await getMetrics({ ...crashed, workload: keyed })).toMatchObject({ doubleCharges: 0 });
   });
 });

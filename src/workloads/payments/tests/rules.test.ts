@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { playDocument } from '../../testing/trace';
+import { runDocument } from '../../testing/trace';
 import { guards, sentences } from '../presentation/rules';
-import { presets } from '../scenarios';
+import { scenarios } from '../scenarios';
 
 it('shows the tokens that the bank compared when it rejects a late charge', async () => {
   const shown: string[] = [];
-  const preset = presets.find(({ id }) => id === 'fenced-bank');
-  await playDocument(preset?.scenario, (step) => {
+  const preset = scenarios.find(({ id }) => id === 'fenced-bank');
+  await runDocument(preset?.scenario, (step) => {
     if (!step.effects.some((effect) => effect.do === 'rule' && effect.id === 'PB1')) return;
     for (const { text, value } of guards['PB1']?.(step) ?? []) shown.push(`${text}: ${value}`);
   });
@@ -24,7 +24,7 @@ it('does not mistake Ring’s rule PD2 for the database’s', async () => {
     untilMs: 1000,
   };
   const described: unknown[] = [];
-  await playDocument(document, (step) => {
+  await runDocument(document, (step) => {
     const isApplied = step.effects.some((effect) => effect.do === 'rule' && effect.id === 'PD2');
     if (isApplied) described.push(guards['PD2']?.(step), sentences['PD2']?.(step));
   });

@@ -1,17 +1,17 @@
 /** Each payments scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/summary';
-import { outcomeOf } from '../../testing/outcome';
-import { presets } from '../scenarios';
+import { summarizePreset } from '../../testing/outcome';
+import { scenarios } from '../scenarios';
 import { en } from '../presentation/texts';
 
-const outcome = (id: string): Promise<Summary> => outcomeOf(presets, id);
+const outcome = (id: string): Promise<Summary> => summarizePreset(scenarios, id);
 
-const figures = async (id: string) => (await outcome(id)).workload ?? {};
+const getMetrics = async (id: string) => (await outcome(id)).workload ?? {};
 
 describe("payments scenarios", () => {
   it("have texts and cause no unexpected violations", async () => {
-    for (const { id, title, watch } of presets) {
+    for (const { id, title, watch } of scenarios) {
       expect(en[title], id).toBeTruthy();
       expect(en[watch], id).toBeTruthy();
       const { properties, ended } = await outcome(id);
@@ -24,7 +24,7 @@ describe("payments scenarios", () => {
   });
 
   it("no-election: charges every invoice three times", async () => {
-    const { charges = 0, doubleCharges = 0, paid = 0 } = await figures('no-election');
+    const { charges = 0, doubleCharges = 0, paid = 0 } = await getMetrics('no-election');
     expect(paid).toBeGreaterThan(5);
     expect(charges).toBeGreaterThanOrEqual(3 * paid);
     expect(doubleCharges).toBeGreaterThanOrEqual(2 * paid);
@@ -40,10 +40,10 @@ describe("payments scenarios", () => {
   // oracles.md C5: without fencing, a paused leader's late charge succeeds. Fencing at the bank or
   // an idempotency key prevents it; fencing at the database does not.
   it("twice, fenced-bank, fenced-database, idempotent: only bank fencing or a key prevents the double charge", async () => {
-    expect(await figures('twice')).toMatchObject({ doubleCharges: 1, refused: 0 });
-    expect(await figures('fenced-bank')).toMatchObject({ doubleCharges: 0, refused: 1 });
-    expect(await figures('fenced-database')).toMatchObject({ doubleCharges: 1, refused: 0 });
-    expect(await figures('idempotent')).toMatchObject({ doubleCharges: 0, refused: 0 });
+    expect(await getMetrics('twice')).toMatchObject({ doubleCharges: 1, refused: 0 });
+    expect(await getMetrics('fenced-bank')).toMatchObject({ doubleCharges: 0, refused: 1 });
+    expect(await getMetrics('fenced-database')).toMatchObject({ doubleCharges: 1, refused: 0 });
+    expect(await getMetrics('idempotent')).toMatchObject({ doubleCharges: 0, refused: 0 });
   });
 
   it("granted-token: the lease number works as a fencing token", async () => {
@@ -60,6 +60,6 @@ describe("payments scenarios", () => {
   });
 
   it("crash-between: fencing does not stop the next leader from charging again", async () => {
-    expect(await figures('crash-between')).toMatchObject({ doubleCharges: 1, refused: 0 });
+    expect(await getMetrics('crash-between')).toMatchObject({ doubleCharges: 1, refused: 0 });
   });
 });

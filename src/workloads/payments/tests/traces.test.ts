@@ -1,9 +1,9 @@
 /** Golden trace. `npx vitest run -u` updates it. */
 import { expect, it } from 'vitest';
-import { traceOnRaft } from '../../testing/trace';
+import { recordTraceOnRaft } from '../../testing/trace';
 
 it('golden trace: a late charge at a bank that checks fencing tokens', async () => {
-  const trace = await traceOnRaft({
+  const trace = await recordTraceOnRaft({
     disk: { writeMs: 4 },
     workload: { kind: 'payments', customers: 1, everyMs: 300, fence: 'bank' },
     commands: [{ atMs: 340, do: 'pause', node: 'n1', forMs: 700 }],

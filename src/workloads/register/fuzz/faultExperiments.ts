@@ -3,15 +3,15 @@
  * consistency.
  */
 import type { Scenario } from '../../../scenario/types';
-import { figures } from '../metrics';
+import { computeMetrics } from '../metrics';
 import type { ObservedRun } from '../../../fuzz/observed';
-import type { Cell } from '../../../fuzz/coverage/types';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
-function isStale({ kernel }: ObservedRun): boolean {
-  return (figures(kernel.view)['staleReads'] ?? 0) > 0;
+function hasStaleRead({ kernel }: ObservedRun): boolean {
+  return (computeMetrics(kernel.view)['staleReads'] ?? 0) > 0;
 }
 
-function split(seed: string, rest: Pick<Scenario, 'algorithm' | 'workload' | 'params'>): Scenario {
+function createPartitionScenario(seed: string, rest: Pick<Scenario, 'algorithm' | 'workload' | 'params'>): Scenario {
   const leader = rest.algorithm === 'bully' ? 'n3' : 'n1';
   return {
     v: 2,
@@ -28,7 +28,7 @@ function split(seed: string, rest: Pick<Scenario, 'algorithm' | 'workload' | 'pa
   };
 }
 
-export const cells: readonly Cell[] = [
+export const faultExperiments: readonly FaultExperiment[] = [
   {
     id: 'register/leader-reads',
     algorithm: 'register',
@@ -37,7 +37,7 @@ export const cells: readonly Cell[] = [
     properties: ['REG1'],
     unbroken: [],
     scenario: (seed, isFaulty) =>
-      split(seed, {
+      createPartitionScenario(seed, {
         algorithm: 'raft',
         workload: {
           kind: 'register',
@@ -46,7 +46,7 @@ export const cells: readonly Cell[] = [
           reads: isFaulty ? 'leader' : 'readIndex',
         },
       }),
-    isSeen: isStale,
+    isSeen: hasStaleRead,
   },
   {
     id: 'register/no-majority',
@@ -56,13 +56,13 @@ export const cells: readonly Cell[] = [
     properties: ['REG1'],
     unbroken: [],
     scenario: (seed, isFaulty) => {
-      const scenario = split(seed, {
+      const scenario = createPartitionScenario(seed, {
         algorithm: 'bully',
         params: { pingEveryMs: 200 },
         workload: { kind: 'register', clients: 6, reads: 'leader' },
       });
       return isFaulty ? scenario : { ...scenario, commands: [] };
     },
-    isSeen: isStale,
+    isSeen: hasStaleRead,
   },
 ];

@@ -2,19 +2,19 @@
  * The register's rule table: pseudocode, conditions and captions. The handlers decide which rules
  * apply. Rules that run on a candidate are prefixed with the name of their layer (`app:RL1`).
  */
-import type { Values } from '../../../engine/protocol';
-import { shown } from '../../../sdk/conditions';
-import type { Condition, RuleTable, Told } from '../../../sdk/ruleTable';
-import { describeRules } from '../../shared/rules';
-import type { Over } from '../../types';
+import type { ConditionValues } from '../../../engine/protocol';
+import { formatPseudocodeValue } from '../../../sdk/conditions';
+import type { RuleCondition, RuleTable, RuleContext } from '../../../sdk/ruleTable';
+import { buildWorkloadRules } from '../../shared/rules';
+import type { WithWorkloadParams } from '../../types';
 import type { RegisterParams } from '../protocol/types';
-import { HOPS_MAX } from '../protocol/user';
+import { MAX_REDIRECTS } from '../protocol/user';
 
-const QUORUM = 'Attiya, Bar-Noy and Dolev 1995: majority quorums for reads and writes';
-const READS = 'Ongaro 2014, 6.4: reads that bypass the log, using ReadIndex or a lease';
-const OURS = 'our choice: one operation at a time';
-const LEADS = 'Leader: every 2 × everyMs';
-const FOLLOWED = 'Leader: on FollowReply';
+const QUORUM_SOURCE = 'Attiya, Bar-Noy and Dolev 1995: majority quorums for reads and writes';
+const READS_SOURCE = 'Ongaro 2014, 6.4: reads that bypass the log, using ReadIndex or a lease';
+const USER_SOURCE = 'our choice: one operation at a time';
+const LEADER_TIMER_GROUP = 'Leader: every 2 × everyMs';
+const FOLLOW_REPLY_GROUP = 'Leader: on FollowReply';
 const READ = 'Server: on Read';
 const COPY = 'Server: on Follow, Copy';
 const USER = 'User';
@@ -24,54 +24,54 @@ const IS_READY = 'I have recovered the latest value';
 const NOT_LOCAL = 'reads are not local';
 const IS_AWAITED = 'an operation is waiting for this reply';
 
-const hasQuorum: Condition = ({ acks, needed }) => ({
+const hasQuorum: RuleCondition = ({ acks, needed }) => ({
   text: 'a quorum has responded',
-  value: `${shown(acks)} of ${shown(needed)}`,
+  value: `${formatPseudocodeValue(acks)} of ${formatPseudocodeValue(needed)}`,
 });
 
-const isForPending: Condition = ({ op, pending }) => ({
+const isForPending: RuleCondition = ({ op, pending }) => ({
   text: 'the reply is for the pending operation',
-  value: `${shown(op)}, ${shown(pending)}`,
+  value: `${formatPseudocodeValue(op)}, ${formatPseudocodeValue(pending)}`,
 });
 
 /** Shows why the leader can answer a read without contacting a quorum. */
 const describeConfirmation =
-  (text: string): Condition =>
+  (text: string): RuleCondition =>
   ({ isSure, now, leaseEnd }, { params }) => {
-    const { quorum, reads } = (params as Over<RegisterParams>).workload;
+    const { quorum, reads } = (params as WithWorkloadParams<RegisterParams>).workload;
     if (!isSure) return { text, value: '' };
     if (!quorum) return { text, value: 'this algorithm uses no quorums' };
     return {
       text,
-      value: reads === 'leader' ? 'reads = leader' : `lease: ${shown(now)} < ${shown(leaseEnd)}`,
+      value: reads === 'leader' ? 'reads = leader' : `lease: ${formatPseudocodeValue(now)} < ${formatPseudocodeValue(leaseEnd)}`,
     };
   };
 
 const describeToken =
-  (text: string, onCopy = text): Condition =>
+  (text: string, onCopy = text): RuleCondition =>
   ({ token, promised }, { message }) => ({
     text: message?.type === 'Copy' ? onCopy : text,
-    value: `token ${shown(token)}, ${shown(promised)}`,
+    value: `token ${formatPseudocodeValue(token)}, ${formatPseudocodeValue(promised)}`,
   });
 
 /** The value that the step sends, or else the one it received. A slow disk defers sending to a later step. */
-function readValue({ step, message }: Told<unknown, unknown>): Values {
+function readValue({ step, message }: RuleContext<unknown, unknown>): ConditionValues {
   const sent = step.effects.find((effect) => effect.do === 'send');
-  const { value = null } = (sent?.message ?? message) as Values;
+  const { value = null } = (sent?.message ?? message) as ConditionValues;
   return { value, hasValue: value !== null };
 }
 
 const table: RuleTable = {
   'app:RL1': {
-    group: LEADS,
-    source: QUORUM,
+    group: LEADER_TIMER_GROUP,
+    source: QUORUM_SOURCE,
     if: [IS_LEADER, 'I am not ready, or reads = lease'],
     lines: ['if not ready or reads = lease: send Follow to all servers'],
-    say: '{{node}} sends Follow to ask the other servers to confirm its leadership.',
+    caption: '{{node}} sends Follow to ask the other servers to confirm its leadership.',
   },
   'app:RL2': {
-    group: FOLLOWED,
-    source: QUORUM,
+    group: FOLLOW_REPLY_GROUP,
+    source: QUORUM_SOURCE,
     ifNamed: {
       mine: IS_LEADER,
       isNew: 'this is the sender’s first acceptance in this round',
@@ -82,21 +82,21 @@ const table: RuleTable = {
       'if a quorum follows me and I have not written a value yet:',
       '  write back the latest value among the replies',
     ],
-    say: '{{node}} has enough followers. It replicates the latest value before it starts serving requests.',
+    caption: '{{node}} has enough followers. It replicates the latest value before it starts serving requests.',
   },
   'app:RL3': {
     group: 'Leader: on Write',
-    source: QUORUM,
+    source: QUORUM_SOURCE,
     ifNamed: { mine: IS_LEADER, ready: IS_READY },
     do: 'if ready: store the value; persist; send Copy to all servers',
-    say: {
+    caption: {
       by: 'hasValue',
       true: '{{node}} accepts the value {{value}} from {{from}} and sends Copy to the other servers.',
     },
   },
   'app:RL4': {
     group: 'Leader: on CopyReply',
-    source: QUORUM,
+    source: QUORUM_SOURCE,
     ifNamed: {
       mine: IS_LEADER,
       accepted: 'the sender accepted my Copy',
@@ -107,7 +107,7 @@ const table: RuleTable = {
   },
   'app:RL5': {
     group: READ,
-    source: READS,
+    source: READS_SOURCE,
     ifNamed: {
       reads: NOT_LOCAL,
       mine: IS_LEADER,
@@ -115,11 +115,11 @@ const table: RuleTable = {
       isSure: describeConfirmation('I must confirm my leadership'),
     },
     do: 'if leadership must be confirmed: send Follow to all; wait for a quorum',
-    say: 'Before answering {{from}}, {{node}} sends Follow to confirm that it is still the leader.',
+    caption: 'Before answering {{from}}, {{node}} sends Follow to confirm that it is still the leader.',
   },
   'app:RL6': {
     group: READ,
-    source: READS,
+    source: READS_SOURCE,
     ifNamed: {
       reads: NOT_LOCAL,
       mine: IS_LEADER,
@@ -133,14 +133,14 @@ const table: RuleTable = {
       'if no confirmation is needed, or a quorum has replied:',
       '  send ReadReply{latest value stored by a quorum}',
     ],
-    say: { by: 'hasValue', true: '{{node}} answers the read with the value {{value}}.' },
+    caption: { by: 'hasValue', true: '{{node}} answers the read with the value {{value}}.' },
   },
   'app:RL7': {
     group: READ,
-    source: READS,
+    source: READS_SOURCE,
     if: 'reads = local',
     do: 'send ReadReply{local value}',
-    say: '{{node}} returns {{value}} from its local copy without contacting any other server.',
+    caption: '{{node}} returns {{value}} from its local copy without contacting any other server.',
   },
   'app:RL8': {
     group: 'Server: on Write, Read',
@@ -150,7 +150,7 @@ const table: RuleTable = {
       value: `${Number(workUs) / 1000} ms`,
     }),
     lines: ['if I can serve the request and workMs > 0: enqueue it (each takes workMs)'],
-    say: {
+    caption: {
       by: 'before',
       0: '{{node}} starts processing the request from {{from}}.',
       1: '{{node}} is busy, so it queues the request from {{from}}.',
@@ -159,48 +159,48 @@ const table: RuleTable = {
   },
   'app:RC1': {
     group: COPY,
-    source: QUORUM,
+    source: QUORUM_SOURCE,
     if: describeToken('I know of no newer leader or conflicting lease'),
     lines: ['on Follow: if token ≥ promised and no other lease is active: accept'],
-    say: '{{node}} accepts {{from}} as the leader and replies with its stored value.',
+    caption: '{{node}} accepts {{from}} as the leader and replies with its stored value.',
   },
   'app:RC2': {
     group: COPY,
-    source: QUORUM,
+    source: QUORUM_SOURCE,
     if: describeToken(
       'I know of a newer leader or a conflicting lease',
       'the sender’s token is stale',
     ),
     lines: ['else, or on Copy with token < promised: reject'],
-    say: '{{node}} rejects {{from}} because it has seen a newer leader or is still bound by a lease.',
+    caption: '{{node}} rejects {{from}} because it has seen a newer leader or is still bound by a lease.',
   },
   'app:RC3': {
     group: COPY,
-    source: QUORUM,
+    source: QUORUM_SOURCE,
     if: describeToken('the sender’s token is current'),
     lines: ['on any other Copy: keep the newer value; persist; reply'],
-    say: '{{node}} stores the value from {{from}}, unless it already has a newer one.',
+    caption: '{{node}} stores the value from {{from}}, unless it already has a newer one.',
   },
   RU1: {
     group: USER,
-    source: OURS,
+    source: USER_SOURCE,
     if: ['no operation is pending', 'the random choice is a write'],
     lines: ['every everyMs, if idle, choose at random: send Write{new value}'],
-    say: { by: 'hasValue', true: '{{node}} sends a Write with the value {{value}}.' },
+    caption: { by: 'hasValue', true: '{{node}} sends a Write with the value {{value}}.' },
   },
   RU2: {
     group: USER,
-    source: OURS,
+    source: USER_SOURCE,
     else: { of: 'RU1', if: 'the random choice is a read' },
     do: 'or: send Read',
-    say: '{{node}} sends a Read request.',
+    caption: '{{node}} sends a Read request.',
   },
   RU3: {
     group: USER,
-    source: OURS,
+    source: USER_SOURCE,
     if: isForPending,
     lines: ['on a reply to the pending operation: complete the operation'],
-    say: {
+    caption: {
       by: 'hasValue',
       true: '{{node}} reads the value {{value}} from {{from}}.',
       false: '{{node}} receives WriteReply from {{from}}, so its write is complete.',
@@ -208,18 +208,18 @@ const table: RuleTable = {
   },
   RU4: {
     group: USER,
-    source: OURS,
-    if: [isForPending, 'the Redirect names a leader', `fewer than ${HOPS_MAX} redirects so far`],
+    source: USER_SOURCE,
+    if: [isForPending, 'the Redirect names a leader', `fewer than ${MAX_REDIRECTS} redirects so far`],
     lines: ['on Redirect: retry at the indicated leader, up to three times'],
-    say: '{{from}} redirects {{node}} to the server it believes is the leader.',
+    caption: '{{from}} redirects {{node}} to the server it believes is the leader.',
   },
   RU5: {
     group: USER,
-    source: OURS,
+    source: USER_SOURCE,
     if: 'an operation is pending',
     lines: ['after 2 × everyMs: time out (the outcome is unknown)'],
-    say: '{{node}}’s request times out. The user cannot tell whether the operation took effect.',
+    caption: '{{node}}’s request times out. The user cannot tell whether the operation took effect.',
   },
 };
 
-export const { rules, guards, sentences, ruleTexts } = describeRules('register', table, readValue);
+export const { rules, guards, sentences, ruleTexts } = buildWorkloadRules('register', table, readValue);

@@ -2,51 +2,51 @@
  * The register's presentation: users are drawn at the side, and each server shows its value.
  * Contains only data and pure functions.
  */
-import type { AnyMessage, Face, Json, MessageFace, Ornament } from '../../../engine/protocol';
-import { at } from '../../../lib/list';
-import type { Over, WorkloadFace } from '../../types';
+import type { AnyMessage, Presentation, Json, MessageStyle, Decoration } from '../../../engine/protocol';
+import { getItem } from '../../../lib/list';
+import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
 import { en } from './texts';
 import type { RegisterParams, ServerState, UserState } from '../protocol/types';
 
-function looks(
+function createStyle(
   type: string,
   initial: string,
-  shape: MessageFace['shape'],
-  colour: MessageFace['colour'],
-): (message: AnyMessage) => MessageFace {
+  shape: MessageStyle['shape'],
+  color: MessageStyle['color'],
+): (message: AnyMessage) => MessageStyle {
   return ({ value }) => ({
     word: `register.word.${type}`,
     initial,
     shape,
-    colour,
+    color,
     ...(typeof value === 'number' && { carries: value }),
   });
 }
 
-const messages: Face['messages'] = {
-  Write: looks('Write', 'W', 'request', 'ask'),
-  Read: looks('Read', 'R', 'request', 'ask'),
-  WriteReply: looks('WriteReply', 'WR', 'grant', 'yes'),
-  ReadReply: looks('ReadReply', 'RR', 'answer', 'yes'),
-  Redirect: looks('Redirect', 'RED', 'refusal', 'no'),
-  Follow: looks('Follow', 'F', 'routine', 'quiet'),
-  FollowReply: looks('FollowReply', 'FR', 'routine', 'quiet'),
-  Copy: looks('Copy', 'CP', 'routine', 'lead'),
-  CopyReply: looks('CopyReply', 'CR', 'routine', 'quiet'),
+const messages: Presentation['messages'] = {
+  Write: createStyle('Write', 'W', 'request', 'ask'),
+  Read: createStyle('Read', 'R', 'request', 'ask'),
+  WriteReply: createStyle('WriteReply', 'WR', 'grant', 'yes'),
+  ReadReply: createStyle('ReadReply', 'RR', 'answer', 'yes'),
+  Redirect: createStyle('Redirect', 'RED', 'refusal', 'no'),
+  Follow: createStyle('Follow', 'F', 'routine', 'quiet'),
+  FollowReply: createStyle('FollowReply', 'FR', 'routine', 'quiet'),
+  Copy: createStyle('Copy', 'CP', 'routine', 'lead'),
+  CopyReply: createStyle('CopyReply', 'CR', 'routine', 'quiet'),
 };
 
 /**
  * Only redirects stand out, because this workload is about failed requests and stale reads. Other
  * messages are routine.
  */
-const TOLD: readonly string[] = ['Redirect'];
+const NOTABLE_MESSAGES: readonly string[] = ['Redirect'];
 
-function one(name: string, value: Json, durable = false) {
+function createVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `register.var.${name}` };
 }
 
-export const face: WorkloadFace = {
+export const presentation: WorkloadPresentation = {
   roles: { opUser: { glyph: 'plain', word: 'register.role.opUser' } },
   kinds: {
     user: {
@@ -57,17 +57,17 @@ export const face: WorkloadFace = {
       variables: (state) => {
         const { stable, open, failed, vainUs } = state as UserState;
         return [
-          one('made', stable.made, true),
-          one('op', stable.op, true),
-          one('open', open === null ? null : `${open.kind} ${open.op}`),
-          one('failed', failed),
-          one('vain', `${vainUs / 1000} ms`),
+          createVariable('made', stable.made, true),
+          createVariable('op', stable.op, true),
+          createVariable('open', open === null ? null : `${open.kind} ${open.op}`),
+          createVariable('failed', failed),
+          createVariable('vain', `${vainUs / 1000} ms`),
         ];
       },
     },
   },
   messages,
-  routine: ({ type }) => !TOLD.includes(type),
+  routine: ({ type }) => !NOTABLE_MESSAGES.includes(type),
   waits: {
     follow: { word: 'register.wait.follow', arc: false },
     work: { word: 'register.wait.work', arc: false },
@@ -78,29 +78,29 @@ export const face: WorkloadFace = {
   onCandidate: (app, { params }) => {
     const { stable, queue } = app as ServerState;
     // When requests take time to process, show the queue instead of the value.
-    if ((params as Over<RegisterParams>).workload.workUs > 0) {
+    if ((params as WithWorkloadParams<RegisterParams>).workload.workUs > 0) {
       const { length: value } = queue;
       if (value === 0) return [{ kind: 'count', word: 'register.count.idle' }];
       const users = [...new Set(queue.map(({ user }) => user))];
       return [
         { kind: 'count', word: 'register.count.queue', value, alarm: value > 1 },
-        ...users.map((to): Ornament => ({ kind: 'tie', to, label: 'register.mark.waits' })),
+        ...users.map((to): Decoration => ({ kind: 'tie', to, label: 'register.mark.waits' })),
       ];
     }
     return [{ kind: 'count', word: 'register.count.value', value: stable.value }];
   },
-  ornaments: (state) => {
+  decorations: (state) => {
     const { failed, seen } = state as UserState;
-    const worn: Ornament[] = [];
-    const last = at(seen, seen.length - 1);
+    const decorations: Decoration[] = [];
+    const last = getItem(seen, seen.length - 1);
     if (last !== undefined && last.to !== null) {
       const word = last.kind === 'read' ? 'register.count.read' : 'register.count.wrote';
-      worn.push({ kind: 'count', word, value: last.value });
+      decorations.push({ kind: 'count', word, value: last.value });
     }
     if (failed > 0) {
-      worn.push({ kind: 'count', word: 'register.count.failed', value: failed, alarm: true });
+      decorations.push({ kind: 'count', word: 'register.count.failed', value: failed, alarm: true });
     }
-    return worn;
+    return decorations;
   },
   underLeader: (app, _world, leader) => {
     const { queue } = app as ServerState;

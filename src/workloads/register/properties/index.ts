@@ -1,8 +1,8 @@
 /** The register's properties, which apply with any underlying algorithm. */
-import { oneOrder } from './order';
+import { linearizability } from './order';
 import type { Property } from '../../../properties/types';
 
-export const properties: readonly Property[] = [oneOrder];
+export const properties: readonly Property[] = [linearizability];
 
 /** The workload's message types, which are hidden from the algorithm's checkers. */
 export const messages: readonly string[] = [

@@ -5,8 +5,8 @@
  */
 import type { Micros } from '../../../engine/protocol';
 import type {
-  Copy,
-  Follow,
+  CopyRequest,
+  FollowRequest,
   RegisterParams,
   ServerContext,
   ServerMessageContext,
@@ -14,7 +14,7 @@ import type {
 } from './types';
 
 /** True if the server has seen no newer leader and no lease binds it to another. */
-function mayFollow(
+function canFollow(
   s: ServerState,
   token: number,
   now: Micros,
@@ -28,16 +28,16 @@ function mayFollow(
 }
 
 /** Promises to follow this token, if allowed. The caller must persist the state. */
-export function follow(s: ServerState, token: number, ctx: ServerContext): boolean {
-  if (!mayFollow(s, token, ctx.now, ctx.params.workload)) return false;
+export function tryFollow(s: ServerState, token: number, ctx: ServerContext): boolean {
+  if (!canFollow(s, token, ctx.now, ctx.params.workload)) return false;
   s.stable.promised = Math.max(s.stable.promised, token);
   s.boundUntil = ctx.now + ctx.params.workload.leaseUs;
   return true;
 }
 
-export function onFollow(s: ServerState, m: Follow, ctx: ServerMessageContext): void {
+export function onFollow(s: ServerState, m: FollowRequest, ctx: ServerMessageContext): void {
   const { promised } = s.stable;
-  const done = follow(s, m.token, ctx);
+  const done = tryFollow(s, m.token, ctx);
   ctx.when('RC1', done, { token: m.token, promised });
   ctx.when('RC2', !done, { token: m.token, promised });
   const { token, seq, value } = s.stable;
@@ -47,21 +47,21 @@ export function onFollow(s: ServerState, m: Follow, ctx: ServerMessageContext): 
 }
 
 /** True if the copy is newer than the stored value. */
-function isLater(s: ServerState, { token, seq }: Copy, quorum: boolean): boolean {
+function isNewerCopy(s: ServerState, { token, seq }: CopyRequest, quorum: boolean): boolean {
   const { stable } = s;
   if (quorum) return token > stable.token || (token === stable.token && seq > stable.seq);
   return seq > stable.seq || (seq === stable.seq && token > stable.token);
 }
 
 /** The caller must persist the state. */
-export function keep(s: ServerState, copy: Copy, quorum: boolean): void {
-  if (!isLater(s, copy, quorum)) return;
+export function storeIfNewer(s: ServerState, copy: CopyRequest, quorum: boolean): void {
+  if (!isNewerCopy(s, copy, quorum)) return;
   const { promised } = s.stable;
   const { token, seq, value } = copy;
   s.stable = { promised, token, seq, value };
 }
 
-export function onCopy(s: ServerState, m: Copy, ctx: ServerMessageContext): void {
+export function onCopy(s: ServerState, m: CopyRequest, ctx: ServerMessageContext): void {
   const { quorum } = ctx.params.workload;
   const { promised } = s.stable;
   const isStale = quorum && m.token < promised;
@@ -70,7 +70,7 @@ export function onCopy(s: ServerState, m: Copy, ctx: ServerMessageContext): void
   }
   if (!ctx.when('RC3', !isStale, { token: m.token, promised })) return;
   s.stable.promised = Math.max(s.stable.promised, m.token);
-  keep(s, m, quorum);
+  storeIfNewer(s, m, quorum);
   ctx.persist();
   ctx.reply({ type: 'CopyReply', token: m.token, seq: m.seq, done: true });
 }

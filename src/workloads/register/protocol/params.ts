@@ -1,16 +1,16 @@
 /** The register's scenario parameters, and their conversion to the values that handlers read. */
-import type { OtherNode, ParamSpec } from '../../../engine/protocol';
-import { choice, count, numbered, time, usOf } from '../../shared/params';
-import type { Below, Given } from '../../types';
-import type { Reads, RegisterParams } from './types';
+import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
+import { createChoiceParam, createCountParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/params';
+import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
+import type { ReadMode, RegisterParams } from './types';
 
-const OURS = 'our choice: ';
-const CLIENTS_MAX = 20;
-const WORK_MAX_MS = 60_000;
+const OWN_CHOICE_PREFIX = 'our choice: ';
+const MAX_CLIENTS = 20;
+const MAX_WORK_MS = 60_000;
 
-export const params: readonly ParamSpec[] = [
-  count('register', 'clients', 3, [1, CLIENTS_MAX], `${OURS}one user for each of three servers`),
-  time('register', 'everyMs', 100, `${OURS}a few operations within one election timeout`),
+export const paramSpecs: readonly ParamSpec[] = [
+  createCountParam('register', 'clients', 3, [1, MAX_CLIENTS], `${OWN_CHOICE_PREFIX}one user for each of three servers`),
+  createDurationParam('register', 'everyMs', 100, `${OWN_CHOICE_PREFIX}a few operations within one election timeout`),
   {
     name: 'readRatio',
     unit: 'ratio',
@@ -18,10 +18,10 @@ export const params: readonly ParamSpec[] = [
     default: 0.5,
     min: 0,
     max: 1,
-    source: `${OURS}as many reads as writes`,
+    source: `${OWN_CHOICE_PREFIX}as many reads as writes`,
     help: 'register.param.readRatio',
   },
-  choice(
+  createChoiceParam(
     'register',
     'reads',
     ['local', 'leader', 'lease', 'readIndex'],
@@ -33,29 +33,29 @@ export const params: readonly ParamSpec[] = [
     shape: 'number',
     default: 0,
     min: 0,
-    max: WORK_MAX_MS,
-    source: `${OURS}requests are processed instantly`,
+    max: MAX_WORK_MS,
+    source: `${OWN_CHOICE_PREFIX}requests are processed instantly`,
     help: 'register.param.workMs',
   },
 ];
 
 /** Creates the users u1, u2 and so on. */
-export function otherNodes(given: Given): readonly OtherNode[] {
-  return numbered('u', 'user', given['clients'], CLIENTS_MAX);
+export function createUserNodes(given: ScenarioParams): readonly NonCandidateNode[] {
+  return createNumberedNodes('u', 'user', given['clients'], MAX_CLIENTS);
 }
 
-export function resolveParams(given: Given, { mandate, candidates }: Below): RegisterParams {
-  const everyUs = usOf(given, 'everyMs');
+export function resolveParams(given: ScenarioParams, { leadershipRule, candidates }: HostAlgorithmInfo): RegisterParams {
+  const everyUs = readDurationUs(given, 'everyMs');
   return {
     servers: candidates,
     // If the algorithm elects a leader without a quorum, the register uses none either, and stays
     // available in a partition.
-    quorum: mandate !== 'component',
+    quorum: leadershipRule !== 'component',
     everyUs,
     waitUs: everyUs * 2,
     leaseUs: everyUs * 3,
     readsInThousand: Math.round(Number(given['readRatio']) * 1000),
-    reads: String(given['reads']) as Reads,
-    workUs: usOf(given, 'workMs'),
+    reads: String(given['reads']) as ReadMode,
+    workUs: readDurationUs(given, 'workMs'),
   };
 }

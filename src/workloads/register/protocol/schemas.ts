@@ -3,7 +3,7 @@
  */
 import { idOrNull } from '../../../lib/orNull';
 
-export const TO_SERVERS = {
+export const MESSAGES_TO_SERVERS = {
   Write: { op: 'int', value: 'int' },
   Read: { op: 'int' },
   /**
@@ -24,7 +24,7 @@ export const TO_SERVERS = {
   Copy: { token: 'int', seq: 'int', value: 'int' },
   CopyReply: { token: 'int', seq: 'int', done: 'bool' },
 } as const;
-export const TO_USERS = {
+export const MESSAGES_TO_USERS = {
   WriteReply: { op: 'int' },
   ReadReply: { op: 'int', value: 'int' },
   Redirect: { op: 'int', leader: idOrNull },

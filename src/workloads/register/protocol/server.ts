@@ -3,32 +3,32 @@
  * value from a majority, and acknowledges a write only once a majority has stored it. Followers
  * redirect users to the leader, unless reads are local. Start reading at `onLeads`.
  */
-import type { Leads, NodeId, Part } from '../../../engine/protocol';
+import type { LeaderBeliefChange, NodeId, ProtocolLayer } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
-import type { Over } from '../../types';
-import { follow, keep, onCopy, onFollow } from './copies';
-import { TO_SERVERS, TO_USERS } from './schemas';
+import type { WithWorkloadParams } from '../../types';
+import { tryFollow, storeIfNewer, onCopy, onFollow } from './copies';
+import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './schemas';
 import type {
   CopyReply,
   FollowReply,
-  Pending,
-  Read,
+  PendingOperation,
+  ReadRequest,
   RegisterParams,
-  Request,
+  UserRequest,
   ServerContext,
   ServerMessageContext,
   ServerState,
   ServerTimer,
-  ToServers,
-  Write,
+  ServerMessages,
+  WriteRequest,
 } from './types';
 
 /** Returns the number of acknowledgments required, including the leader's own. */
-function needed(ctx: ServerContext): number {
+function getQuorumSize(ctx: ServerContext): number {
   return ctx.params.workload.quorum ? Math.floor(ctx.all.length / 2) + 1 : 1;
 }
 
-function onLeads(s: ServerState, { leader, mine, token }: Leads, ctx: ServerContext): void {
+function onLeads(s: ServerState, { leader, mine, token }: LeaderBeliefChange, ctx: ServerContext): void {
   s.leader = leader;
   s.mine = mine;
   s.ready = false;
@@ -45,17 +45,17 @@ function onLeads(s: ServerState, { leader, mine, token }: Leads, ctx: ServerCont
  * Sends Follow to all servers. Rounds repeat until a quorum follows, and continue if reads use a
  * lease.
  */
-function ask(s: ServerState, ctx: ServerContext): void {
+function startFollowRound(s: ServerState, ctx: ServerContext): void {
   ctx.setTimer('follow', ctx.params.workload.waitUs);
   s.round += 1;
   s.askedUs = ctx.now;
-  s.acks = follow(s, s.token, ctx) ? [ctx.self] : [];
+  s.acks = tryFollow(s, s.token, ctx) ? [ctx.self] : [];
   ctx.broadcast({ type: 'Follow', token: s.token, round: s.round });
-  if (!asked(s, ctx)) ctx.persist();
+  if (!completeFollowRound(s, ctx)) ctx.persist();
 }
 
 /** The leader counts toward its own quorum unless it has since promised a newer leader. */
-function own(s: ServerState, ctx: ServerContext): readonly NodeId[] {
+function getSelfAck(s: ServerState, ctx: ServerContext): readonly NodeId[] {
   return ctx.params.workload.quorum && s.stable.promised > s.token ? [] : [ctx.self];
 }
 
@@ -63,9 +63,9 @@ function own(s: ServerState, ctx: ServerContext): readonly NodeId[] {
  * Once a quorum follows, the lease runs from the time the round was sent, and a new leader writes
  * back the recovered value. Returns true if it wrote.
  */
-function asked(s: ServerState, ctx: ServerContext): boolean {
+function completeFollowRound(s: ServerState, ctx: ServerContext): boolean {
   const acks = s.acks.length;
-  if (!ctx.given('RL2', acks >= needed(ctx), { acks, needed: needed(ctx) })) return false;
+  if (!ctx.given('RL2', acks >= getQuorumSize(ctx), { acks, needed: getQuorumSize(ctx) })) return false;
   s.leaseEnd = s.askedUs + ctx.params.workload.leaseUs;
   const isFirst = !s.ready && !s.pending.some(({ what }) => what === 'write');
   if (!ctx.when('RL2', isFirst, { isFirst })) return false;
@@ -74,7 +74,7 @@ function asked(s: ServerState, ctx: ServerContext): boolean {
   const isSameOrder = !ctx.params.workload.quorum || s.stable.token === s.token;
   s.seq = isSameOrder ? s.stable.seq : 0;
   s.shownSeq = s.seq;
-  write(s, null, 0, s.stable.value, ctx);
+  replicateWrite(s, null, 0, s.stable.value, ctx);
   return true;
 }
 
@@ -82,7 +82,7 @@ function onFollowDue(s: ServerState, ctx: ServerContext): void {
   if (!ctx.given('RL1', s.mine)) return;
   if (!s.ready) s.pending = [];
   const { reads } = ctx.params.workload;
-  if (ctx.when('RL1', !s.ready || reads === 'lease', { reads })) ask(s, ctx);
+  if (ctx.when('RL1', !s.ready || reads === 'lease', { reads })) startFollowRound(s, ctx);
 }
 
 function onFollowReply(s: ServerState, m: FollowReply, ctx: ServerMessageContext): void {
@@ -92,38 +92,38 @@ function onFollowReply(s: ServerState, m: FollowReply, ctx: ServerMessageContext
   const isNew = follows && m.round === s.round && !s.acks.includes(ctx.from);
   if (ctx.given('RL2', mine, { mine }) && ctx.given('RL2', isNew, { isNew })) {
     // During recovery, adopt the newest value among the replies.
-    if (!s.ready && s.pending.length === 0) keep(s, m, quorum);
+    if (!s.ready && s.pending.length === 0) storeIfNewer(s, m, quorum);
     s.acks = [...s.acks, ctx.from];
-    asked(s, ctx);
+    completeFollowRound(s, ctx);
   }
   if (!ctx.given('RL6', mine, { mine }) || !ctx.given('RL6', follows, { follows })) return;
-  confirm(s, 'RL6', (one) => one.what === 'read' && one.round === m.round, ctx);
+  recordAck(s, 'RL6', (one) => one.what === 'read' && one.round === m.round, ctx);
 }
 
 /** Counts the sender's reply toward the pending operation that it answers. */
-function confirm(
+function recordAck(
   s: ServerState,
   rule: 'RL4' | 'RL6',
-  isMeant: (one: Pending) => boolean,
+  matches: (one: PendingOperation) => boolean,
   ctx: ServerMessageContext,
 ): void {
-  const meant = s.pending.find(isMeant);
-  const isAwaited = meant !== undefined;
+  const operation = s.pending.find(matches);
+  const isAwaited = operation !== undefined;
   if (!ctx.given(rule, isAwaited, { isAwaited }) || !isAwaited) return;
-  const acks = meant.acks.includes(ctx.from) ? meant.acks : [...meant.acks, ctx.from];
-  const confirmed = { ...meant, acks };
-  s.pending = s.pending.map((one) => (one === meant ? confirmed : one));
-  settle(s, confirmed, ctx);
+  const acks = operation.acks.includes(ctx.from) ? operation.acks : [...operation.acks, ctx.from];
+  const confirmed = { ...operation, acks };
+  s.pending = s.pending.map((one) => (one === operation ? confirmed : one));
+  completeIfQuorum(s, confirmed, ctx);
 }
 
 /** Completes a pending operation if a quorum has acknowledged it. */
-function settle(s: ServerState, one: Pending, ctx: ServerContext): void {
+function completeIfQuorum(s: ServerState, one: PendingOperation, ctx: ServerContext): void {
   const rule = one.what === 'read' ? 'RL6' : 'RL4';
   const acks = one.acks.length;
-  if (!ctx.when(rule, acks >= needed(ctx), { acks, needed: needed(ctx) })) return;
+  if (!ctx.when(rule, acks >= getQuorumSize(ctx), { acks, needed: getQuorumSize(ctx) })) return;
   s.pending = s.pending.filter((other) => other !== one);
   if (one.what === 'read') {
-    answer(s, one.user, one.op, ctx);
+    replyToRead(s, one.user, one.op, ctx);
     return;
   }
   s.ready = true;
@@ -135,12 +135,12 @@ function settle(s: ServerState, one: Pending, ctx: ServerContext): void {
   if (one.user !== null) ctx.send(one.user, { type: 'WriteReply', op: one.op });
 }
 
-function answer(s: ServerState, user: NodeId, op: number, ctx: ServerContext): void {
+function replyToRead(s: ServerState, user: NodeId, op: number, ctx: ServerContext): void {
   ctx.send(user, { type: 'ReadReply', op, value: s.shown });
 }
 
 /** Stores and persists a new value, and sends it to all other servers. */
-function write(
+function replicateWrite(
   s: ServerState,
   user: NodeId | null,
   op: number,
@@ -149,32 +149,32 @@ function write(
 ): void {
   s.seq += 1;
   const { token, seq } = s;
-  keep(s, { token, seq, value }, ctx.params.workload.quorum);
-  const pending: Pending = { what: 'write', user, op, seq, value, acks: own(s, ctx) };
+  storeIfNewer(s, { token, seq, value }, ctx.params.workload.quorum);
+  const pending: PendingOperation = { what: 'write', user, op, seq, value, acks: getSelfAck(s, ctx) };
   s.pending = [...s.pending, pending];
   ctx.persist();
   ctx.broadcast({ type: 'Copy', token, seq, value });
-  settle(s, pending, ctx);
+  completeIfQuorum(s, pending, ctx);
 }
 
-function onWrite(s: ServerState, { op, value }: Write, ctx: ServerMessageContext): void {
-  take(s, { user: ctx.from, op, value }, ctx);
+function onWrite(s: ServerState, { op, value }: WriteRequest, ctx: ServerMessageContext): void {
+  acceptRequest(s, { user: ctx.from, op, value }, ctx);
 }
 
-function onRead(s: ServerState, { op }: Read, ctx: ServerMessageContext): void {
-  take(s, { user: ctx.from, op, value: null }, ctx);
+function onRead(s: ServerState, { op }: ReadRequest, ctx: ServerMessageContext): void {
+  acceptRequest(s, { user: ctx.from, op, value: null }, ctx);
 }
 
 /** True if this server answers the request itself instead of redirecting it. */
-function serves(s: ServerState, { value }: Request, { reads }: RegisterParams): boolean {
+function canServe(s: ServerState, { value }: UserRequest, { reads }: RegisterParams): boolean {
   return (value === null && reads === 'local') || (s.mine && s.ready);
 }
 
 /** Queues a request that takes time to process. Redirects are sent immediately. */
-function take(s: ServerState, request: Request, ctx: ServerContext): void {
+function acceptRequest(s: ServerState, request: UserRequest, ctx: ServerContext): void {
   const { workload } = ctx.params;
   const { workUs } = workload;
-  const isQueued = workUs > 0 && serves(s, request, workload);
+  const isQueued = workUs > 0 && canServe(s, request, workload);
   if (!ctx.when('RL8', isQueued, { workUs, before: s.queue.length })) {
     serve(s, request, ctx);
     return;
@@ -184,7 +184,7 @@ function take(s: ServerState, request: Request, ctx: ServerContext): void {
 }
 
 /** Answers the request at the head of the queue and starts on the next. */
-function onWorked(s: ServerState, ctx: ServerContext): void {
+function onWorkDone(s: ServerState, ctx: ServerContext): void {
   const [request, ...rest] = s.queue;
   s.queue = rest;
   if (rest.length > 0) ctx.setTimer('work', ctx.params.workload.workUs);
@@ -194,7 +194,7 @@ function onWorked(s: ServerState, ctx: ServerContext): void {
 /** Redirects the user unless this server is a leader that has recovered the latest value. */
 function checkReady(
   s: ServerState,
-  { user, op }: Request,
+  { user, op }: UserRequest,
   rules: readonly string[],
   ctx: ServerContext,
 ): boolean {
@@ -204,18 +204,18 @@ function checkReady(
   return false;
 }
 
-function serve(s: ServerState, request: Request, ctx: ServerContext): void {
+function serve(s: ServerState, request: UserRequest, ctx: ServerContext): void {
   const { user, op, value } = request;
-  if (value === null) read(s, request, ctx);
+  if (value === null) serveRead(s, request, ctx);
   else if (checkReady(s, request, ['RL3'], ctx)) {
     ctx.rule('RL3');
-    write(s, user, op, value, ctx);
+    replicateWrite(s, user, op, value, ctx);
   }
 }
 
 const LEADER_READS = ['RL5', 'RL6'];
 
-function read(s: ServerState, request: Request, ctx: ServerContext): void {
+function serveRead(s: ServerState, request: UserRequest, ctx: ServerContext): void {
   const { reads, quorum } = ctx.params.workload;
   const { user, op } = request;
   if (ctx.when('RL7', reads === 'local', { reads })) {
@@ -229,22 +229,22 @@ function read(s: ServerState, request: Request, ctx: ServerContext): void {
   const isSure = !quorum || reads === 'leader' || (reads === 'lease' && isLeased);
   if (!ctx.when('RL5', !isSure, { isSure, now, leaseEnd })) {
     ctx.when('RL6', isSure, { isSure, now, leaseEnd });
-    answer(s, user, op, ctx);
+    replyToRead(s, user, op, ctx);
     return;
   }
   s.round += 1;
   const { round, token } = s;
-  const pending: Pending = { what: 'read', user, op, round, acks: own(s, ctx) };
+  const pending: PendingOperation = { what: 'read', user, op, round, acks: getSelfAck(s, ctx) };
   s.pending = [...s.pending, pending];
   ctx.broadcast({ type: 'Follow', token, round });
-  settle(s, pending, ctx);
+  completeIfQuorum(s, pending, ctx);
 }
 
 function onCopyReply(s: ServerState, m: CopyReply, ctx: ServerMessageContext): void {
   const { mine } = s;
   const accepted = m.done && m.token === s.token;
   if (!ctx.given('RL4', mine, { mine }) || !ctx.given('RL4', accepted, { accepted })) return;
-  confirm(s, 'RL4', (one) => one.what === 'write' && one.seq === m.seq, ctx);
+  recordAck(s, 'RL4', (one) => one.what === 'write' && one.seq === m.seq, ctx);
 }
 
 /**
@@ -254,11 +254,11 @@ function onRestart(s: ServerState, ctx: ServerContext): void {
   s.boundUntil = ctx.now + ctx.params.workload.leaseUs;
 }
 
-export const serverPart: Part<ServerState, ToServers, ServerTimer, Over<RegisterParams>> = {
+export const serverLayer: ProtocolLayer<ServerState, ServerMessages, ServerTimer, WithWorkloadParams<RegisterParams>> = {
   plain: true,
   ordered: true,
-  messages: TO_SERVERS,
-  sends: TO_USERS,
+  messages: MESSAGES_TO_SERVERS,
+  sends: MESSAGES_TO_USERS,
   timers: ['follow', 'work'],
   suspect: '',
   init: () => ({
@@ -290,5 +290,5 @@ export const serverPart: Part<ServerState, ToServers, ServerTimer, Over<Register
     Copy: onCopy,
     CopyReply: onCopyReply,
   },
-  timeouts: { follow: onFollowDue, work: onWorked },
+  timeouts: { follow: onFollowDue, work: onWorkDone },
 };

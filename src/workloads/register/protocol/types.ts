@@ -3,12 +3,12 @@
  * copies, and the leader orders the writes. Types only, so that checkers can import them.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { List } from '../../../lib/list';
-import type { Over } from '../../types';
-import type { TO_SERVERS, TO_USERS } from './schemas';
+import type { PersistentList } from '../../../lib/list';
+import type { WithWorkloadParams } from '../../types';
+import type { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './schemas';
 
 /** Determines which servers may answer a read, and what they must confirm first. */
-export type Reads = 'local' | 'leader' | 'lease' | 'readIndex';
+export type ReadMode = 'local' | 'leader' | 'lease' | 'readIndex';
 
 /** Resolved parameters, as handlers read them. */
 export interface RegisterParams {
@@ -23,32 +23,32 @@ export interface RegisterParams {
   readonly leaseUs: Micros;
   /** The number of reads per thousand operations. */
   readonly readsInThousand: number;
-  readonly reads: Reads;
+  readonly reads: ReadMode;
   /** The time a server takes to process each request; 0 means instantly. */
   readonly workUs: Micros;
 }
 
 // Messages
 
-export type ToServers = MessagesOf<typeof TO_SERVERS>;
-export type Write = ToServers['Write'];
-export type Read = ToServers['Read'];
-export type Follow = ToServers['Follow'];
-export type FollowReply = ToServers['FollowReply'];
-export type Copy = ToServers['Copy'];
-export type CopyReply = ToServers['CopyReply'];
+export type ServerMessages = MessagesOf<typeof MESSAGES_TO_SERVERS>;
+export type WriteRequest = ServerMessages['Write'];
+export type ReadRequest = ServerMessages['Read'];
+export type FollowRequest = ServerMessages['Follow'];
+export type FollowReply = ServerMessages['FollowReply'];
+export type CopyRequest = ServerMessages['Copy'];
+export type CopyReply = ServerMessages['CopyReply'];
 
-export type ToUsers = MessagesOf<typeof TO_USERS>;
-export type WriteReply = ToUsers['WriteReply'];
-export type ReadReply = ToUsers['ReadReply'];
-export type Redirect = ToUsers['Redirect'];
+export type UserMessages = MessagesOf<typeof MESSAGES_TO_USERS>;
+export type WriteReply = UserMessages['WriteReply'];
+export type ReadReply = UserMessages['ReadReply'];
+export type Redirect = UserMessages['Redirect'];
 
-export type RegisterMessages = ToServers & ToUsers;
+export type RegisterMessages = ServerMessages & UserMessages;
 
 // State
 
 /** A write or read for which the leader is collecting acknowledgments. */
-export type Pending =
+export type PendingOperation =
   | {
       readonly what: 'write';
       /** Null for the write-back of the value recovered at the start of a leadership. */
@@ -67,7 +67,7 @@ export type Pending =
     };
 
 /** A user's request to a server. `value` is null for a read. */
-export interface Request {
+export interface UserRequest {
   readonly user: NodeId;
   readonly op: number;
   readonly value: number | null;
@@ -104,16 +104,16 @@ export interface ServerState {
   /** The latest value stored by a quorum, which the leader returns to reads. */
   shown: number;
   shownSeq: number;
-  pending: readonly Pending[];
+  pending: readonly PendingOperation[];
   /** Requests in arrival order. The first is being processed. */
-  queue: readonly Request[];
+  queue: readonly UserRequest[];
 }
 
 /**
  * An operation as its user observed it, timed by the user's clock. `to` is null if no reply
  * arrived.
  */
-export interface Seen {
+export interface ObservedOperation {
   readonly kind: 'read' | 'write';
   readonly value: number;
   readonly from: Micros;
@@ -140,7 +140,7 @@ export interface UserState {
   } | null;
   /** The index of the server that the user believes is the leader. */
   guess: number;
-  seen: List<Seen>;
+  seen: PersistentList<ObservedOperation>;
   /** The total time spent on operations that timed out. `failed` counts them. */
   vainUs: Micros;
   failed: number;
@@ -152,7 +152,7 @@ export interface UserState {
 
 export type ServerTimer = 'follow' | 'work';
 export type UserTimer = 'opDue' | 'opWait';
-type P = Over<RegisterParams>;
+type P = WithWorkloadParams<RegisterParams>;
 
 export type ServerContext = Context<RegisterMessages, ServerTimer, P>;
 export type ServerMessageContext = MessageContext<RegisterMessages, ServerTimer, P>;

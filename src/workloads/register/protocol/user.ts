@@ -3,16 +3,16 @@
  * timeout it gives up and sends its next operation to the next server. It never retries a write, so
  * the outcome of a timed-out write is unknown.
  */
-import type { NodeId, Part } from '../../../engine/protocol';
-import { append, empty } from '../../../lib/list';
-import type { Over } from '../../types';
-import { TO_SERVERS, TO_USERS } from './schemas';
+import type { NodeId, ProtocolLayer } from '../../../engine/protocol';
+import { append, emptyList } from '../../../lib/list';
+import type { WithWorkloadParams } from '../../types';
+import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './schemas';
 import type {
   ReadReply,
   Redirect,
   RegisterParams,
-  Seen,
-  ToUsers,
+  ObservedOperation,
+  UserMessages,
   UserContext,
   UserState,
   UserTimer,
@@ -20,29 +20,29 @@ import type {
 } from './types';
 
 /** After this many redirects, the user waits for the operation to time out. */
-export const HOPS_MAX = 3;
+export const MAX_REDIRECTS = 3;
 
-function begin(s: UserState, ctx: UserContext): void {
+function startUser(s: UserState, ctx: UserContext): void {
   ctx.becomes('opUser', 'register.begins');
-  const place = ctx.all.indexOf(ctx.self);
-  s.guess = place;
-  ctx.setTimer('opDue', Math.floor((ctx.params.workload.everyUs * (place + 1)) / ctx.all.length));
+  const index = ctx.all.indexOf(ctx.self);
+  s.guess = index;
+  ctx.setTimer('opDue', Math.floor((ctx.params.workload.everyUs * (index + 1)) / ctx.all.length));
 }
 
-function servers(ctx: UserContext): readonly NodeId[] {
+function listServers(ctx: UserContext): readonly NodeId[] {
   return ctx.of(ctx.params.workload.servers);
 }
 
-function ask(s: UserState, ctx: UserContext): void {
+function sendRequest(s: UserState, ctx: UserContext): void {
   const { open } = s;
-  const all = servers(ctx);
+  const all = listServers(ctx);
   const to = all[s.guess % all.length];
   if (open === null || to === undefined) return;
   const { op, kind, value } = open;
   ctx.send(to, kind === 'write' ? { type: 'Write', op, value } : { type: 'Read', op });
 }
 
-function onOpDue(s: UserState, ctx: UserContext): void {
+function onOperationDue(s: UserState, ctx: UserContext): void {
   const { everyUs, waitUs, readsInThousand, reads } = ctx.params.workload;
   ctx.setTimer('opDue', everyUs);
   if (!ctx.given('RU1', s.open === null, { pending: s.open?.kind ?? null })) return;
@@ -61,18 +61,18 @@ function onOpDue(s: UserState, ctx: UserContext): void {
   s.open = { op: s.stable.op, kind, value, from: ctx.now, hops: 0 };
   ctx.setTimer('opWait', waitUs);
   ctx.persist();
-  ask(s, ctx);
+  sendRequest(s, ctx);
 }
 
 /** Ends the pending operation. `value` is null if it timed out. */
-function close(s: UserState, value: number | null, ctx: UserContext): void {
+function finishOperation(s: UserState, value: number | null, ctx: UserContext): void {
   const { open } = s;
   if (open === null) return;
   ctx.cancelTimer('opWait');
   s.open = null;
   s.hasLastFailed = value === null;
   const { kind, from } = open;
-  const seen: Seen = {
+  const seen: ObservedOperation = {
     kind,
     value: value ?? open.value,
     from,
@@ -85,13 +85,13 @@ function onWriteReply(s: UserState, m: WriteReply, ctx: UserContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op && open.kind === 'write';
   ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null });
-  if (isAwaited) close(s, open.value, ctx);
+  if (isAwaited) finishOperation(s, open.value, ctx);
 }
 
 function onReadReply(s: UserState, m: ReadReply, ctx: UserContext): void {
   const { open } = s;
   const isAwaited = open?.op === m.op && open.kind === 'read';
-  if (ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null })) close(s, m.value, ctx);
+  if (ctx.when('RU3', isAwaited, { op: m.op, pending: open?.op ?? null })) finishOperation(s, m.value, ctx);
 }
 
 function onRedirect(s: UserState, m: Redirect, ctx: UserContext): void {
@@ -99,40 +99,40 @@ function onRedirect(s: UserState, m: Redirect, ctx: UserContext): void {
   const isAwaited = open?.op === m.op;
   if (!ctx.given('RU4', isAwaited, { op: m.op, pending: open?.op ?? null }) || !isAwaited) return;
   if (!ctx.given('RU4', m.leader !== null, { leader: m.leader }) || m.leader === null) return;
-  if (!ctx.when('RU4', open.hops < HOPS_MAX, { hops: open.hops })) return;
-  s.guess = Math.max(0, servers(ctx).indexOf(m.leader));
+  if (!ctx.when('RU4', open.hops < MAX_REDIRECTS, { hops: open.hops })) return;
+  s.guess = Math.max(0, listServers(ctx).indexOf(m.leader));
   s.open = { ...open, hops: open.hops + 1 };
-  ask(s, ctx);
+  sendRequest(s, ctx);
 }
 
-function onOpWait(s: UserState, ctx: UserContext): void {
+function onOperationTimeout(s: UserState, ctx: UserContext): void {
   ctx.when('RU5', s.open !== null, { pending: s.open?.kind ?? null });
   if (s.open === null) return;
   s.failed += 1;
   s.vainUs += ctx.now - s.open.from;
   s.guess += 1;
-  close(s, null, ctx);
+  finishOperation(s, null, ctx);
 }
 
-export const userPart: Part<UserState, ToUsers, UserTimer, Over<RegisterParams>> = {
+export const userLayer: ProtocolLayer<UserState, UserMessages, UserTimer, WithWorkloadParams<RegisterParams>> = {
   plain: true,
   ordered: true,
-  messages: TO_USERS,
-  sends: { Write: TO_SERVERS.Write, Read: TO_SERVERS.Read },
+  messages: MESSAGES_TO_USERS,
+  sends: { Write: MESSAGES_TO_SERVERS.Write, Read: MESSAGES_TO_SERVERS.Read },
   timers: ['opDue', 'opWait'],
   suspect: '',
   init: () => ({
     stable: { made: 0, op: 0 },
     open: null,
     guess: 0,
-    seen: empty<Seen>(),
+    seen: emptyList<ObservedOperation>(),
     vainUs: 0,
     failed: 0,
     hasLastFailed: false,
   }),
   copyState: (s) => ({ ...s, stable: { ...s.stable } }),
-  onStart: begin,
-  onRestart: begin,
+  onStart: startUser,
+  onRestart: startUser,
   on: { WriteReply: onWriteReply, ReadReply: onReadReply, Redirect: onRedirect },
-  timeouts: { opDue: onOpDue, opWait: onOpWait },
+  timeouts: { opDue: onOperationDue, opWait: onOperationTimeout },
 };

@@ -1,14 +1,14 @@
 /**
  * Golden scenarios for the register: several read modes, and writes on both sides of a partition.
  */
-import type { Trouble } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
 
-export const golden: readonly Trouble[] = [
-  ...(['readIndex', 'lease'] as const).map((reads, place): Trouble => ({
+export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
+  ...(['readIndex', 'lease'] as const).map((reads, index): GoldenScenarioTemplate => ({
     name: `${reads}, a leader cut off and one paused`,
     algorithm: 'raft',
     nodes: 3,
-    seed: `42${place + 1}`,
+    seed: `42${index + 1}`,
     disk: { writeMs: [0, 4] },
     workload: { kind: 'register', reads },
     commands: [

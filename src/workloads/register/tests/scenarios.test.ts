@@ -1,13 +1,13 @@
 /** Each register scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/summary';
-import { outcomeOf } from '../../testing/outcome';
-import { presets } from '../scenarios';
+import { summarizePreset } from '../../testing/outcome';
+import { scenarios } from '../scenarios';
 import { en } from '../presentation/texts';
 
-const outcome = (id: string): Promise<Summary> => outcomeOf(presets, id);
+const outcome = (id: string): Promise<Summary> => summarizePreset(scenarios, id);
 
-async function figures(id: string) {
+async function getMetrics(id: string) {
   const { reads = 0, staleReads = 0, unavailableMs = 0 } = (await outcome(id)).workload ?? {};
   expect(reads, id).toBeGreaterThan(20);
   return { staleReads, unavailableMs };
@@ -15,14 +15,14 @@ async function figures(id: string) {
 
 describe("register scenarios", () => {
   it("have texts and cause no unexpected violations", async () => {
-    for (const { id, title, watch } of presets) {
+    for (const { id, title, watch } of scenarios) {
       expect(en[title], id).toBeTruthy();
       expect(en[watch], id).toBeTruthy();
       const { properties, ended, workload } = await outcome(id);
       expect(ended, id).toBe('until');
-      const isOurs = (name: string): boolean => name.startsWith('REG');
+      const isRegisterProperty = (name: string): boolean => name.startsWith('REG');
       const broken = properties.filter(
-        ({ id: name, verdict }) => verdict !== 'holds' && (isOurs(name) || verdict !== 'lesson'),
+        ({ id: name, verdict }) => verdict !== 'holds' && (isRegisterProperty(name) || verdict !== 'lesson'),
       );
       // Stale reads are an expected violation here, and no other violation is allowed.
       const expected = workload?.['staleReads'] === 0 ? [] : ['REG1 lesson'];
@@ -34,12 +34,12 @@ describe("register scenarios", () => {
   });
 
   it("calm: has no stale reads and no timeouts", async () => {
-    expect(await figures('calm')).toEqual({ staleReads: 0, unavailableMs: 0 });
+    expect(await getMetrics('calm')).toEqual({ staleReads: 0, unavailableMs: 0 });
   });
 
   it("raft-split and bully-split: Raft loses availability, and Bully loses consistency", async () => {
-    const raft = await figures('raft-split');
-    const bully = await figures('bully-split');
+    const raft = await getMetrics('raft-split');
+    const bully = await getMetrics('bully-split');
     expect(raft.staleReads).toBe(0);
     expect(raft.unavailableMs).toBeGreaterThan(1500);
     expect(bully.staleReads).toBeGreaterThan(5);
@@ -47,19 +47,19 @@ describe("register scenarios", () => {
   });
 
   it("leader-reads, lease, lease-drift: reads are stale without a lease or with clock drift", async () => {
-    expect((await figures('leader-reads')).staleReads).toBeGreaterThan(0);
-    expect((await figures('lease')).staleReads).toBe(0);
-    expect((await figures('lease-drift')).staleReads).toBeGreaterThan(0);
+    expect((await getMetrics('leader-reads')).staleReads).toBeGreaterThan(0);
+    expect((await getMetrics('lease')).staleReads).toBe(0);
+    expect((await getMetrics('lease-drift')).staleReads).toBeGreaterThan(0);
   });
 
   it("bottleneck and relieved: latency is lower when other servers answer reads", async () => {
     const wait = async (id: string) => (await outcome(id)).workload?.['waitMs'] ?? 0;
     expect(await wait('bottleneck')).toBeGreaterThan(1.5 * (await wait('relieved')));
-    expect((await figures('bottleneck')).staleReads).toBe(0);
+    expect((await getMetrics('bottleneck')).staleReads).toBe(0);
   });
 
   it("local: returns some stale reads", async () => {
-    const { staleReads } = await figures('local');
+    const { staleReads } = await getMetrics('local');
     expect(staleReads).toBeGreaterThan(0);
   });
 });

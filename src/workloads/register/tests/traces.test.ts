@@ -1,9 +1,9 @@
 /** Golden trace. `npx vitest run -u` updates it. */
 import { expect, it } from 'vitest';
-import { traceOnRaft } from '../../testing/trace';
+import { recordTraceOnRaft } from '../../testing/trace';
 
 it('golden trace: a read waits for a majority', async () => {
-  const trace = await traceOnRaft({
+  const trace = await recordTraceOnRaft({
     disk: { writeMs: 3 },
     workload: { kind: 'register', reads: 'readIndex', clients: 2, everyMs: 200 },
     commands: [{ atMs: 450, do: 'cut', from: 'n1', to: ['n2', 'n3'] }],

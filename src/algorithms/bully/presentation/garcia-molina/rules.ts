@@ -4,19 +4,19 @@
  * can pass through several stages of an election, and the caption of its last rule describes all of
  * them.
  */
-import type { Values } from '../../../../engine/protocol';
-import { shown } from '../../../../sdk/conditions';
-import type { Condition, Rules, Told } from '../../../../sdk/ruleTable';
+import type { ConditionValues } from '../../../../engine/protocol';
+import { formatPseudocodeValue } from '../../../../sdk/conditions';
+import type { RuleCondition, TypedRuleTable, RuleContext } from '../../../../sdk/ruleTable';
 import {
-  describe,
-  expectValue,
+  createRuleCondition,
+  createEqualsCondition,
   HAS_INITIAL_LEADER,
   NO_INITIAL_LEADER,
 } from '../../../shared/conditions';
 import { appliesRule } from '../../../shared/deviations';
-import type { OriginalParams, OriginalState } from '../../protocol/types';
+import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
 
-type OriginalStep = Told<OriginalState, OriginalParams>;
+type GarciaMolinaStep = RuleContext<GarciaMolinaState, GarciaMolinaParams>;
 
 const PAPER = 'Garcia-Molina 1982, Bully algorithm';
 
@@ -33,34 +33,34 @@ const TIMEOUT = inSection('Timeout: detect a failed coordinator');
 
 // Conditions
 
-const expectStage = (stages: string): Condition =>
-  describe(`the call stage is ${stages}`, ({ stage }) => shown(stage ?? 'idle'));
+const expectStage = (stages: string): RuleCondition =>
+  createRuleCondition(`the call stage is ${stages}`, ({ stage }) => formatPseudocodeValue(stage ?? 'idle'));
 
 const withCall =
-  (text: string): Condition =>
+  (text: string): RuleCondition =>
   ({ expected, callee, received }, { from }) => ({
     text,
-    value: `expected call ${shown(expected)} from ${shown(callee)}; received call ${shown(received)} from ${from}`,
+    value: `expected call ${formatPseudocodeValue(expected)} from ${formatPseudocodeValue(callee)}; received call ${formatPseudocodeValue(received)} from ${from}`,
   });
 
-const withVariable = (name: 'c' | 'h', text: string): Condition =>
-  describe(text, (values) => `${name} ${shown(values[name])}; ${shown(values['s'])}`);
+const withVariable = (name: 'c' | 'h', text: string): RuleCondition =>
+  createRuleCondition(text, (values) => `${name} ${formatPseudocodeValue(values[name])}; ${formatPseudocodeValue(values['s'])}`);
 
 const IS_EXPECTED = withCall('i is waiting for this reply');
 const LAST_CALL = 'this was the last node to call';
 
 /** A stage ends after its last call, or immediately if it has no node to call. */
 const lastCallOr =
-  (noNode: string): Condition =>
+  (noNode: string): RuleCondition =>
   ({ calling, nodes }) =>
     calling === undefined
-      ? { text: noNode, value: shown(nodes) }
-      : { text: LAST_CALL, value: shown(calling) };
+      ? { text: noNode, value: formatPseudocodeValue(nodes) }
+      : { text: LAST_CALL, value: formatPseudocodeValue(calling) };
 
 // Captions
 
 /** Placeholder values that are available to every caption. */
-export function common({ before, after }: OriginalStep): Values {
+export function getCommonCaptionValues({ before, after }: GarciaMolinaStep): ConditionValues {
   return {
     c: before.c ?? after.c,
     s: before.s,
@@ -92,7 +92,7 @@ const HIGHEST_NODE_CAUSES: readonly Cause[] = [
   'lostOne',
 ];
 
-function combine(causes: readonly Cause[], action: string): { readonly [cause: string]: string } {
+function buildCaptionsByCause(causes: readonly Cause[], action: string): { readonly [cause: string]: string } {
   return Object.fromEntries(causes.map((cause) => [cause, `${CAUSES[cause]} ${action}`]));
 }
 
@@ -100,7 +100,7 @@ function combine(causes: readonly Cause[], action: string): { readonly [cause: s
  * Returns the reason the step started an election, or `silence` if it continues an election in
  * which no higher node replied.
  */
-function findCause({ step, before }: OriginalStep): Values {
+function findCause({ step, before }: GarciaMolinaStep): ConditionValues {
   const roleChange = step.effects.find((effect) => effect.do === 'becomes');
   const why = roleChange?.why ?? '';
   if (why === 'recovered') return { cause: step.event.kind === 'restart' ? 'again' : 'first' };
@@ -109,7 +109,7 @@ function findCause({ step, before }: OriginalStep): Values {
   return { cause: before.stage === 'asking' && !step.byHand ? 'silentCoordinator' : 'doubts' };
 }
 
-export const table: Rules<OriginalState, OriginalParams> = {
+export const garciaMolinaRules: TypedRuleTable<GarciaMolinaState, GarciaMolinaParams> = {
   RC1: {
     ...RECOVERY,
     else: { of: 'RC2', if: NO_INITIAL_LEADER },
@@ -120,12 +120,12 @@ export const table: Rules<OriginalState, OriginalParams> = {
     source: 'Scenario setup',
     if: HAS_INITIAL_LEADER,
     lines: ['if the scenario sets an initial leader: c := leader; s := NORMAL'],
-    say: {
+    caption: {
       by: 'leads',
       true: '{{node}} is already the coordinator when the run starts.',
       false: '{{node}} is already following {{c}} when the run starts.',
     },
-    tell: ({ step, after }) => ({ leads: after.c === step.node }),
+    getValues: ({ step, after }) => ({ leads: after.c === step.node }),
   },
   AS1: {
     ...ELECTION,
@@ -134,26 +134,26 @@ export const table: Rules<OriginalState, OriginalParams> = {
       'if any node has a higher ID than i:',
       '  call AreYouThere on each one, in ascending order',
     ],
-    say: {
+    caption: {
       by: 'cause',
-      ...combine(
+      ...buildCaptionsByCause(
         [...HIGHEST_NODE_CAUSES, 'standstill'],
         'It sends AreYouThere to each higher node, starting with {{to}}.',
       ),
     },
-    tell: findCause,
+    getValues: findCause,
   },
   AS2: {
     ...ELECTION,
     if: [IS_EXPECTED, expectStage('higher')],
     lines: ['on reply: return (that node takes over)'],
-    say: '{{from}} replies and has a higher ID, so {{node}} leaves the election to {{from}}.',
+    caption: '{{from}} replies and has a higher ID, so {{node}} leaves the election to {{from}}.',
   },
   AS3: {
     ...ELECTION,
     if: expectStage('higher'),
     lines: ['on timeout T: assume the node is down; call the next node'],
-    say: '{{node}} gets no reply from {{down}} and assumes it is down. It sends AreYouThere to {{to}} next.',
+    caption: '{{node}} gets no reply from {{down}} and assumes it is down. It sends AreYouThere to {{to}} next.',
   },
   HA1: {
     ...HALTING,
@@ -164,28 +164,28 @@ export const table: Rules<OriginalState, OriginalParams> = {
       '  s := ELECTION; h := i; Up := {}',
       '  call Halt on each lower node, in descending order',
     ],
-    say: {
+    caption: {
       by: 'cause',
-      ...combine(
+      ...buildCaptionsByCause(
         HIGHEST_NODE_CAUSES,
         'It has the highest ID, so it sends Halt to each lower node, starting with {{to}}.',
       ),
       silence:
         '{{node}} gets no reply from any higher node, so it sends Halt to each lower node, starting with {{to}}.',
     },
-    tell: findCause,
+    getValues: findCause,
   },
   HA2: {
     ...HALTING,
     if: IS_EXPECTED,
     lines: ['on reply from j: add j to Up; call the next node'],
-    say: '{{from}} confirms that it has halted, so {{node}} sends Halt to {{to}} next.',
+    caption: '{{from}} confirms that it has halted, so {{node}} sends Halt to {{to}} next.',
   },
   HA3: {
     ...HALTING,
     if: expectStage('halting'),
     lines: ['on timeout T: assume the node is down; call the next node'],
-    say: '{{node}} gets no reply from {{down}} and assumes it is down. It sends Halt to {{to}} next.',
+    caption: '{{node}} gets no reply from {{down}} and assumes it is down. It sends Halt to {{to}} next.',
   },
   NC1: {
     ...APPOINTING,
@@ -195,19 +195,19 @@ export const table: Rules<OriginalState, OriginalParams> = {
       '  c := i; s := REORGANIZATION',
       '  call NewCoordinator on each node in Up',
     ],
-    say: {
+    caption: {
       by: 'replied',
       true: '{{from}} is the last node to halt, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
       false:
         '{{down}} is the last node and does not reply, so {{node}} wins. It sends NewCoordinator to each halted node, starting with {{to}}.',
     },
-    tell: ({ step }) => ({ replied: appliesRule(step, 'HA2') }),
+    getValues: ({ step }) => ({ replied: appliesRule(step, 'HA2') }),
   },
   NC2: {
     ...APPOINTING,
     if: IS_EXPECTED,
     lines: ['on reply: call the next node'],
-    say: '{{from}} acknowledges the announcement, so {{node}} sends NewCoordinator to {{to}} next.',
+    caption: '{{from}} acknowledges the announcement, so {{node}} sends NewCoordinator to {{to}} next.',
   },
   NC3: {
     ...APPOINTING,
@@ -222,21 +222,21 @@ export const table: Rules<OriginalState, OriginalParams> = {
       '  d := the task',
       '  call Ready(d) on each node in Up',
     ],
-    say: '{{from}} is the last node to acknowledge NewCoordinator. Now {{node}} sends the task in a Ready message, starting with {{to}}.',
+    caption: '{{from}} is the last node to acknowledge NewCoordinator. Now {{node}} sends the task in a Ready message, starting with {{to}}.',
   },
   RD2: {
     ...TASK,
     if: IS_EXPECTED,
     lines: ['on reply: call the next node'],
-    say: '{{from}} acknowledges the task, so {{node}} sends Ready to {{to}} next.',
+    caption: '{{from}} acknowledges the task, so {{node}} sends Ready to {{to}} next.',
   },
   NO1: {
     ...TASK,
     if: lastCallOr('no node is in Up'),
     lines: ['when all nodes in Up are ready: s := NORMAL'],
-    say: {
+    caption: {
       by: 'cause',
-      ...combine(ONLY_NODE_CAUSES, 'It is the only node, so it becomes the coordinator.'),
+      ...buildCaptionsByCause(ONLY_NODE_CAUSES, 'It is the only node, so it becomes the coordinator.'),
       silence:
         '{{node}} gets no reply from any higher node and has the lowest ID. It becomes the coordinator with no followers.',
       lowerSilent:
@@ -244,17 +244,17 @@ export const table: Rules<OriginalState, OriginalParams> = {
       allReady:
         '{{from}} is the last node to acknowledge Ready. Normal operation begins with {{node}} as coordinator.',
     },
-    tell: (told) => (appliesRule(told.step, 'HA3') ? { cause: 'lowerSilent' } : findCause(told)),
+    getValues: (ruleStep) => (appliesRule(ruleStep.step, 'HA3') ? { cause: 'lowerSilent' } : findCause(ruleStep)),
   },
   AN1: {
     ...CALLED,
     lines: ['on AreYouThere from j: reply'],
-    say: '{{node}} replies to AreYouThere from {{from}} to show that it is alive.',
+    caption: '{{node}} replies to AreYouThere from {{from}} to show that it is alive.',
   },
   AN2: {
     ...CALLED,
     lines: ['on AreYouNormal from j: reply yes if s = NORMAL, else no'],
-    say: {
+    caption: {
       by: 's',
       NORMAL:
         '{{node}} reports to {{from}} that it is in the NORMAL state. Any other state would trigger an election.',
@@ -265,13 +265,13 @@ export const table: Rules<OriginalState, OriginalParams> = {
   HL1: {
     ...CALLED,
     lines: ['on Halt from j: s := ELECTION; h := j', '  abandon any election in progress; reply'],
-    say: {
+    caption: {
       by: 'role',
       leader: '{{node}} receives Halt from {{from}} and steps down as coordinator.',
       candidate: '{{node}} receives Halt from {{from}} and abandons its own election.',
       follower: '{{node}} receives Halt from {{from}} and stops working.',
     },
-    tell: ({ step, before: { c, stage } }) => {
+    getValues: ({ step, before: { c, stage } }) => {
       if (c === step.node) return { role: 'leader' };
       return { role: stage === null || stage === 'asking' ? 'follower' : 'candidate' };
     },
@@ -283,78 +283,78 @@ export const table: Rules<OriginalState, OriginalParams> = {
       'on NewCoordinator from j, if h = j and s = ELECTION:',
       '  c := j; s := REORGANIZATION; reply',
     ],
-    say: '{{node}} accepts {{from}}, the node that halted it, as its coordinator.',
+    caption: '{{node}} accepts {{from}}, the node that halted it, as its coordinator.',
   },
   NC5: {
     ...CALLED,
     else: { of: 'NC4', if: withVariable('h', 'h is not j, or s is not ELECTION') },
     lines: ['on any other NewCoordinator: reply without changing state'],
-    say: {
+    caption: {
       by: 'wasHalted',
       true: '{{node}} does not accept {{from}} as its coordinator, because it is not waiting for NewCoordinator from {{from}}.',
       false:
         '{{node}} does not accept {{from}} as its coordinator, because it has not been halted since it started up.',
     },
-    tell: ({ before }) => ({ wasHalted: before.h !== null }),
+    getValues: ({ before }) => ({ wasHalted: before.h !== null }),
   },
   RD3: {
     ...CALLED,
     if: withVariable('c', 'c = j and s = REORGANIZATION'),
     lines: ['on Ready(x) from j, if c = j and s = REORGANIZATION:', '  d := x; s := NORMAL; reply'],
-    say: '{{node}} receives its task from {{from}} and enters the NORMAL state.',
+    caption: '{{node}} receives its task from {{from}} and enters the NORMAL state.',
   },
   RD4: {
     ...CALLED,
     else: { of: 'RD3', if: withVariable('c', 'c is not j, or s is not REORGANIZATION') },
     lines: ['on any other Ready(x): reply without changing state'],
-    say: '{{node}} ignores the task from {{from}}, which is not its coordinator.',
+    caption: '{{node}} ignores the task from {{from}}, which is not its coordinator.',
   },
   LA1: {
     ...CALLED,
     source: 'Conclave’s choice (not specified in the paper)',
     if: withCall('i is not waiting for this reply'),
     lines: ['on a late reply: ignore it'],
-    say: '{{node}} ignores a late reply from {{from}}.',
+    caption: '{{node}} ignores a late reply from {{from}}.',
   },
   DL2: {
     group: 'When any timeout is reached',
     source: `${PAPER}: the timeout T is an upper bound, so a reply may take exactly T`,
     lines: ['handle the messages that arrive at this instant, then time out'],
-    say: '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
+    caption: '{{node}} reaches its deadline. A message that arrives at this instant still counts.',
   },
   CK1: {
     ...CHECK,
-    if: [expectValue('s', 'NORMAL'), 'c = i', 'there are other nodes', expectStage('idle')],
+    if: [createEqualsCondition('s', 'NORMAL'), 'c = i', 'there are other nodes', expectStage('idle')],
     lines: ['every period, if s = NORMAL and c = i:', '  call AreYouNormal on every other node'],
-    say: '{{node}} begins its periodic check. It sends AreYouNormal to each node, starting with {{to}}.',
+    caption: '{{node}} begins its periodic check. It sends AreYouNormal to each node, starting with {{to}}.',
   },
   CK2: {
     ...CHECK,
-    if: [IS_EXPECTED, expectValue('normal', true)],
+    if: [IS_EXPECTED, createEqualsCondition('normal', true)],
     lines: ['if the reply is yes: call the next node'],
-    say: {
+    caption: {
       by: 'isDone',
       true: '{{from}} reports NORMAL, and {{node}} has now checked every node. No election is needed.',
       false: '{{from}} reports NORMAL, so {{node}} sends AreYouNormal to {{to}} next.',
     },
-    tell: ({ after }) => ({ isDone: after.stage === null }),
+    getValues: ({ after }) => ({ isDone: after.stage === null }),
   },
   CK3: {
     ...CHECK,
-    else: { of: 'CK2', if: expectValue('normal', false) },
+    else: { of: 'CK2', if: createEqualsCondition('normal', false) },
     lines: ['if the reply is no: Election()'],
   },
   CK4: {
     ...CHECK,
     if: expectStage('checking'),
     lines: ['on timeout T: assume the node is down; call the next node'],
-    say: {
+    caption: {
       by: 'isDone',
       true: '{{node}} gets no reply from {{down}} and assumes it is down. It has now checked every node, and no election is needed.',
       false:
         '{{node}} gets no reply from {{down}} and assumes it is down. No election is needed, so it sends AreYouNormal to {{to}} next.',
     },
-    tell: ({ after }) => ({ isDone: after.stage === null }),
+    getValues: ({ after }) => ({ isDone: after.stage === null }),
   },
   TO1: {
     ...TIMEOUT,
@@ -363,13 +363,13 @@ export const table: Rules<OriginalState, OriginalParams> = {
       'if c is silent for one period and s = NORMAL or REORGANIZATION:',
       '  call AreYouThere on c',
     ],
-    say: '{{node}} has not heard from its coordinator recently, so it sends AreYouThere to {{c}}.',
+    caption: '{{node}} has not heard from its coordinator recently, so it sends AreYouThere to {{c}}.',
   },
   TO2: {
     ...TIMEOUT,
     else: { of: 'AS2', if: expectStage('asking') },
     lines: ['on reply: do nothing'],
-    say: '{{from}} confirms that it is alive, so {{node}} keeps it as coordinator.',
+    caption: '{{from}} confirms that it is alive, so {{node}} keeps it as coordinator.',
   },
   TO3: {
     ...TIMEOUT,
@@ -379,8 +379,8 @@ export const table: Rules<OriginalState, OriginalParams> = {
   TO4: {
     ...TIMEOUT,
     if: [
-      describe('s = ELECTION, or c = i and s = REORGANIZATION', ({ s, c }) =>
-        `${shown(s)}; c ${shown(c)}`),
+      createRuleCondition('s = ELECTION, or c = i and s = REORGANIZATION', ({ s, c }) =>
+        `${formatPseudocodeValue(s)}; c ${formatPseudocodeValue(c)}`),
       expectStage('idle'),
     ],
     lines: [

@@ -2,9 +2,9 @@
  * The English labels and help texts of the Garcia-Molina variant. Step captions are in the rule
  * table.
  */
-import { electedTexts } from '../electedBy';
+import { electionReasonTexts } from '../electedBy';
 
-const words = {
+const labels = {
   'role.leader': 'coordinator',
   'role.appointing': 'reorganizing',
   'role.follower': 'normal',
@@ -37,7 +37,7 @@ const words = {
   'original.yields': 'halted by',
 };
 
-const why = {
+const roleChangeReasons = {
   'why.recovered': 'it has just started',
   'why.silence': 'no node with a higher ID replied',
   'why.suspects': 'it suspects that the coordinator has crashed',
@@ -53,7 +53,7 @@ const why = {
   'why.seated': 'the scenario starts with a coordinator in place',
 };
 
-const panel = {
+const helpTexts = {
   'param.okWaitMs':
     'How long a node waits for a reply before it assumes that the other node is down. To be safe, this must be at least one round trip (two message delays).',
   'param.coordinatorWaitMs':
@@ -77,7 +77,7 @@ const panel = {
 };
 
 /** The variant's assumptions and its deviations from the paper. The README has the details. */
-const about = {
+const aboutTexts = {
   'about.assumes.1':
     'The system is synchronous: message delays and processing times have known upper bounds, so a timeout proves that a node has crashed.',
   'about.assumes.2':
@@ -91,11 +91,11 @@ const about = {
 };
 
 /** All English texts of the Garcia-Molina variant, by translation key. */
-export const en: { readonly [key: string]: string } = {
+export const englishTexts: { readonly [key: string]: string } = {
   toWin: 'A node wins once every lower node has halted or timed out.',
-  ...words,
-  ...why,
-  ...electedTexts,
-  ...panel,
-  ...about,
+  ...labels,
+  ...roleChangeReasons,
+  ...electionReasonTexts,
+  ...helpTexts,
+  ...aboutTexts,
 };

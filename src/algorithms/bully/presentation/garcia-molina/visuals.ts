@@ -4,89 +4,89 @@
  * have halted.
  */
 import type {
-  Face,
+  Presentation,
   Json,
-  MessageFace,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
+  Decoration,
+  LayerState,
   WorldView,
 } from '../../../../engine/protocol';
-import { electedBy } from '../electedBy';
-import type { OriginalParams, OriginalState } from '../../protocol/types';
+import { getElectionReason } from '../electedBy';
+import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
 import { appliesRule } from '../../../shared/deviations';
-import { sentencesOf, textsOf } from '../../../../sdk/ruleTable';
-import { common, table } from './rules';
-import { en } from './texts';
+import { buildCaptionFunctions, buildCaptionTexts } from '../../../../sdk/ruleTable';
+import { getCommonCaptionValues, garciaMolinaRules } from './rules';
+import { englishTexts } from './texts';
 
-function look(
+function createMessageStyle(
   word: string,
   initial: string,
-  shape: MessageFace['shape'],
-  colour: MessageFace['colour'],
-): MessageFace {
-  return { word: `word.${word}`, initial, shape, colour };
+  shape: MessageStyle['shape'],
+  colour: MessageStyle['color'],
+): MessageStyle {
+  return { word: `word.${word}`, initial, shape, color: colour };
 }
 
-const THERE = look('there', 'AT', 'request', 'ask');
+const ARE_YOU_THERE = createMessageStyle('there', 'AT', 'request', 'ask');
 /**
  * Styled as neutral: the reply is neither a grant nor a rejection, and only shows that a higher
  * node is alive.
  */
-const HERE = look('here', 'ATR', 'answer', 'quiet');
-const NORMAL = look('normal', 'AN', 'routine', 'quiet');
-const IS_NORMAL = look('isNormal', 'ANR', 'routine', 'quiet');
-const NOT_NORMAL = look('notNormal', 'ANR', 'refusal', 'no');
-const HALT = look('halt', 'H', 'request', 'ask');
-const HALTED = look('halted', 'HR', 'grant', 'yes');
-const COORDINATOR = look('coordinator', 'NC', 'announce', 'lead');
-const AGREED = look('agreed', 'NCR', 'answer', 'quiet');
-const READY = look('ready', 'R', 'announce', 'lead');
-const IS_READY = look('isReady', 'RR', 'answer', 'quiet');
+const ARE_YOU_THERE_REPLY = createMessageStyle('here', 'ATR', 'answer', 'quiet');
+const ARE_YOU_NORMAL = createMessageStyle('normal', 'AN', 'routine', 'quiet');
+const IS_NORMAL = createMessageStyle('isNormal', 'ANR', 'routine', 'quiet');
+const NOT_NORMAL = createMessageStyle('notNormal', 'ANR', 'refusal', 'no');
+const HALT = createMessageStyle('halt', 'H', 'request', 'ask');
+const HALT_REPLY = createMessageStyle('halted', 'HR', 'grant', 'yes');
+const NEW_COORDINATOR = createMessageStyle('coordinator', 'NC', 'announce', 'lead');
+const NEW_COORDINATOR_REPLY = createMessageStyle('agreed', 'NCR', 'answer', 'quiet');
+const READY = createMessageStyle('ready', 'R', 'announce', 'lead');
+const READY_REPLY = createMessageStyle('isReady', 'RR', 'answer', 'quiet');
 
 /** Shows each lower node, in list order, as halted, still to be called, or unresponsive. */
-function halted(s: OriginalState, world: WorldView, node: NodeId): Ornament {
-  const own = world.node(node).priority;
-  const below = world.candidates.filter((id) => world.node(id).priority < own);
-  const voters = below.map((id) => {
+function getHaltProgress(s: GarciaMolinaState, world: WorldView, node: NodeId): Decoration {
+  const ownPriority = world.node(node).priority;
+  const lowerNodes = world.candidates.filter((id) => world.node(id).priority < ownPriority);
+  const voters = lowerNodes.map((id) => {
     if (s.up.includes(id)) return { node: id, vote: 'yes' as const };
-    const isOpen = s.stage === 'halting' && s.calling.includes(id);
-    return { node: id, vote: isOpen ? ('pending' as const) : ('no' as const) };
+    const isPending = s.stage === 'halting' && s.calling.includes(id);
+    return { node: id, vote: isPending ? ('pending' as const) : ('no' as const) };
   });
-  return { kind: 'voters', notch: below.length, voters, label: 'original.halted' };
+  return { kind: 'voters', notch: lowerNodes.length, voters, label: 'original.halted' };
 }
 
-function ornaments(state: PartState, world: WorldView, node: NodeId): readonly Ornament[] {
-  const s = state as OriginalState;
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
+  const s = state as GarciaMolinaState;
   if (s.stage === 'higher') return [{ kind: 'window', timer: 'callWait', label: 'until.callWait' }];
   if (s.stage === 'asking') return [{ kind: 'window', timer: 'pingWait', label: 'until.pingWait' }];
   if (s.stage === 'halting' || s.stage === 'informing' || s.stage === 'readying') {
-    return s.up.length + s.calling.length > 0 ? [halted(s, world, node)] : [];
+    return s.up.length + s.calling.length > 0 ? [getHaltProgress(s, world, node)] : [];
   }
   if (s.s !== 'ELECTION') return [];
-  const still: Ornament = { kind: 'window', timer: 'coordWait', label: 'until.coordWait' };
-  if (s.h === null || s.h === node) return [still];
-  return [still, { kind: 'sight', to: s.h, label: 'original.yields' }];
+  const electionTimeout: Decoration = { kind: 'window', timer: 'coordWait', label: 'until.coordWait' };
+  if (s.h === null || s.h === node) return [electionTimeout];
+  return [electionTimeout, { kind: 'sight', to: s.h, label: 'original.yields' }];
 }
 
-function variables(state: PartState): ReturnType<Face['variables']> {
-  const { stable, s, c, h, d, up, stage, calling, bids } = state as OriginalState;
-  const one = (name: string, value: Json, durable = false) => {
+function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
+  const { stable, s, c, h, d, up, stage, calling, bids } = state as GarciaMolinaState;
+  const createVariable = (name: string, value: Json, durable = false) => {
     return { name, value, durable, help: `var.${name}` };
   };
   return [
-    one('id', stable.id, true),
-    one('s', s),
-    one('c', c),
-    one('h', h),
-    one('d', [...d]),
-    one('Up', [...up]),
-    one('calls', stage === null ? null : `${stage}: ${calling.join(', ')}`),
-    one('bids', bids),
+    createVariable('id', stable.id, true),
+    createVariable('s', s),
+    createVariable('c', c),
+    createVariable('h', h),
+    createVariable('d', [...d]),
+    createVariable('Up', [...up]),
+    createVariable('calls', stage === null ? null : `${stage}: ${calling.join(', ')}`),
+    createVariable('bids', bids),
   ];
 }
 
-export const originalFace: Face = {
+export const garciaMolinaPresentation: Presentation = {
   roles: {
     leader: { glyph: 'crown', word: 'role.leader' },
     appointing: { glyph: 'crown', word: 'role.appointing' },
@@ -97,16 +97,16 @@ export const originalFace: Face = {
     halted: { glyph: 'waiting', word: 'role.halted' },
   },
   messages: {
-    AreYouThere: () => THERE,
-    AreYouThereReply: () => HERE,
-    AreYouNormal: () => NORMAL,
+    AreYouThere: () => ARE_YOU_THERE,
+    AreYouThereReply: () => ARE_YOU_THERE_REPLY,
+    AreYouNormal: () => ARE_YOU_NORMAL,
     AreYouNormalReply: (message) => (message['normal'] === true ? IS_NORMAL : NOT_NORMAL),
     Halt: () => HALT,
-    HaltReply: () => HALTED,
-    NewCoordinator: () => COORDINATOR,
-    NewCoordinatorReply: () => AGREED,
+    HaltReply: () => HALT_REPLY,
+    NewCoordinator: () => NEW_COORDINATOR,
+    NewCoordinatorReply: () => NEW_COORDINATOR_REPLY,
     Ready: () => READY,
-    ReadyReply: () => IS_READY,
+    ReadyReply: () => READY_REPLY,
   },
   routine: (message) =>
     message.type === 'AreYouNormal' ||
@@ -119,14 +119,14 @@ export const originalFace: Face = {
     coordWait: { word: 'wait.coordWait', arc: false },
   },
   periods: (params) => {
-    const { pingEveryUs, okWaitUs, pingWaitUs } = params as OriginalParams;
+    const { pingEveryUs, okWaitUs, pingWaitUs } = params as GarciaMolinaParams;
     return { routineUs: pingEveryUs, detectionUs: pingEveryUs + okWaitUs + pingWaitUs };
   },
-  electedBy,
+  electedBy: getElectionReason,
   badge: () => null,
-  sentences: sentencesOf(table, common),
-  variables,
-  ornaments,
+  sentences: buildCaptionFunctions(garciaMolinaRules, getCommonCaptionValues),
+  variables: getVariables,
+  decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],
@@ -135,5 +135,5 @@ export const originalFace: Face = {
     { key: 'about.differs.2', appliesTo: (step) => appliesRule(step, 'TO4'), isRoutine: true },
   ],
   layout: 'circle',
-  texts: { en: { ...en, ...textsOf(table) } },
+  texts: { en: { ...englishTexts, ...buildCaptionTexts(garciaMolinaRules) } },
 };

@@ -5,58 +5,58 @@
  */
 import type { NodeId } from '../../../../engine/protocol';
 import { startWait } from '../deadline';
-import type { Call, OriginalContext, OriginalMessageContext, OriginalState, Stage } from '../types';
+import type { CallMessage, GarciaMolinaContext, GarciaMolinaMessageContext, GarciaMolinaState, CallStage } from '../types';
 
 /**
  * Call IDs start in a random block up to this one, so that a reply from before a crash does not
  * match a new call.
  */
-const FIRST_CALL_MAX = 999_999;
-const CALLS_EACH = 1000;
+const MAX_CALL_ID_BLOCK = 999_999;
+const CALL_ID_BLOCK_SIZE = 1000;
 
 /** Picks a random starting point for call IDs after a start or restart. */
-export function beginNumbers(s: OriginalState, ctx: OriginalContext): void {
-  s.call = ctx.random.between(0, FIRST_CALL_MAX) * CALLS_EACH;
+export function initCallIds(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  s.call = ctx.random.between(0, MAX_CALL_ID_BLOCK) * CALL_ID_BLOCK_SIZE;
 }
 
 /**
  * Starts calling `nodes` one after another with the call that belongs to `stage`. `nodes` must not
  * be empty.
  */
-export function beginCalls(
-  s: OriginalState,
-  stage: Stage,
+export function startSequentialCalls(
+  s: GarciaMolinaState,
+  stage: CallStage,
   nodes: readonly NodeId[],
-  ctx: OriginalContext,
+  ctx: GarciaMolinaContext,
 ): void {
   s.stage = stage;
   s.calling = nodes;
-  callFirst(s, ctx);
+  sendCurrentCall(s, ctx);
 }
 
 /** Returns false if there is no node left to call. */
-export function callNext(s: OriginalState, ctx: OriginalContext): boolean {
+export function callNextNode(s: GarciaMolinaState, ctx: GarciaMolinaContext): boolean {
   s.calling = s.calling.slice(1);
   if (s.calling.length === 0) return false;
-  callFirst(s, ctx);
+  sendCurrentCall(s, ctx);
   return true;
 }
 
 /** Calls the next node. If none is left, the stage is over: `nextRule` applies and the result is true. */
-export function finishCall(nextRule: string, s: OriginalState, ctx: OriginalContext): boolean {
+export function finishCall(nextRule: string, s: GarciaMolinaState, ctx: GarciaMolinaContext): boolean {
   const { calling } = s;
-  return ctx.when(nextRule, !callNext(s, ctx), { calling });
+  return ctx.when(nextRule, !callNextNode(s, ctx), { calling });
 }
 
 /** Abandons the pending call and all remaining calls of the current stage. */
-export function stopCalls(s: OriginalState, ctx: OriginalContext): void {
+export function stopCalls(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   s.stage = null;
   s.calling = [];
   ctx.cancelTimer('callWait');
   ctx.cancelTimer('pingWait');
 }
 
-function callFirst(s: OriginalState, ctx: OriginalContext): void {
+function sendCurrentCall(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   const to = s.calling[0];
   if (to === undefined) return;
   s.call += 1;
@@ -74,11 +74,11 @@ function callFirst(s: OriginalState, ctx: OriginalContext): void {
  * Returns true and cancels the timeout if `m` replies to the pending call, which is the first
  * condition of `rule`. Otherwise rule LA1 applies.
  */
-export function isAnswer(
+export function acceptReply(
   rule: string,
-  s: OriginalState,
-  m: Call,
-  ctx: OriginalMessageContext,
+  s: GarciaMolinaState,
+  m: CallMessage,
+  ctx: GarciaMolinaMessageContext,
 ): boolean {
   const callee = s.calling[0] ?? null;
   const isExpected = s.stage !== null && m.call === s.call && ctx.from === callee;

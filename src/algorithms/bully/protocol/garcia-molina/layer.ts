@@ -2,35 +2,35 @@
  * Maps each call, reply and timer of the Garcia-Molina variant to its handler. Start reading here,
  * then continue with the election procedure.
  */
-import type { Part } from '../../../../engine/protocol';
+import type { ProtocolLayer } from '../../../../engine/protocol';
 import { deferTimeout } from '../deadline';
-import { ORIGINAL_MESSAGES } from '../messages';
-import type { OriginalMessages, OriginalParams, OriginalState, OriginalTimer } from '../types';
+import { GARCIA_MOLINA_MESSAGE_SCHEMAS } from '../messages';
+import type { GarciaMolinaMessages, GarciaMolinaParams, GarciaMolinaState, GarciaMolinaTimer } from '../types';
 import { onAreYouNormal, onAreYouThere, onHalt, onNewCoordinator, onReady } from './answers';
 import { onHaltReply, onNewCoordinatorReply, onReadyReply } from './election';
-import { onSeat, onStart } from './starting';
-import { copyState, init } from './state';
+import { onInitialState, onStart } from './starting';
+import { copyState, createState } from './state';
 import {
   onAreYouNormalReply,
   onAreYouThereReply,
   onCallWait,
   onCheck,
-  onSilence,
-  onStandstill,
+  onCoordinatorSilent,
+  onElectionTimeout,
   onSuspect,
 } from './watching';
 
-export const original: Part<OriginalState, OriginalMessages, OriginalTimer, OriginalParams> = {
-  messages: ORIGINAL_MESSAGES,
+export const garciaMolinaLayer: ProtocolLayer<GarciaMolinaState, GarciaMolinaMessages, GarciaMolinaTimer, GarciaMolinaParams> = {
+  messages: GARCIA_MOLINA_MESSAGE_SCHEMAS,
   timers: ['callWait', 'pingWait', 'silence', 'coordWait', 'check'],
   suspect: 'pingWait',
   // The paper assumes that messages between two nodes are neither duplicated nor reordered.
   ordered: true,
-  init,
+  init: createState,
   copyState,
   onStart,
   onRestart: onStart,
-  onSeat,
+  onInitialState,
   on: {
     AreYouThere: onAreYouThere,
     AreYouThereReply: onAreYouThereReply,
@@ -46,8 +46,8 @@ export const original: Part<OriginalState, OriginalMessages, OriginalTimer, Orig
   timeouts: {
     callWait: deferTimeout('DL2', 'callWait', onCallWait),
     pingWait: deferTimeout('DL2', 'pingWait', onSuspect),
-    silence: deferTimeout('DL2', 'silence', onSilence),
-    coordWait: deferTimeout('DL2', 'coordWait', onStandstill),
+    silence: deferTimeout('DL2', 'silence', onCoordinatorSilent),
+    coordWait: deferTimeout('DL2', 'coordWait', onElectionTimeout),
     check: onCheck,
   },
 };

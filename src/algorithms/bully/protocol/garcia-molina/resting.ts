@@ -2,10 +2,10 @@
  * The role and timer of a Garcia-Molina node that is idle, meaning that it has no call in progress.
  */
 import { startWait } from '../deadline';
-import type { OriginalContext, OriginalState } from '../types';
+import type { GarciaMolinaContext, GarciaMolinaState } from '../types';
 
 /** The role of a node that has no call in progress. */
-export function roleAtRest({ s, c }: OriginalState, ctx: OriginalContext): string {
+export function getIdleRole({ s, c }: GarciaMolinaState, ctx: GarciaMolinaContext): string {
   if (s === 'ELECTION') return 'halted';
   if (s === 'REORGANIZATION') return c === ctx.self ? 'appointing' : 'preparing';
   return c === ctx.self ? 'leader' : 'follower';
@@ -17,12 +17,12 @@ export function roleAtRest({ s, c }: OriginalState, ctx: OriginalContext): strin
  * a higher node during its own reorganization also uses the election timeout, because it has no
  * other coordinator to call.
  */
-export function watch(state: OriginalState, ctx: OriginalContext): void {
+export function startIdleTimer(state: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   const { s, c } = state;
   const { pingEveryUs, okWaitUs, coordinatorWaitUs } = ctx.params;
-  const leads = c === ctx.self;
-  if (s === 'ELECTION' || (leads && s === 'REORGANIZATION')) {
+  const isCoordinator = c === ctx.self;
+  if (s === 'ELECTION' || (isCoordinator && s === 'REORGANIZATION')) {
     startWait(state, 'coordWait', coordinatorWaitUs, ctx);
-  } else if (!leads) startWait(state, 'silence', pingEveryUs + okWaitUs, ctx);
+  } else if (!isCoordinator) startWait(state, 'silence', pingEveryUs + okWaitUs, ctx);
   else if (ctx.peers.length > 0) ctx.setTimer('check', pingEveryUs);
 }

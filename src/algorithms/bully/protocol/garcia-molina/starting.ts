@@ -2,39 +2,39 @@
  * Startup handlers of the Garcia-Molina variant: recovery, and starting with an initial
  * coordinator.
  */
-import type { Seating } from '../../../../engine/protocol';
-import type { OriginalContext, OriginalState } from '../types';
-import { beginNumbers } from './calls';
-import { elect } from './election';
-import { watch } from './resting';
+import type { InitialState } from '../../../../engine/protocol';
+import type { GarciaMolinaContext, GarciaMolinaState } from '../types';
+import { initCallIds } from './calls';
+import { startElection } from './election';
+import { startIdleTimer } from './resting';
 
 /**
  * The paper's Recovery procedure. No state survives a crash, so a first start and a restart are the
  * same.
  */
-export function onStart(s: OriginalState, ctx: OriginalContext): void {
+export function onStart(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   ctx.rule('RC1');
-  beginNumbers(s, ctx);
-  elect(s, 'recovered', ctx);
+  initCallIds(s, ctx);
+  startElection(s, 'recovered', ctx);
 }
 
 /**
  * If the scenario sets an initial coordinator, every node starts in the NORMAL state without
  * sending any message.
  */
-export function onSeat(s: OriginalState, seating: Seating, ctx: OriginalContext): void {
-  const { leader } = seating;
+export function onInitialState(s: GarciaMolinaState, initialState: InitialState, ctx: GarciaMolinaContext): void {
+  const { leader } = initialState;
   ctx.when('RC2', leader !== null);
   if (leader === null) {
     onStart(s, ctx);
     return;
   }
-  beginNumbers(s, ctx);
+  initCallIds(s, ctx);
   s.s = 'NORMAL';
   s.c = leader;
   s.h = leader;
   s.d = ctx.all;
   ctx.becomes(leader === ctx.self ? 'leader' : 'follower', 'seated');
   ctx.believes(leader, ctx.rank(leader));
-  watch(s, ctx);
+  startIdleTimer(s, ctx);
 }

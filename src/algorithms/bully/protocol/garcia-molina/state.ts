@@ -1,9 +1,9 @@
 /** Creates and copies the state of a node in the Garcia-Molina variant. */
-import type { Env } from '../../../../engine/protocol';
-import type { OriginalParams, OriginalState } from '../types';
+import type { NodeEnv } from '../../../../engine/protocol';
+import type { GarciaMolinaParams, GarciaMolinaState } from '../types';
 
 /** A node starts in the ELECTION state and has not been halted by any node. */
-export function init(env: Env<OriginalParams>): OriginalState {
+export function createState(env: NodeEnv<GarciaMolinaParams>): GarciaMolinaState {
   return {
     stable: { id: env.self },
     s: 'ELECTION',
@@ -19,7 +19,7 @@ export function init(env: Env<OriginalParams>): OriginalState {
   };
 }
 
-export function copyState(state: OriginalState): OriginalState {
+export function copyState(state: GarciaMolinaState): GarciaMolinaState {
   return {
     stable: { id: state.stable.id },
     s: state.s,

@@ -5,18 +5,18 @@
  */
 import type { NodeId } from '../../../../engine/protocol';
 import type {
-  Call,
-  NormalAnswer,
-  OriginalContext,
-  OriginalMessageContext,
-  OriginalState,
+  CallMessage,
+  AreYouNormalReply,
+  GarciaMolinaContext,
+  GarciaMolinaMessageContext,
+  GarciaMolinaState,
 } from '../types';
-import { beginCalls, callNext, isAnswer, stopCalls } from './calls';
-import { elect, onElectionSilence, onHigherThere } from './election';
-import { watch } from './resting';
+import { startSequentialCalls, callNextNode, acceptReply, stopCalls } from './calls';
+import { startElection, onElectionCallTimeout, onHigherNodeAlive } from './election';
+import { startIdleTimer } from './resting';
 
 /** The paper's Check procedure: the coordinator asks every other node whether it is NORMAL. */
-export function onCheck(s: OriginalState, ctx: OriginalContext): void {
+export function onCheck(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   // The timer can be fired manually on any node, but only a coordinator in the NORMAL state runs
   // the check.
   if (!ctx.given('CK1', s.s === 'NORMAL', { s: s.s })) return;
@@ -25,73 +25,73 @@ export function onCheck(s: OriginalState, ctx: OriginalContext): void {
   ctx.setTimer('check', ctx.params.pingEveryUs);
   // The previous check may still be running if many nodes are down.
   if (!ctx.when('CK1', s.stage === null, { stage: s.stage })) return;
-  beginCalls(s, 'checking', ctx.peers, ctx);
+  startSequentialCalls(s, 'checking', ctx.peers, ctx);
 }
 
 export function onAreYouNormalReply(
-  s: OriginalState,
-  m: NormalAnswer,
-  ctx: OriginalMessageContext,
+  s: GarciaMolinaState,
+  m: AreYouNormalReply,
+  ctx: GarciaMolinaMessageContext,
 ): void {
-  if (!isAnswer('CK2', s, m, ctx)) return;
+  if (!acceptReply('CK2', s, m, ctx)) return;
   if (ctx.when('CK2', m.normal, { normal: m.normal })) {
     checkNext(s, ctx);
     return;
   }
   ctx.rule('CK3');
-  elect(s, 'notNormal', ctx);
+  startElection(s, 'notNormal', ctx);
 }
 
-function checkNext(s: OriginalState, ctx: OriginalContext): void {
-  if (!callNext(s, ctx)) stopCalls(s, ctx);
+function checkNext(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  if (!callNextNode(s, ctx)) stopCalls(s, ctx);
 }
 
 /** Handles a call that timed out. */
-export function onCallWait(s: OriginalState, ctx: OriginalContext): void {
+export function onCallWait(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   // A crashed node is no reason for an election, because it makes itself known when it recovers.
   if (ctx.when('CK4', s.stage === 'checking', { stage: s.stage })) checkNext(s, ctx);
-  else onElectionSilence(s, ctx);
+  else onElectionCallTimeout(s, ctx);
 }
 
 /**
  * The Timeout procedure in NORMAL or REORGANIZATION: the coordinator has been silent for a full
  * period.
  */
-export function onSilence(s: OriginalState, ctx: OriginalContext): void {
+export function onCoordinatorSilent(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   // If the timer was fired manually, the node may be busy or have no other coordinator to call.
   const { c, stage } = s;
   const hasCoordinator = c !== null && c !== ctx.self;
   if (!ctx.given('TO1', s.s !== 'ELECTION', { s: s.s })) return;
   if (!ctx.given('TO1', hasCoordinator, { c })) return;
-  if (ctx.when('TO1', stage === null, { stage })) beginCalls(s, 'asking', [c as NodeId], ctx);
+  if (ctx.when('TO1', stage === null, { stage })) startSequentialCalls(s, 'asking', [c as NodeId], ctx);
 }
 
-export function onAreYouThereReply(s: OriginalState, m: Call, ctx: OriginalMessageContext): void {
-  if (!isAnswer('AS2', s, m, ctx)) return;
+export function onAreYouThereReply(s: GarciaMolinaState, m: CallMessage, ctx: GarciaMolinaMessageContext): void {
+  if (!acceptReply('AS2', s, m, ctx)) return;
   if (ctx.when('AS2', s.stage === 'higher', { stage: s.stage })) {
-    onHigherThere(s, ctx);
+    onHigherNodeAlive(s, ctx);
     return;
   }
   ctx.rule('TO2');
   stopCalls(s, ctx);
-  watch(s, ctx);
+  startIdleTimer(s, ctx);
 }
 
 /**
  * Runs when the coordinator does not reply to AreYouThere, or when the user fires the timeout
  * manually.
  */
-export function onSuspect(s: OriginalState, ctx: OriginalContext): void {
+export function onSuspect(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
   const { stage } = s;
   const isElecting = stage !== null && stage !== 'asking' && stage !== 'checking';
-  if (ctx.when('TO3', !isElecting, { stage })) elect(s, 'suspects', ctx);
+  if (ctx.when('TO3', !isElecting, { stage })) startElection(s, 'suspects', ctx);
 }
 
 /**
  * The Timeout procedure in ELECTION: the node that halted this one has not finished its election.
  */
-export function onStandstill(s: OriginalState, ctx: OriginalContext): void {
-  const standsStill = s.s === 'ELECTION' || (s.s === 'REORGANIZATION' && s.c === ctx.self);
-  if (!ctx.given('TO4', standsStill, { s: s.s, c: s.c })) return;
-  if (ctx.when('TO4', s.stage === null, { stage: s.stage })) elect(s, 'standstill', ctx);
+export function onElectionTimeout(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  const isStalled = s.s === 'ELECTION' || (s.s === 'REORGANIZATION' && s.c === ctx.self);
+  if (!ctx.given('TO4', isStalled, { s: s.s, c: s.c })) return;
+  if (ctx.when('TO4', s.stage === null, { stage: s.stage })) startElection(s, 'standstill', ctx);
 }

@@ -1,51 +1,51 @@
 /** Test checks that verify Bully's captions against messages, ranks and timeouts. */
 import type { BullyState } from '../../protocol/types';
-import type { Claim, Court } from '../../../../narration/testing/claim';
-import { NAMES, believes, lists, nodeIn, sentTo } from '../../../../narration/testing/claim';
-import { originalClaims } from './original';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
+import { NODE_LIST_PATTERN, believesItIsLeader, listMatchesNodes, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
+import { originalBullyClaims } from './original';
 
 const N = String.raw`(n\d+)`;
-const L = `(${NAMES})`;
-const rx = (source: string): RegExp => new RegExp(source, 'g');
+const L = `(${NODE_LIST_PATTERN})`;
+const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const self = ({ step }: Court): string => step?.node ?? '';
-const before = ({ step }: Court): BullyState => step?.before as BullyState;
-const after = ({ step }: Court): BullyState => step?.after as BullyState;
-const from = ({ step }: Court): string => step?.from ?? '';
-const above = ({ ids, rank }: Court, id: string): readonly string[] =>
+const self = ({ step }: ClaimContext): string => step?.node ?? '';
+const before = ({ step }: ClaimContext): BullyState => step?.before as BullyState;
+const after = ({ step }: ClaimContext): BullyState => step?.after as BullyState;
+const from = ({ step }: ClaimContext): string => step?.from ?? '';
+const getHigherNodes = ({ ids, rank }: ClaimContext, id: string): readonly string[] =>
   ids.filter((other) => rank(other) > rank(id));
 
 /** Returns true if the expired timer ran for at least `ms` on the node's own clock. */
-function waitedOut({ witness }: Court, ms: number): boolean {
-  if (witness.clockWasSet || witness.waitedUs === null) return true;
-  return witness.waitedUs >= ms * 1000 - 1;
+function waitedAtLeast({ record }: ClaimContext, ms: number): boolean {
+  if (record.clockWasSet || record.waitedUs === null) return true;
+  return record.waitedUs >= ms * 1000 - 1;
 }
 
 /** Returns true if the expired timer ran for the stated `ms` on the node's own clock. */
-function waitedFor({ witness }: Court, ms: number): boolean {
-  if (witness.clockWasSet || witness.waitedUs === null) return true;
-  return Math.abs(witness.waitedUs / 1000 - ms) <= 0.051;
+function waitedExactly({ record }: ClaimContext, ms: number): boolean {
+  if (record.clockWasSet || record.waitedUs === null) return true;
+  return Math.abs(record.waitedUs / 1000 - ms) <= 0.051;
 }
 
-const asking: readonly Claim[] = [
+const electionClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} reaches its deadline`),
+    words: globalRegex(`^${N} reaches its deadline`),
     holds: ({ step }, node) =>
       step?.event.kind === 'timer' &&
       step.node === node &&
       step.effects.some((effect) => effect.do === 'setTimer' && effect.us === 0),
   },
   {
-    words: rx(`sends ELECTION to every (?:node with a higher ID|higher node) \\(${L}\\)`),
-    holds: (court, list = '') =>
-      lists(list, above(court, self(court))) && lists(list, sentTo(court, 'ELECTION')),
+    words: globalRegex(`sends ELECTION to every (?:node with a higher ID|higher node) \\(${L}\\)`),
+    holds: (context, list = '') =>
+      listMatchesNodes(list, getHigherNodes(context, self(context))) && listMatchesNodes(list, getRecipients(context, 'ELECTION')),
   },
   {
-    words: rx(`sends ELECTION to ${L}`),
-    holds: (court, list = '') => lists(list, sentTo(court, 'ELECTION')),
+    words: globalRegex(`sends ELECTION to ${L}`),
+    holds: (context, list = '') => listMatchesNodes(list, getRecipients(context, 'ELECTION')),
   },
   {
-    words: rx('waits (\\d+(?:\\.\\d+)?) ms for an OK'),
+    words: globalRegex('waits (\\d+(?:\\.\\d+)?) ms for an OK'),
     holds: ({ step }, ms) =>
       (step?.effects ?? []).some(
         (effect) =>
@@ -55,7 +55,7 @@ const asking: readonly Claim[] = [
       ),
   },
   {
-    words: rx('waits (\\d+(?:\\.\\d+)?) ms for a COORDINATOR message'),
+    words: globalRegex('waits (\\d+(?:\\.\\d+)?) ms for a COORDINATOR message'),
     holds: ({ step }, ms) =>
       (step?.effects ?? []).some(
         (effect) =>
@@ -65,165 +65,165 @@ const asking: readonly Claim[] = [
       ),
   },
   {
-    words: rx(`^${N} (?:starts up|restarts) and sends ELECTION`),
-    holds: (court, node = '') => nodeIn(court.now, node).leader === null,
+    words: globalRegex(`^${N} (?:starts up|restarts) and sends ELECTION`),
+    holds: (context, node = '') => getNodeSnapshot(context.now, node).leader === null,
   },
   {
-    words: rx('is already holding an election'),
-    holds: (court) => ['electing', 'waiting'].includes(before(court).status),
+    words: globalRegex('is already holding an election'),
+    holds: (context) => ['electing', 'waiting'].includes(before(context).status),
   },
   {
-    words: rx(`^${N} receives OK from ${N}, which has a higher ID`),
-    holds: (court, low = '', high = '') =>
-      court.rank(high) > court.rank(low) &&
-      from(court) === high &&
-      court.step?.message?.type === 'OK' &&
-      after(court).status === 'waiting',
+    words: globalRegex(`^${N} receives OK from ${N}, which has a higher ID`),
+    holds: (context, low = '', high = '') =>
+      context.rank(high) > context.rank(low) &&
+      from(context) === high &&
+      context.step?.message?.type === 'OK' &&
+      after(context).status === 'waiting',
   },
   {
-    words: rx(`^${N} receives another OK, from ${N}, and keeps waiting`),
-    holds: (court, _node, high) => from(court) === high && before(court).status === 'waiting',
+    words: globalRegex(`^${N} receives another OK, from ${N}, and keeps waiting`),
+    holds: (context, _node, high) => from(context) === high && before(context).status === 'waiting',
   },
   {
-    words: rx(`^${N} replies OK to ${N}`),
-    holds: (court, node, whom = '') => self(court) === node && sentTo(court, 'OK').includes(whom),
+    words: globalRegex(`^${N} replies OK to ${N}`),
+    holds: (context, node, whom = '') => self(context) === node && getRecipients(context, 'OK').includes(whom),
   },
   {
-    words: rx(`^${N} is already the coordinator, so it replies to ${N} with COORDINATOR`),
-    holds: (court, node = '', whom = '') =>
-      believes(court.now, node) && sentTo(court, 'COORDINATOR').includes(whom),
+    words: globalRegex(`^${N} is already the coordinator, so it replies to ${N} with COORDINATOR`),
+    holds: (context, node = '', whom = '') =>
+      believesItIsLeader(context.now, node) && getRecipients(context, 'COORDINATOR').includes(whom),
   },
   {
-    words: rx('does not start an election'),
-    holds: (court) => sentTo(court, 'ELECTION').length === 0,
+    words: globalRegex('does not start an election'),
+    holds: (context) => getRecipients(context, 'ELECTION').length === 0,
   },
 ];
 
-const leading: readonly Claim[] = [
+const coordinatorClaims: readonly CaptionClaim[] = [
   {
-    words: rx('declares itself coordinator|(?:so it|skips the election and) sends COORDINATOR'),
-    holds: (court) => believes(court.now, self(court)),
+    words: globalRegex('declares itself coordinator|(?:so it|skips the election and) sends COORDINATOR'),
+    holds: (context) => believesItIsLeader(context.now, self(context)),
   },
   {
-    words: rx(`sends COORDINATOR to ${L}\\.`),
-    holds: (court, list = '') => lists(list, sentTo(court, 'COORDINATOR')),
+    words: globalRegex(`sends COORDINATOR to ${L}\\.`),
+    holds: (context, list = '') => listMatchesNodes(list, getRecipients(context, 'COORDINATOR')),
   },
   {
-    words: rx('has the highest ID'),
-    holds: (court) => above(court, self(court)).length === 0,
+    words: globalRegex('has the highest ID'),
+    holds: (context) => getHigherNodes(context, self(context)).length === 0,
   },
   {
-    words: rx('There is no node with a lower ID to notify'),
-    holds: (court) => above(court, self(court)).length === court.ids.length - 1,
+    words: globalRegex('There is no node with a lower ID to notify'),
+    holds: (context) => getHigherNodes(context, self(context)).length === context.ids.length - 1,
   },
-  { words: rx('is the only node'), holds: ({ ids }) => ids.length === 1 },
+  { words: globalRegex('is the only node'), holds: ({ ids }) => ids.length === 1 },
   {
-    words: rx('receives no OK within (\\d+(?:\\.\\d+)?) ms'),
-    holds: (court, ms) => before(court).status === 'electing' && waitedFor(court, Number(ms)),
-  },
-  {
-    words: rx(`received an OK but no COORDINATOR message within (\\d+(?:\\.\\d+)?) ms`),
-    holds: (court, ms) => before(court).status === 'waiting' && waitedFor(court, Number(ms)),
+    words: globalRegex('receives no OK within (\\d+(?:\\.\\d+)?) ms'),
+    holds: (context, ms) => before(context).status === 'electing' && waitedExactly(context, Number(ms)),
   },
   {
-    words: rx(`^${N} is forced to stop waiting`),
+    words: globalRegex(`received an OK but no COORDINATOR message within (\\d+(?:\\.\\d+)?) ms`),
+    holds: (context, ms) => before(context).status === 'waiting' && waitedExactly(context, Number(ms)),
+  },
+  {
+    words: globalRegex(`^${N} is forced to stop waiting`),
     holds: ({ step }) => step?.byHand === true,
   },
   {
-    words: rx(`^${N} suspects ${N}, the only node with a higher ID`),
-    holds: (court, low = '', high = '') => lists(high, above(court, low)),
+    words: globalRegex(`^${N} suspects ${N}, the only node with a higher ID`),
+    holds: (context, low = '', high = '') => listMatchesNodes(high, getHigherNodes(context, low)),
   },
   {
-    words: rx(`The OK from ${N} arrives (\\d+(?:\\.\\d+)?) ms (?:after|too late\\. Both) ${N}`),
-    holds: (court, sender, _late, node = '') => from(court) === sender && believes(court.now, node),
+    words: globalRegex(`The OK from ${N} arrives (\\d+(?:\\.\\d+)?) ms (?:after|too late\\. Both) ${N}`),
+    holds: (context, sender, _late, node = '') => from(context) === sender && believesItIsLeader(context.now, node),
   },
   {
-    words: rx(`Both ${N} and ${N} have declared themselves`),
-    holds: ({ now }, a = '', b = '') => believes(now, a) && believes(now, b),
+    words: globalRegex(`Both ${N} and ${N} have declared themselves`),
+    holds: ({ now }, a = '', b = '') => believesItIsLeader(now, a) && believesItIsLeader(now, b),
   },
   {
-    words: rx(`^${N} ignores the OK from ${N}, because it already has a coordinator`),
-    holds: (court, node = '', sender) =>
-      from(court) === sender && nodeIn(court.now, node).leader !== null,
+    words: globalRegex(`^${N} ignores the OK from ${N}, because it already has a coordinator`),
+    holds: (context, node = '', sender) =>
+      from(context) === sender && getNodeSnapshot(context.now, node).leader !== null,
   },
   {
-    words: rx(`^${N} rejects ${N} as coordinator`),
-    holds: (court, high = '', low = '') =>
-      from(court) === low && court.rank(high) > court.rank(low),
+    words: globalRegex(`^${N} rejects ${N} as coordinator`),
+    holds: (context, high = '', low = '') =>
+      from(context) === low && context.rank(high) > context.rank(low),
   },
 ];
 
-const following: readonly Claim[] = [
+const followerClaims: readonly CaptionClaim[] = [
   {
-    words: rx(
+    words: globalRegex(
       `^${N} (?:accepts ${N} as coordinator|receives COORDINATOR from ${N}, which it already follows|switches from n\\d+ to ${N})`,
     ),
-    holds: (court, node = '', a = '', b = '', c = '') =>
-      nodeIn(court.now, node).leader === (a || b || c),
+    holds: (context, node = '', a = '', b = '', c = '') =>
+      getNodeSnapshot(context.now, node).leader === (a || b || c),
   },
   {
-    words: rx(`^${N} switches from ${N} to`),
-    holds: (court, node = '', old) => nodeIn(court.was, node).leader === old,
+    words: globalRegex(`^${N} switches from ${N} to`),
+    holds: (context, node = '', old) => getNodeSnapshot(context.was, node).leader === old,
   },
   {
-    words: rx(`because ${N} (?:sent COORDINATOR and )?has a higher ID than ${N}`),
-    holds: (court, high = '', low = '') => court.rank(high) > court.rank(low),
+    words: globalRegex(`because ${N} (?:sent COORDINATOR and )?has a higher ID than ${N}`),
+    holds: (context, high = '', low = '') => context.rank(high) > context.rank(low),
   },
   {
-    words: rx(`^${N} receives COORDINATOR from ${N}, which has a higher ID, and steps down`),
-    holds: (court, node = '', whom = '') =>
-      believes(court.was, node) && nodeIn(court.now, node).leader === whom,
+    words: globalRegex(`^${N} receives COORDINATOR from ${N}, which has a higher ID, and steps down`),
+    holds: (context, node = '', whom = '') =>
+      believesItIsLeader(context.was, node) && getNodeSnapshot(context.now, node).leader === whom,
   },
   {
-    words: rx(`^${N} is already (?:the coordinator|following ${N}) when`),
-    holds: (court, node = '', leader = '') =>
-      nodeIn(court.now, node).leader === (leader === '' ? node : leader),
+    words: globalRegex(`^${N} is already (?:the coordinator|following ${N}) when`),
+    holds: (context, node = '', leader = '') =>
+      getNodeSnapshot(context.now, node).leader === (leader === '' ? node : leader),
   },
   {
-    words: rx(`^${N} sends PING to its coordinator, ${N}`),
-    holds: (court, node = '', leader = '') =>
-      nodeIn(court.now, node).leader === leader && sentTo(court, 'PING').includes(leader),
+    words: globalRegex(`^${N} sends PING to its coordinator, ${N}`),
+    holds: (context, node = '', leader = '') =>
+      getNodeSnapshot(context.now, node).leader === leader && getRecipients(context, 'PING').includes(leader),
   },
   {
-    words: rx(`^${N} replies to ${N} with PONG`),
-    holds: (court, _node, whom = '') => sentTo(court, 'PONG').includes(whom),
+    words: globalRegex(`^${N} replies to ${N} with PONG`),
+    holds: (context, _node, whom = '') => getRecipients(context, 'PONG').includes(whom),
   },
   {
-    words: rx(`^${N} ignores the PING from ${N}, because it now follows ${N}`),
-    holds: (court, node = '', whom, leader) =>
-      from(court) === whom &&
-      nodeIn(court.now, node).leader === leader &&
-      sentTo(court, 'PONG').length === 0,
+    words: globalRegex(`^${N} ignores the PING from ${N}, because it now follows ${N}`),
+    holds: (context, node = '', whom, leader) =>
+      from(context) === whom &&
+      getNodeSnapshot(context.now, node).leader === leader &&
+      getRecipients(context, 'PONG').length === 0,
   },
   {
-    words: rx(`^${N} receives PONG from its coordinator, ${N}`),
-    holds: (court, node = '', leader) => nodeIn(court.now, node).leader === leader,
+    words: globalRegex(`^${N} receives PONG from its coordinator, ${N}`),
+    holds: (context, node = '', leader) => getNodeSnapshot(context.now, node).leader === leader,
   },
   {
-    words: rx(`^${N} ignores a late PONG from ${N}`),
-    holds: (court, _node, whom) => from(court) === whom,
+    words: globalRegex(`^${N} ignores a late PONG from ${N}`),
+    holds: (context, _node, whom) => from(context) === whom,
   },
   {
-    words: rx(`^${N} gets no PONG from ${N} within (\\d+(?:\\.\\d+)?) ms`),
-    holds: (court, node = '', leader, ms) =>
-      nodeIn(court.was, node).leader === leader && waitedOut(court, Number(ms)),
+    words: globalRegex(`^${N} gets no PONG from ${N} within (\\d+(?:\\.\\d+)?) ms`),
+    holds: (context, node = '', leader, ms) =>
+      getNodeSnapshot(context.was, node).leader === leader && waitedAtLeast(context, Number(ms)),
   },
   {
-    words: rx(`^${N} suspects that ${N} has crashed`),
-    holds: (court, node = '', leader) => nodeIn(court.was, node).leader === leader,
+    words: globalRegex(`^${N} suspects that ${N} has crashed`),
+    holds: (context, node = '', leader) => getNodeSnapshot(context.was, node).leader === leader,
   },
   {
-    words: rx(`^${N} (?:gives up its role as|.* and remains the) coordinator`),
-    holds: (court, node = '') => believes(court.was, node),
+    words: globalRegex(`^${N} (?:gives up its role as|.* and remains the) coordinator`),
+    holds: (context, node = '') => believesItIsLeader(context.was, node),
   },
   {
-    words: rx(`because ${N} has just been announced`),
-    holds: (court, leader) => nodeIn(court.now, self(court)).leader === leader,
+    words: globalRegex(`because ${N} has just been announced`),
+    holds: (context, leader) => getNodeSnapshot(context.now, self(context)).leader === leader,
   },
   {
-    words: rx('it has just announced itself'),
-    holds: (court) => believes(court.now, self(court)),
+    words: globalRegex('it has just announced itself'),
+    holds: (context) => believesItIsLeader(context.now, self(context)),
   },
 ];
 
-export const claims: readonly Claim[] = [...asking, ...leading, ...following, ...originalClaims];
+export const claims: readonly CaptionClaim[] = [...electionClaims, ...coordinatorClaims, ...followerClaims, ...originalBullyClaims];

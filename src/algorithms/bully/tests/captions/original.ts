@@ -2,229 +2,229 @@
  * Test checks that verify the captions of the original paper's Bully algorithm against calls, ranks
  * and node states.
  */
-import type { NormalAnswer, OriginalState } from '../../protocol/types';
-import type { Claim, Court } from '../../../../narration/testing/claim';
-import { believes, nodeIn, sentTo } from '../../../../narration/testing/claim';
+import type { AreYouNormalReply, GarciaMolinaState } from '../../protocol/types';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
+import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
 
 const N = String.raw`(n\d+)`;
-const rx = (source: string): RegExp => new RegExp(source, 'g');
+const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const self = ({ step }: Court): string => step?.node ?? '';
-const from = ({ step }: Court): string => step?.from ?? '';
-const before = ({ step }: Court): OriginalState => step?.before as OriginalState;
-const after = ({ step }: Court): OriginalState => step?.after as OriginalState;
+const self = ({ step }: ClaimContext): string => step?.node ?? '';
+const from = ({ step }: ClaimContext): string => step?.from ?? '';
+const before = ({ step }: ClaimContext): GarciaMolinaState => step?.before as GarciaMolinaState;
+const after = ({ step }: ClaimContext): GarciaMolinaState => step?.after as GarciaMolinaState;
 
 /** Returns true if the step handled a message of this type from this node. */
-function came(court: Court, type: string, whom: string): boolean {
-  return court.step?.message?.type === type && from(court) === whom;
+function receivedFrom(context: ClaimContext, type: string, whom: string): boolean {
+  return context.step?.message?.type === type && from(context) === whom;
 }
 
-function calls(court: Court, type: string, whom: string): boolean {
-  return sentTo(court, type).includes(whom);
+function sendsTo(context: ClaimContext, type: string, whom: string): boolean {
+  return getRecipients(context, type).includes(whom);
 }
 
 /** Returns true if the pending call to this node timed out. */
-function wasSilent(court: Court, whom: string): boolean {
-  const ring = court.step?.event.timer?.name;
-  return (ring === 'callWait' || ring === 'pingWait') && before(court).calling[0] === whom;
+function hasCallTimedOut(context: ClaimContext, whom: string): boolean {
+  const timerName = context.step?.event.timer?.name;
+  return (timerName === 'callWait' || timerName === 'pingWait') && before(context).calling[0] === whom;
 }
 
-const above = ({ ids, rank }: Court, id: string): readonly string[] =>
+const getHigherNodes = ({ ids, rank }: ClaimContext, id: string): readonly string[] =>
   ids.filter((other) => rank(other) > rank(id));
 
 /** Returns true if the node believes it is the leader and records itself as the coordinator. */
-function isCoordinator(court: Court, node: string): boolean {
-  return believes(court.now, node) && after(court).c === node;
+function isCoordinator(context: ClaimContext, node: string): boolean {
+  return believesItIsLeader(context.now, node) && after(context).c === node;
 }
 
-const electing: readonly Claim[] = [
+const electionClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} .* It sends AreYouThere to each higher node, starting with ${N}`),
-    holds: (court, node = '', to = '') =>
-      self(court) === node && court.rank(to) > court.rank(node) && calls(court, 'AreYouThere', to),
+    words: globalRegex(`^${N} .* It sends AreYouThere to each higher node, starting with ${N}`),
+    holds: (context, node = '', to = '') =>
+      self(context) === node && context.rank(to) > context.rank(node) && sendsTo(context, 'AreYouThere', to),
   },
   {
-    words: rx(`sends Halt to each lower node, starting with ${N}`),
-    holds: (court, to = '') => court.rank(to) < court.rank(self(court)) && calls(court, 'Halt', to),
+    words: globalRegex(`sends Halt to each lower node, starting with ${N}`),
+    holds: (context, to = '') => context.rank(to) < context.rank(self(context)) && sendsTo(context, 'Halt', to),
   },
   {
-    words: rx(
+    words: globalRegex(
       `gets no reply from ${N} and assumes it is down|^${N} is the last node and does not reply`,
     ),
-    holds: (court, a = '', b = '') => wasSilent(court, a || b),
+    holds: (context, a = '', b = '') => hasCallTimedOut(context, a || b),
   },
   {
-    words: rx(`is down\\. It sends (AreYouThere|Halt) to ${N} next`),
-    holds: (court, type = '', to = '') => calls(court, type, to),
+    words: globalRegex(`is down\\. It sends (AreYouThere|Halt) to ${N} next`),
+    holds: (context, type = '', to = '') => sendsTo(context, type, to),
   },
   {
-    words: rx(`${N} replies and has a higher ID, so ${N} leaves the election to`),
-    holds: (court, high = '', low = '') =>
-      came(court, 'AreYouThereReply', high) &&
-      court.rank(high) > court.rank(low) &&
-      after(court).stage === null,
+    words: globalRegex(`${N} replies and has a higher ID, so ${N} leaves the election to`),
+    holds: (context, high = '', low = '') =>
+      receivedFrom(context, 'AreYouThereReply', high) &&
+      context.rank(high) > context.rank(low) &&
+      after(context).stage === null,
   },
   {
-    words: rx(`^${N} confirms that it has halted, so ${N} sends Halt to ${N} next`),
-    holds: (court, whom = '', _node, to = '') =>
-      came(court, 'HaltReply', whom) && after(court).up.includes(whom) && calls(court, 'Halt', to),
+    words: globalRegex(`^${N} confirms that it has halted, so ${N} sends Halt to ${N} next`),
+    holds: (context, whom = '', _node, to = '') =>
+      receivedFrom(context, 'HaltReply', whom) && after(context).up.includes(whom) && sendsTo(context, 'Halt', to),
   },
   {
-    words: rx(`${N} wins\\. It sends NewCoordinator to each halted node, starting with ${N}`),
-    holds: (court, node = '', to = '') =>
-      isCoordinator(court, node) && after(court).up[0] === to && calls(court, 'NewCoordinator', to),
+    words: globalRegex(`${N} wins\\. It sends NewCoordinator to each halted node, starting with ${N}`),
+    holds: (context, node = '', to = '') =>
+      isCoordinator(context, node) && after(context).up[0] === to && sendsTo(context, 'NewCoordinator', to),
   },
   {
-    words: rx(`^${N} is the last node to (?:halt|acknowledge)`),
-    holds: (court, whom = '') => from(court) === whom && before(court).calling.length === 1,
+    words: globalRegex(`^${N} is the last node to (?:halt|acknowledge)`),
+    holds: (context, whom = '') => from(context) === whom && before(context).calling.length === 1,
   },
   {
-    words: rx(`^${N} acknowledges the announcement, so ${N} sends NewCoordinator to ${N} next`),
-    holds: (court, whom = '', node = '', to = '') =>
-      came(court, 'NewCoordinatorReply', whom) &&
-      isCoordinator(court, node) &&
-      calls(court, 'NewCoordinator', to),
+    words: globalRegex(`^${N} acknowledges the announcement, so ${N} sends NewCoordinator to ${N} next`),
+    holds: (context, whom = '', node = '', to = '') =>
+      receivedFrom(context, 'NewCoordinatorReply', whom) &&
+      isCoordinator(context, node) &&
+      sendsTo(context, 'NewCoordinator', to),
   },
   {
-    words: rx(`in a Ready message, starting with ${N}|sends Ready to ${N} next`),
-    holds: (court, a = '', b = '') => calls(court, 'Ready', a || b),
+    words: globalRegex(`in a Ready message, starting with ${N}|sends Ready to ${N} next`),
+    holds: (context, a = '', b = '') => sendsTo(context, 'Ready', a || b),
   },
   {
-    words: rx(`Normal operation begins with ${N} as coordinator`),
-    holds: (court, node = '') => isCoordinator(court, node) && after(court).s === 'NORMAL',
+    words: globalRegex(`Normal operation begins with ${N} as coordinator`),
+    holds: (context, node = '') => isCoordinator(context, node) && after(context).s === 'NORMAL',
   },
   {
-    words: rx('the coordinator with no followers|the only node, so it becomes the coordinator'),
-    holds: (court) => isCoordinator(court, self(court)) && after(court).up.length === 0,
+    words: globalRegex('the coordinator with no followers|the only node, so it becomes the coordinator'),
+    holds: (context) => isCoordinator(context, self(context)) && after(context).up.length === 0,
   },
   {
-    words: rx(`^${N} gets no reply from any (higher|lower) node`),
-    holds: (court, node = '', where) => {
-      const isLast = before(court).calling.length === 1;
-      return isLast && (where === 'higher' ? above(court, node).length > 0 : court.ids.length > 1);
+    words: globalRegex(`^${N} gets no reply from any (higher|lower) node`),
+    holds: (context, node = '', where) => {
+      const isLast = before(context).calling.length === 1;
+      return isLast && (where === 'higher' ? getHigherNodes(context, node).length > 0 : context.ids.length > 1);
     },
   },
   {
-    words: rx('has the lowest ID'),
-    holds: (court) => above(court, self(court)).length === court.ids.length - 1,
+    words: globalRegex('has the lowest ID'),
+    holds: (context) => getHigherNodes(context, self(context)).length === context.ids.length - 1,
   },
 ];
 
-const causes: readonly Claim[] = [
+const triggerClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} (?:starts up|restarts with no saved state)\\.`),
+    words: globalRegex(`^${N} (?:starts up|restarts with no saved state)\\.`),
     holds: ({ step, now }, node = '') =>
-      (step?.event.kind === 'start' || step?.event.kind === 'restart') && nodeIn(now, node).up,
+      (step?.event.kind === 'start' || step?.event.kind === 'restart') && getNodeSnapshot(now, node).up,
   },
   {
-    words: rx(`gets no reply from ${N} and suspects a crash`),
-    holds: (court, coordinator = '') =>
-      before(court).c === coordinator &&
-      before(court).stage === 'asking' &&
-      wasSilent(court, coordinator),
+    words: globalRegex(`gets no reply from ${N} and suspects a crash`),
+    holds: (context, coordinator = '') =>
+      before(context).c === coordinator &&
+      before(context).stage === 'asking' &&
+      hasCallTimedOut(context, coordinator),
   },
   {
-    words: rx('is forced to start an election'),
+    words: globalRegex('is forced to start an election'),
     holds: ({ step }) => step?.event.kind === 'timer',
   },
   {
-    words: rx(`learns that ${N} is not in the NORMAL state`),
-    holds: (court, whom = '') =>
-      came(court, 'AreYouNormalReply', whom) &&
-      !(court.step!.message as unknown as NormalAnswer).normal,
+    words: globalRegex(`learns that ${N} is not in the NORMAL state`),
+    holds: (context, whom = '') =>
+      receivedFrom(context, 'AreYouNormalReply', whom) &&
+      !(context.step!.message as unknown as AreYouNormalReply).normal,
   },
   {
-    words: rx(`gets no reply from ${N} and starts over`),
-    holds: (court, whom = '') => wasSilent(court, whom) && before(court).up.includes(whom),
+    words: globalRegex(`gets no reply from ${N} and starts over`),
+    holds: (context, whom = '') => hasCallTimedOut(context, whom) && before(context).up.includes(whom),
   },
   {
-    words: rx(`^${N} times out waiting for the election to finish`),
-    holds: (court) => before(court).stage === null && before(court).s !== 'NORMAL',
+    words: globalRegex(`^${N} times out waiting for the election to finish`),
+    holds: (context) => before(context).stage === null && before(context).s !== 'NORMAL',
   },
 ];
 
-const called: readonly Claim[] = [
+const receiverClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} replies to AreYouThere from ${N}`),
-    holds: (court, _node, whom = '') => calls(court, 'AreYouThereReply', whom),
+    words: globalRegex(`^${N} replies to AreYouThere from ${N}`),
+    holds: (context, _node, whom = '') => sendsTo(context, 'AreYouThereReply', whom),
   },
   {
-    words: rx(
+    words: globalRegex(
       `^${N} reports to ${N} that it is (not )?in the NORMAL state\\.(?: Its current state is (\\w+))?`,
     ),
-    holds: (court, _node, whom = '', not = '', s = '') =>
-      calls(court, 'AreYouNormalReply', whom) &&
-      (not === '' ? after(court).s === 'NORMAL' : after(court).s === s && s !== 'NORMAL'),
+    holds: (context, _node, whom = '', not = '', s = '') =>
+      sendsTo(context, 'AreYouNormalReply', whom) &&
+      (not === '' ? after(context).s === 'NORMAL' : after(context).s === s && s !== 'NORMAL'),
   },
   {
-    words: rx(`^${N} receives Halt from ${N}`),
-    holds: (court, node = '', whom) =>
-      after(court).h === whom &&
-      after(court).s === 'ELECTION' &&
-      nodeIn(court.now, node).leader === null,
+    words: globalRegex(`^${N} receives Halt from ${N}`),
+    holds: (context, node = '', whom) =>
+      after(context).h === whom &&
+      after(context).s === 'ELECTION' &&
+      getNodeSnapshot(context.now, node).leader === null,
   },
-  { words: rx('steps down as coordinator'), holds: (court) => believes(court.was, self(court)) },
-  { words: rx('abandons its own election'), holds: (court) => before(court).stage !== null },
+  { words: globalRegex('steps down as coordinator'), holds: (context) => believesItIsLeader(context.was, self(context)) },
+  { words: globalRegex('abandons its own election'), holds: (context) => before(context).stage !== null },
   {
-    words: rx(`^${N} accepts ${N}, the node that halted it, as its coordinator`),
-    holds: (court, node = '', whom = '') =>
-      before(court).h === whom && nodeIn(court.now, node).leader === whom,
-  },
-  {
-    words: rx(`^${N} does not accept ${N} as its coordinator, because it is not waiting for`),
-    holds: (court, _node, whom) =>
-      !(before(court).s === 'ELECTION' && before(court).h === whom) &&
-      after(court).s === before(court).s,
+    words: globalRegex(`^${N} accepts ${N}, the node that halted it, as its coordinator`),
+    holds: (context, node = '', whom = '') =>
+      before(context).h === whom && getNodeSnapshot(context.now, node).leader === whom,
   },
   {
-    words: rx('it has not been halted since it started up'),
-    holds: (court) => before(court).h === null,
+    words: globalRegex(`^${N} does not accept ${N} as its coordinator, because it is not waiting for`),
+    holds: (context, _node, whom) =>
+      !(before(context).s === 'ELECTION' && before(context).h === whom) &&
+      after(context).s === before(context).s,
   },
   {
-    words: rx(`^${N} receives its task from ${N} and enters the NORMAL state`),
-    holds: (court, _node, whom = '') => after(court).c === whom && after(court).s === 'NORMAL',
+    words: globalRegex('it has not been halted since it started up'),
+    holds: (context) => before(context).h === null,
   },
   {
-    words: rx(`^${N} ignores the task from ${N}, which is not its coordinator`),
-    holds: (court, _node, whom = '') =>
-      before(court).c !== whom && after(court).s === before(court).s,
+    words: globalRegex(`^${N} receives its task from ${N} and enters the NORMAL state`),
+    holds: (context, _node, whom = '') => after(context).c === whom && after(context).s === 'NORMAL',
   },
   {
-    words: rx(`^${N} ignores a late reply from ${N}`),
-    holds: (court, _node, whom) =>
-      from(court) === whom && after(court).stage === before(court).stage,
+    words: globalRegex(`^${N} ignores the task from ${N}, which is not its coordinator`),
+    holds: (context, _node, whom = '') =>
+      before(context).c !== whom && after(context).s === before(context).s,
+  },
+  {
+    words: globalRegex(`^${N} ignores a late reply from ${N}`),
+    holds: (context, _node, whom) =>
+      from(context) === whom && after(context).stage === before(context).stage,
   },
 ];
 
-const watching: readonly Claim[] = [
+const monitoringClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`sends AreYouNormal to (?:each node, starting with )?${N}`),
-    holds: (court, to = '') => calls(court, 'AreYouNormal', to),
+    words: globalRegex(`sends AreYouNormal to (?:each node, starting with )?${N}`),
+    holds: (context, to = '') => sendsTo(context, 'AreYouNormal', to),
   },
   {
-    words: rx(`^${N} reports NORMAL`),
-    holds: (court, whom = '') =>
-      came(court, 'AreYouNormalReply', whom) &&
-      (court.step!.message as unknown as NormalAnswer).normal,
+    words: globalRegex(`^${N} reports NORMAL`),
+    holds: (context, whom = '') =>
+      receivedFrom(context, 'AreYouNormalReply', whom) &&
+      (context.step!.message as unknown as AreYouNormalReply).normal,
   },
   {
-    words: rx('has now checked every node'),
-    holds: (court) => before(court).calling.length === 1 && after(court).stage === null,
+    words: globalRegex('has now checked every node'),
+    holds: (context) => before(context).calling.length === 1 && after(context).stage === null,
   },
   {
-    words: rx(`^${N} has not heard from its coordinator recently, so it sends AreYouThere to ${N}`),
-    holds: (court, node = '', whom = '') =>
-      nodeIn(court.was, node).leader === whom && calls(court, 'AreYouThere', whom),
+    words: globalRegex(`^${N} has not heard from its coordinator recently, so it sends AreYouThere to ${N}`),
+    holds: (context, node = '', whom = '') =>
+      getNodeSnapshot(context.was, node).leader === whom && sendsTo(context, 'AreYouThere', whom),
   },
   {
-    words: rx(`^${N} confirms that it is alive, so ${N} keeps it as coordinator`),
-    holds: (court, whom = '', node = '') =>
-      came(court, 'AreYouThereReply', whom) && nodeIn(court.now, node).leader === whom,
+    words: globalRegex(`^${N} confirms that it is alive, so ${N} keeps it as coordinator`),
+    holds: (context, whom = '', node = '') =>
+      receivedFrom(context, 'AreYouThereReply', whom) && getNodeSnapshot(context.now, node).leader === whom,
   },
   {
-    words: rx(`^${N} is already following ${N} when`),
-    holds: (court, node = '', whom) => nodeIn(court.now, node).leader === whom,
+    words: globalRegex(`^${N} is already following ${N} when`),
+    holds: (context, node = '', whom) => getNodeSnapshot(context.now, node).leader === whom,
   },
 ];
 
-export const originalClaims: readonly Claim[] = [...electing, ...causes, ...called, ...watching];
+export const originalBullyClaims: readonly CaptionClaim[] = [...electionClaims, ...triggerClaims, ...receiverClaims, ...monitoringClaims];

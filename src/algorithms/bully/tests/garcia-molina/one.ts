@@ -3,20 +3,20 @@
  * reply or timeout at a time, and records the effects in a mock context.
  */
 import type { AnyMessage, NodeId } from '../../../../engine/protocol';
-import { resolveOriginal } from '../../protocol/params';
+import { resolveGarciaMolinaParams } from '../../protocol/params';
 import type {
-  OriginalMessageContext,
-  OriginalMessages,
-  OriginalState,
-  OriginalTimer,
+  GarciaMolinaMessageContext,
+  GarciaMolinaMessages,
+  GarciaMolinaState,
+  GarciaMolinaTimer,
 } from '../../protocol/types';
-import { original } from '../../protocol/garcia-molina/layer';
+import { garciaMolinaLayer } from '../../protocol/garcia-molina/layer';
 
 /** The node under test is `self`, in a cluster of nodes n1 to nN. */
-export interface Given {
+export interface TestNodeOptions {
   readonly self: NodeId;
   readonly nodes?: number;
-  readonly state?: Partial<OriginalState>;
+  readonly state?: Partial<GarciaMolinaState>;
 }
 
 type Fields = { readonly [field: string]: unknown };
@@ -25,20 +25,20 @@ type Fields = { readonly [field: string]: unknown };
  * A node under test. `effects` lists what its handlers did, in order, such as `send n2 Halt` or
  * `set callWait 50`.
  */
-export interface One {
-  readonly s: OriginalState;
-  readonly did: readonly string[];
+export interface TestNode {
+  readonly s: GarciaMolinaState;
+  readonly effects: readonly string[];
   /** Returns the effects after the first `lines` entries. */
-  since(lines: number): readonly string[];
-  start(): One;
-  call(from: NodeId, type: keyof OriginalMessages, fields?: Fields): One;
+  effectsSince(lines: number): readonly string[];
+  start(): TestNode;
+  call(from: NodeId, type: keyof GarciaMolinaMessages, fields?: Fields): TestNode;
   /** Delivers a reply to the pending call, unless `fields` overrides the call ID. */
-  answer(from: NodeId, type: keyof OriginalMessages, fields?: Fields): One;
-  ring(timer: OriginalTimer): One;
+  receiveReply(from: NodeId, type: keyof GarciaMolinaMessages, fields?: Fields): TestNode;
+  fireTimer(timer: GarciaMolinaTimer): TestNode;
 }
 
-export function one(given: Given): One {
-  const { self, nodes = 5 } = given;
+export function createTestNode(options: TestNodeOptions): TestNode {
+  const { self, nodes = 5 } = options;
   const all = Array.from({ length: nodes }, (_, i) => `n${i + 1}`);
   const env = {
     self,
@@ -46,17 +46,17 @@ export function one(given: Given): One {
     peers: all.filter((id) => id !== self),
     of: () => all,
     rank: (id: NodeId) => Number(id.slice(1)),
-    params: resolveOriginal({}),
+    params: resolveGarciaMolinaParams({}),
   };
-  const s: OriginalState = { ...original.init(env), ...given.state };
-  const did: string[] = [];
-  const write = (line: string): void => void did.push(line);
+  const s: GarciaMolinaState = { ...garciaMolinaLayer.init(env), ...options.state };
+  const effects: string[] = [];
+  const record = (line: string): void => void effects.push(line);
   const send = (to: NodeId, message: AnyMessage): void => {
     const { type, normal } = message;
-    const word = normal === undefined ? '' : normal === true ? ' yes' : ' no';
-    write(`send ${to} ${type}${word}`);
+    const suffix = normal === undefined ? '' : normal === true ? ' yes' : ' no';
+    record(`send ${to} ${type}${suffix}`);
   };
-  const context = (from: NodeId): OriginalMessageContext => ({
+  const createContext = (from: NodeId): GarciaMolinaMessageContext => ({
     ...env,
     from,
     now: 0,
@@ -64,16 +64,16 @@ export function one(given: Given): One {
     send,
     reply: (message) => send(from, message),
     broadcast: (message) => env.peers.forEach((to) => send(to, message)),
-    setTimer: (name, us) => write(`set ${name} ${us / 1000}`),
+    setTimer: (name, us) => record(`set ${name} ${us / 1000}`),
     cancelTimer: () => undefined, // Not recorded: handlers also cancel idle timers.
     random: { between: (lo) => lo },
-    becomes: (role, why) => write(`becomes ${role} (${why})`),
-    believes: (leader) => write(`believes ${leader ?? 'nobody'}`),
-    attempt: (key) => write(`attempt ${key}`),
-    persist: () => write('persist'),
-    rule: (id) => write(id),
+    becomes: (role, why) => record(`becomes ${role} (${why})`),
+    believes: (leader) => record(`believes ${leader ?? 'nobody'}`),
+    attempt: (key) => record(`attempt ${key}`),
+    persist: () => record('persist'),
+    rule: (id) => record(id),
     when: (id, holds) => {
-      if (holds) write(id);
+      if (holds) record(id);
       return holds;
     },
     given: (_id, holds) => holds,
@@ -83,27 +83,27 @@ export function one(given: Given): One {
     spawn: () => undefined,
     refuse: () => undefined,
   });
-  const hand = (from: NodeId, type: keyof OriginalMessages, message: object): One => {
-    const handle = original.on[type] as (
-      state: OriginalState,
+  const deliver = (from: NodeId, type: keyof GarciaMolinaMessages, message: object): TestNode => {
+    const handle = garciaMolinaLayer.on[type] as (
+      state: GarciaMolinaState,
       message: object,
-      ctx: OriginalMessageContext,
+      ctx: GarciaMolinaMessageContext,
     ) => void;
-    handle(s, message, context(from));
+    handle(s, message, createContext(from));
     return node;
   };
-  const node: One = {
+  const node: TestNode = {
     s,
-    did,
-    since: (lines) => did.slice(lines),
+    effects,
+    effectsSince: (lines) => effects.slice(lines),
     start: () => {
-      original.onStart(s, context(''));
+      garciaMolinaLayer.onStart(s, createContext(''));
       return node;
     },
-    call: (from, type, fields) => hand(from, type, { call: 7, ...fields }),
-    answer: (from, type, fields) => hand(from, type, { call: s.call, ...fields }),
-    ring: (timer) => {
-      original.timeouts[timer](s, context(''), '');
+    call: (from, type, fields) => deliver(from, type, { call: 7, ...fields }),
+    receiveReply: (from, type, fields) => deliver(from, type, { call: s.call, ...fields }),
+    fireTimer: (timer) => {
+      garciaMolinaLayer.timeouts[timer](s, createContext(''), '');
       return node;
     },
   };

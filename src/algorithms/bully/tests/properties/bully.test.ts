@@ -5,50 +5,50 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../index';
-import { bully as part } from '../../protocol/layer';
-import { play, playScenario } from '../runs';
+import { bullyLayer as part } from '../../protocol/layer';
+import { createTestRun, startScenario } from '../runs';
 import type { BullyMessageContext, BullyState } from '../../protocol/types';
-import type { Context, Part } from '../../../../engine/protocol';
-import { Stream } from '../../../../lib/random';
-import { assemble } from '../../../../scenario/assemble';
+import type { Context, ProtocolLayer } from '../../../../engine/protocol';
+import { RandomStream } from '../../../../lib/random';
+import { buildRunSpec } from '../../../../scenario/assemble';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { properties } from '../../properties/index';
-import { base, broken, crashHighest, withHandlers } from './mutants';
+import { BASE_SCENARIO, listViolations, LEADER_CRASH_SCENARIO, createMutantWithHandlers } from './mutants';
 
 /** A schedule of crashes, restarts and timeouts, dense enough to hit elections in progress. */
-function faults(draw: Stream, nodes: number): readonly Command[] {
-  const count = draw.between(1, 8);
+function createRandomFaults(random: RandomStream, nodes: number): readonly Command[] {
+  const count = random.between(1, 8);
   const commands: Command[] = [];
-  let atMs = draw.between(0, 1500);
+  let atMs = random.between(0, 1500);
   for (let i = 0; i < count; i++) {
-    const node = `n${draw.between(1, nodes)}`;
-    const roll = draw.between(0, 9);
+    const node = `n${random.between(1, nodes)}`;
+    const roll = random.between(0, 9);
     if (roll < 5) commands.push({ atMs, do: 'crash', node });
     else if (roll < 9) commands.push({ atMs, do: 'restart', node });
     else commands.push({ atMs, do: 'timeout', node });
-    atMs += draw.between(0, 9) < 7 ? draw.between(1, 120) : draw.between(200, 2500);
+    atMs += random.between(0, 9) < 7 ? random.between(1, 120) : random.between(200, 2500);
   }
   return commands;
 }
 
 function randomScenario(seed: number): Scenario {
-  const draw = new Stream(`bully-properties/${seed}`);
-  const nodes = draw.between(1, 7);
-  const commands = faults(draw, nodes);
+  const random = new RandomStream(`bully-properties/${seed}`);
+  const nodes = random.between(1, 7);
+  const commands = createRandomFaults(random, nodes);
   // With the shortcut, manually suspecting a live leader causes split brain, which is a separate
   // expected violation.
-  const mayShorten = commands.every((command) => command.do !== 'timeout');
+  const allowsShortcut = commands.every((command) => command.do !== 'timeout');
   return {
     v: 2,
     algorithm: 'bully',
     nodes,
     seed: String(seed),
     params: {
-      shortcut: mayShorten && draw.between(0, 1) === 1,
-      announceTo: draw.between(0, 1) === 1 ? 'all' : 'lower',
-      incumbent: draw.between(0, 1) === 1 ? 'coordinator' : 'election',
+      shortcut: allowsShortcut && random.between(0, 1) === 1,
+      announceTo: random.between(0, 1) === 1 ? 'all' : 'lower',
+      incumbent: random.between(0, 1) === 1 ? 'coordinator' : 'election',
     },
-    network: { delayMs: [1, draw.between(2, 24)] },
+    network: { delayMs: [1, random.between(2, 24)] },
     commands,
   };
 }
@@ -57,8 +57,8 @@ describe("when all assumptions hold", () => {
   it('B1 to B6 hold on 400 random schedules of crashes, restarts and suspicions', () => {
     let assumed = 0;
     for (let seed = 0; seed < 400; seed++) {
-      const run = playScenario(randomScenario(seed)).to(16_000);
-      expect(broken(run), `schedule ${seed}`).toEqual([]);
+      const run = startScenario(randomScenario(seed)).to(16_000);
+      expect(listViolations(run), `schedule ${seed}`).toEqual([]);
       if (run.finding('B1')?.assumed === true) assumed += 1;
     }
     // Most runs must meet the assumptions, or the test would prove nothing.
@@ -68,8 +68,8 @@ describe("when all assumptions hold", () => {
   it("B3 allows two leaders to overlap for one message delay", () => {
     let overlaps = 0;
     for (let seed = 0; seed < 40; seed++) {
-      const run = playScenario({
-        ...base,
+      const run = startScenario({
+        ...BASE_SCENARIO,
         seed: String(seed),
         initial: { leader: 'n5' },
         commands: [
@@ -78,8 +78,8 @@ describe("when all assumptions hold", () => {
           { atMs: 600, do: 'restart', node: 'n5' },
         ],
       }).to(600);
-      if (run.in('leader').length === 2) overlaps += 1;
-      expect(broken(run.to(3000))).toEqual([]);
+      if (run.nodesInRole('leader').length === 2) overlaps += 1;
+      expect(listViolations(run.to(3000))).toEqual([]);
     }
     expect(overlaps).toBe(40);
   });
@@ -87,8 +87,8 @@ describe("when all assumptions hold", () => {
 
 describe("when assumptions are not met", () => {
   it("a partition causes an expected violation of B1, while B5 holds on each side", () => {
-    const run = playScenario({
-      ...base,
+    const run = startScenario({
+      ...BASE_SCENARIO,
       initial: { leader: 'n5' },
       commands: [{ atMs: 300, do: 'partition', groups: [['n1', 'n4'], ['rest']] }],
     }).to(8000);
@@ -115,14 +115,14 @@ describe("when assumptions are not met", () => {
       'B3',
     ],
     ['announcements that never arrive: nobody agrees in time', { network: { loss: 0.8 } }, 'B2'],
-  ])('%s', (_, more, id) => {
+  ])('%s', (_, overrides, id) => {
     const commands: Command[] = [
       { atMs: 300, do: 'crash', node: 'n5' },
       { atMs: 320, do: 'timeout', node: 'n3' },
     ];
     const seeds = Array.from({ length: 20 }, (__, i) => String(i));
     const found = seeds.flatMap((seed) => {
-      const run = playScenario({ ...base, seed, initial: { leader: 'n5' }, commands, ...more });
+      const run = startScenario({ ...BASE_SCENARIO, seed, initial: { leader: 'n5' }, commands, ...overrides });
       return run.to(4000).findings();
     });
 
@@ -132,8 +132,8 @@ describe("when assumptions are not met", () => {
   });
 
   it("a pause longer than the OK timeout causes split brain, reported as an expected violation", () => {
-    const run = playScenario({
-      ...base,
+    const run = startScenario({
+      ...BASE_SCENARIO,
       initial: { leader: 'n5' },
       commands: [
         { atMs: 300, do: 'pause', node: 'n5', forMs: 900 },
@@ -148,8 +148,8 @@ describe("when assumptions are not met", () => {
   });
 
   it("a manually fired timeout is reported as the unmet assumption", () => {
-    const run = playScenario({
-      ...base,
+    const run = startScenario({
+      ...BASE_SCENARIO,
       commands: [{ atMs: 5, do: 'timeout', node: 'n3', timer: 'okWait' }],
     }).to(1000);
 
@@ -162,7 +162,7 @@ describe("when assumptions are not met", () => {
 
 describe("timeouts changed during a run", () => {
   const network = { delayMs: 16 } as const;
-  const own = { variant: 'garcia-molina' } as const;
+  const garciaMolina = { variant: 'garcia-molina' } as const;
   const shorter: readonly Command[] = [
     { atMs: 300, do: 'crash', node: 'n5' },
     { atMs: 310, do: 'set', params: { okWaitMs: 20, coordinatorWaitMs: 60 } },
@@ -170,9 +170,9 @@ describe("timeouts changed during a run", () => {
   ];
 
   it("a timeout shorter than a round trip causes an expected violation of B7 in the Garcia-Molina variant", () => {
-    const run = playScenario({
-      ...base,
-      params: own,
+    const run = startScenario({
+      ...BASE_SCENARIO,
+      params: garciaMolina,
       network,
       initial: { leader: 'n5' },
       commands: shorter,
@@ -185,16 +185,16 @@ describe("timeouts changed during a run", () => {
   });
 
   it("the assumptions stay unmet after a short timeout is restored", () => {
-    const back: Command = { atMs: 1000, do: 'set', params: { okWaitMs: 50 } };
-    const commands = [...shorter, back];
-    const run = playScenario({ ...base, network, initial: { leader: 'n5' }, commands }).to(1500);
+    const restoreTimeout: Command = { atMs: 1000, do: 'set', params: { okWaitMs: 50 } };
+    const commands = [...shorter, restoreTimeout];
+    const run = startScenario({ ...BASE_SCENARIO, network, initial: { leader: 'n5' }, commands }).to(1500);
 
     expect(run.finding('B3')).toMatchObject({ assumed: false });
   });
 
-  it.each([{}, own])("a longer ping interval extends the allowed detection time: %j", (params) => {
-    const run = playScenario({
-      ...base,
+  it.each([{}, garciaMolina])("a longer ping interval extends the allowed detection time: %j", (params) => {
+    const run = startScenario({
+      ...BASE_SCENARIO,
       params,
       initial: { leader: 'n5' },
       commands: [
@@ -203,7 +203,7 @@ describe("timeouts changed during a run", () => {
       ],
     });
 
-    expect(broken(run.to(20_000))).toEqual([]);
+    expect(listViolations(run.to(20_000))).toEqual([]);
     expect(run.beliefs().slice(0, 4)).toEqual(['n1>n4', 'n2>n4', 'n3>n4', 'n4>n4']);
     expect(run.finding('B1')).toMatchObject({ assumed: true });
   });
@@ -211,81 +211,81 @@ describe("timeouts changed during a run", () => {
 
 describe("each checker detects a bug", () => {
   it("B1: a node that never pings follows a crashed leader forever", () => {
-    const deaf = withHandlers({}, { ping: () => undefined, pingWait: () => undefined });
+    const neverSuspects = createMutantWithHandlers({}, { ping: () => undefined, pingWait: () => undefined });
     // No event follows the crash, so the violation is detected at a later event or at the end of
     // the run.
-    const judged = playScenario(
-      { ...crashHighest, commands: [...(crashHighest.commands ?? []), { atMs: 3000, do: 'heal' }] },
-      deaf,
+    const run = startScenario(
+      { ...LEADER_CRASH_SCENARIO, commands: [...(LEADER_CRASH_SCENARIO.commands ?? []), { atMs: 3000, do: 'heal' }] },
+      neverSuspects,
     ).to(4000);
 
-    expect(broken(judged)).toContain('B1 bug');
-    expect(judged.finding('B1')?.why).toBe(
+    expect(listViolations(run)).toContain('B1 bug');
+    expect(run.finding('B1')?.why).toBe(
       'n1 follows n5, even though n4 is up and has a higher ID',
     );
   });
 
   it("B2: no leader is elected if nodes ignore the OK timeout", () => {
-    const patient = withHandlers({}, { okWait: () => undefined });
-    const run = playScenario(
-      { ...crashHighest, commands: [...(crashHighest.commands ?? []), { atMs: 9000, do: 'heal' }] },
-      patient,
+    const neverTimesOut = createMutantWithHandlers({}, { okWait: () => undefined });
+    const run = startScenario(
+      { ...LEADER_CRASH_SCENARIO, commands: [...(LEADER_CRASH_SCENARIO.commands ?? []), { atMs: 9000, do: 'heal' }] },
+      neverTimesOut,
     ).to(5000);
 
-    expect(broken(run)).toContain('B2 stalled');
+    expect(listViolations(run)).toContain('B2 stalled');
     expect(run.finding('B2')?.why).toMatch(/has no coordinator/);
   });
 
   it("B3: a leader that ignores COORDINATOR from a higher node never steps down", () => {
-    const stubborn = withHandlers({
+    const neverStepsDown = createMutantWithHandlers({
       COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
         if (s.leader !== ctx.self) part.on.COORDINATOR(s, m, ctx);
       },
     });
-    const run = playScenario(
+    const run = startScenario(
       {
-        ...base,
+        ...BASE_SCENARIO,
         initial: { leader: 'n4' },
         commands: [
           { atMs: 100, do: 'crash', node: 'n5' },
           { atMs: 200, do: 'restart', node: 'n5' },
         ],
       },
-      stubborn,
+      neverStepsDown,
     ).to(3000);
 
-    expect(broken(run)).toContain('B3 bug');
+    expect(listViolations(run)).toContain('B3 bug');
     expect(run.finding('B3')?.breach?.nodes).toEqual(['n4', 'n5']);
   });
 
   it("B5: one side of a partition never holds an election", () => {
-    const deaf = withHandlers({}, { pingWait: () => undefined });
-    const run = playScenario(
+    const neverSuspects = createMutantWithHandlers({}, { pingWait: () => undefined });
+    const run = startScenario(
       {
-        ...base,
+        ...BASE_SCENARIO,
         initial: { leader: 'n5' },
         commands: [{ atMs: 300, do: 'partition', groups: [['n1', 'n2'], ['rest']] }],
       },
-      deaf,
+      neverSuspects,
     ).to(5000);
 
-    expect(broken(run)).toContain('B5 stalled');
+    expect(listViolations(run)).toContain('B5 stalled');
     expect(run.finding('B5')?.why).toMatch(
       /n1 still follows n5 .*, even though n2 is up and has the highest ID/,
     );
   });
 
   it("B6: an extra OK breaks the message count", () => {
-    const twice = withHandlers({
+    const twice = createMutantWithHandlers({
       ELECTION: (s: BullyState, m: object, ctx: BullyMessageContext) => {
         part.on.ELECTION(s, m, ctx);
         const lowest = ctx.all.find((id) => id !== ctx.self && ctx.rank(id) < ctx.rank(ctx.from));
         if (lowest !== undefined) ctx.send(lowest, { type: 'OK' });
       },
     });
-    const run = playScenario(crashHighest, twice).to(3000);
+    const run = startScenario(LEADER_CRASH_SCENARIO, twice).to(3000);
 
-    expect(broken(run)).toContain('B6 bug');
+    expect(listViolations(run)).toContain('B6 bug');
     expect(run.finding('B6')?.why).toMatch(/OK messages instead of 6/);
   });
 });
@@ -293,7 +293,7 @@ describe("each checker detects a bug", () => {
 describe('mark and rewind', () => {
   it("a rewound checker reports the same results when the steps are replayed", () => {
     const scenario: Scenario = {
-      ...base,
+      ...BASE_SCENARIO,
       initial: { leader: 'n5' },
       network: { delayMs: 10, links: { 'n4>n3': { delayMs: 60 } } },
       commands: [
@@ -303,12 +303,12 @@ describe('mark and rewind', () => {
         { atMs: 1500, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
       ],
     };
-    const run = play(assemble(scenario, bully)).to(6000);
-    const told = run.findings();
-    expect(told.some((finding) => finding.breach !== null)).toBe(true);
+    const run = createTestRun(buildRunSpec(scenario, bully)).to(6000);
+    const results = run.findings();
+    expect(results.some((finding) => finding.breach !== null)).toBe(true);
 
     for (const stop of [0, 20, 40, 45, 60, 90]) {
-      const checkers = properties.map((one) => one.start(factsOf(scenario)));
+      const checkers = properties.map((property) => property.start(createRunFacts(scenario)));
       const feed = (from: number, to: number): (string | null)[] =>
         run.steps.slice(from, to).flatMap((step) => {
           const facts = run.facts.filter((fact) => fact.event === step.event.number);
@@ -324,8 +324,8 @@ describe('mark and rewind', () => {
   });
 });
 
-function factsOf(scenario: Scenario): Parameters<(typeof properties)[number]['start']>[0] {
-  const spec = assemble(scenario, bully);
+function createRunFacts(scenario: Scenario): Parameters<(typeof properties)[number]['start']>[0] {
+  const spec = buildRunSpec(scenario, bully);
   return {
     algorithm: 'bully',
     candidates: spec.actors.map((actor) => actor.id),
@@ -337,15 +337,15 @@ function factsOf(scenario: Scenario): Parameters<(typeof properties)[number]['st
 }
 
 describe("the Garcia-Molina variant", () => {
-  const own = { variant: 'garcia-molina' } as const;
+  const garciaMolina = { variant: 'garcia-molina' } as const;
 
   it("B1 to B3, B5 and B7 to B10 hold on 300 random schedules that meet the assumptions", () => {
     let assumed = 0;
     let counted = 0;
     for (let seed = 0; seed < 300; seed++) {
-      const scenario = { ...randomScenario(seed), params: { ...own, pingEveryMs: 500 } };
-      const run = playScenario(scenario).to(14_000);
-      expect(broken(run), `schedule ${seed}`).toEqual([]);
+      const scenario = { ...randomScenario(seed), params: { ...garciaMolina, pingEveryMs: 500 } };
+      const run = startScenario(scenario).to(14_000);
+      expect(listViolations(run), `schedule ${seed}`).toEqual([]);
       if (run.finding('B7')?.assumed === true) assumed += 1;
       if (run.finding('B10') !== undefined) counted += 1;
     }
@@ -355,37 +355,37 @@ describe("the Garcia-Molina variant", () => {
 
   it("lists only the properties that apply to each variant", () => {
     const listed = (params: object): readonly string[] =>
-      playScenario({ ...base, params: { ...params }, initial: { leader: 'n5' } })
+      startScenario({ ...BASE_SCENARIO, params: { ...params }, initial: { leader: 'n5' } })
         .to(3000)
         .findings()
         .map(({ id }) => id);
     expect(listed({})).toEqual(['B1', 'B2', 'B3', 'B4', 'B5']);
-    expect(listed(own)).toEqual(['B1', 'B2', 'B3', 'B5', 'B7', 'B8', 'B9']);
+    expect(listed(garciaMolina)).toEqual(['B1', 'B2', 'B3', 'B5', 'B7', 'B8', 'B9']);
   });
 
   it("B10 detects a candidate that sends an extra Halt", () => {
-    const form = bully.variants?.['garcia-molina'];
-    const kind = form?.kinds?.['replica'];
-    const usual = kind?.parts['bully'];
-    if (form === undefined || kind === undefined || usual === undefined) throw new Error('no form');
-    const twice: Part = {
-      ...usual,
+    const variant = bully.variants?.['garcia-molina'];
+    const kind = variant?.kinds?.['replica'];
+    const original = kind?.parts['bully'];
+    if (variant === undefined || kind === undefined || original === undefined) throw new Error('no form');
+    const twice: ProtocolLayer = {
+      ...original,
       timeouts: {
-        ...usual.timeouts,
+        ...original.timeouts,
         callWait: (s, ctx, key) => {
           const send: Context['send'] = (to, message) => {
             ctx.send(to, message);
             if (message.type === 'Halt') ctx.send('n1', message);
           };
-          usual.timeouts['callWait']?.(s, Object.create(ctx, { send: { value: send } }), key);
+          original.timeouts['callWait']?.(s, Object.create(ctx, { send: { value: send } }), key);
         },
       },
     };
-    const changed = { ...form, kinds: { replica: { ...kind, parts: { bully: twice } } } };
-    const run = playScenario(
+    const changed = { ...variant, kinds: { replica: { ...kind, parts: { bully: twice } } } };
+    const run = startScenario(
       {
-        ...base,
-        params: own,
+        ...BASE_SCENARIO,
+        params: garciaMolina,
         initial: { leader: 'n5' },
         commands: [{ atMs: 300, do: 'crash', node: 'n5' }],
       },

@@ -3,40 +3,40 @@
  * each.
  */
 import { describe, expect, it } from 'vitest';
-import { bully as part } from '../../protocol/layer';
-import { playScenario } from '../runs';
+import { bullyLayer as part } from '../../protocol/layer';
+import { startScenario } from '../runs';
 import type { BullyContext, BullyMessageContext, BullyState } from '../../protocol/types';
 import type { Command } from '../../../../scenario/types';
-import { base, broken, crashHighest, withHandlers, withTimers } from './mutants';
+import { BASE_SCENARIO, listViolations, LEADER_CRASH_SCENARIO, createMutantWithHandlers, createMutantWithTimers } from './mutants';
 
 describe("violations of each B4 rule", () => {
   it("B4: detects a node that declares itself coordinator after receiving an OK", () => {
-    const hasty = withHandlers({ OK: () => undefined });
-    const run = playScenario(crashHighest, hasty).to(3000);
+    const ignoresOk = createMutantWithHandlers({ OK: () => undefined });
+    const run = startScenario(LEADER_CRASH_SCENARIO, ignoresOk).to(3000);
 
-    expect(broken(run)).toContain('B4 bug');
+    expect(listViolations(run)).toContain('B4 bug');
     expect(run.finding('B4')?.why).toMatch(
       /declared itself coordinator even though n\d, which has a higher ID, had replied OK/,
     );
   });
 
   it("B4: detects a node that accepts a lower coordinator", () => {
-    const meek = withHandlers({
+    const acceptsAnyLeader = createMutantWithHandlers({
       COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
         s.status = 'normal';
         s.leader = m.leader;
         ctx.believes(m.leader, 1);
       },
     });
-    const run = playScenario(
+    const run = startScenario(
       {
-        ...base,
+        ...BASE_SCENARIO,
         params: { announceTo: 'all' },
         network: { delayMs: 30 },
         initial: { leader: 'n5' },
         commands: [{ atMs: 100, do: 'timeout', node: 'n3' }],
       },
-      meek,
+      acceptsAnyLeader,
     ).to(3000);
 
     expect(run.finding('B4')).toMatchObject({
@@ -48,8 +48,8 @@ describe("violations of each B4 rule", () => {
   });
 
   it("B4: detects a node that declares itself coordinator before the OK timeout", () => {
-    const short = withTimers((name, us) => (name === 'okWait' ? us / 2 : us));
-    const run = playScenario(crashHighest, short).to(3000);
+    const shortTimeout = createMutantWithTimers((name, us) => (name === 'okWait' ? us / 2 : us));
+    const run = startScenario(LEADER_CRASH_SCENARIO, shortTimeout).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(
       /n\d declared itself coordinator after waiting only 25 ms instead of 50 ms/,
@@ -57,24 +57,24 @@ describe("violations of each B4 rule", () => {
   });
 
   it("B4: detects a node that waits for COORDINATOR with no timeout", () => {
-    const patient = withTimers((name, us) => (name === 'coordWait' ? null : us));
-    const run = playScenario(crashHighest, patient).to(3000);
+    const noCoordinatorTimeout = createMutantWithTimers((name, us) => (name === 'coordWait' ? null : us));
+    const run = startScenario(LEADER_CRASH_SCENARIO, noCoordinatorTimeout).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(/is waiting for a COORDINATOR message with no timeout/);
   });
 
   it("B4: detects a node that replies OK without starting an election", () => {
-    const lazy = withHandlers({
+    const repliesOnly = createMutantWithHandlers({
       ELECTION: (_s: BullyState, _m: object, ctx: BullyMessageContext) => ctx.reply({ type: 'OK' }),
     });
     const commands: readonly Command[] = [{ atMs: 300, do: 'timeout', node: 'n3' }];
-    const run = playScenario({ ...base, initial: { leader: 'n5' }, commands }, lazy).to(3000);
+    const run = startScenario({ ...BASE_SCENARIO, initial: { leader: 'n5' }, commands }, repliesOnly).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(/n\d replied OK to n3 but did not take over/);
   });
 
   it("B4: detects a node that waits for a PONG with no timeout", () => {
-    const trusting = withHandlers(
+    const noPingTimeout = createMutantWithHandlers(
       {},
       {
         ping: (s: BullyState, ctx: BullyContext) => {
@@ -83,13 +83,13 @@ describe("violations of each B4 rule", () => {
         },
       },
     );
-    const run = playScenario({ ...base, initial: { leader: 'n5' } }, trusting).to(3000);
+    const run = startScenario({ ...BASE_SCENARIO, initial: { leader: 'n5' } }, noPingTimeout).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(/is waiting for a PONG with no timeout/);
   });
 
   it("B4: detects a node that sends ELECTION to lower nodes", () => {
-    const loud = withHandlers(
+    const broadcastsElection = createMutantWithHandlers(
       {},
       {
         pingWait: (s: BullyState, ctx: BullyContext) => {
@@ -99,26 +99,26 @@ describe("violations of each B4 rule", () => {
         },
       },
     );
-    const run = playScenario(crashHighest, loud).to(3000);
+    const run = startScenario(LEADER_CRASH_SCENARIO, broadcastsElection).to(3000);
 
     expect(run.finding('B4')?.why).toMatch(/sent ELECTION to n\d, which has a lower ID/);
   });
 
   it("B4: detects a node that ignores COORDINATOR from a lower node", () => {
-    const shrugging = withHandlers({
+    const ignoresLowerLeader = createMutantWithHandlers({
       COORDINATOR: (s: BullyState, m: { leader: string }, ctx: BullyMessageContext) => {
         if (ctx.rank(m.leader) > ctx.rank(ctx.self)) part.on.COORDINATOR(s, m, ctx);
       },
     });
-    const run = playScenario(
+    const run = startScenario(
       {
-        ...base,
+        ...BASE_SCENARIO,
         params: { announceTo: 'all' },
         network: { delayMs: 10, links: { 'n5>n3': { delayMs: 90 }, 'n4>n3': { delayMs: 90 } } },
         initial: { leader: 'n5' },
         commands: [{ atMs: 100, do: 'timeout', node: 'n3' }],
       },
-      shrugging,
+      ignoresLowerLeader,
     ).to(170);
 
     expect(run.finding('B4')?.why).toMatch(

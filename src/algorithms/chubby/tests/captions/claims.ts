@@ -1,377 +1,377 @@
 /** Test checks that verify Chubby's captions against ballots, leases, sessions and messages. */
 import type { ChubbyParams, ClientState, ReplicaState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { Claim, Court } from '../../../../narration/testing/claim';
-import { believes, majority, nodeIn, sentTo } from '../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
+import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
 
 const N = String.raw`([nc]\d+)`;
 const COUNT = String.raw`(\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
-const rx = (source: string): RegExp => new RegExp(source, 'g');
+const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const self = ({ step }: Court): string => step?.node ?? '';
-const from = ({ step }: Court): string => step?.from ?? '';
-const came = ({ step }: Court): AnyMessage | null => step?.message ?? null;
-const before = ({ step }: Court): ReplicaState => step?.before as ReplicaState;
-const after = ({ step }: Court): ReplicaState => step?.after as ReplicaState;
-const client = ({ step }: Court): ClientState => step?.after as unknown as ClientState;
-const wasClient = ({ step }: Court): ClientState => step?.before as unknown as ClientState;
-const params = ({ step }: Court): ChubbyParams => step?.params as ChubbyParams;
-const kind = ({ step }: Court): string => step?.event.kind ?? '';
-const usOf = (ms: string): number => Math.round(Number(ms) * 1000);
-const now = ({ step }: Court): number => step?.world.node(step.node ?? '').clock.localUs ?? 0;
-const isCome = (court: Court, type: string): boolean => came(court)?.type === type;
-const field = (court: Court, name: string): unknown => came(court)?.[name];
-const is = (value: unknown, words: string): boolean => value === Number(words);
-const granted = (court: Court): number => after(court).votes.filter((vote) => vote.granted).length;
+const self = ({ step }: ClaimContext): string => step?.node ?? '';
+const from = ({ step }: ClaimContext): string => step?.from ?? '';
+const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
+const before = ({ step }: ClaimContext): ReplicaState => step?.before as ReplicaState;
+const after = ({ step }: ClaimContext): ReplicaState => step?.after as ReplicaState;
+const clientAfter = ({ step }: ClaimContext): ClientState => step?.after as unknown as ClientState;
+const clientBefore = ({ step }: ClaimContext): ClientState => step?.before as unknown as ClientState;
+const params = ({ step }: ClaimContext): ChubbyParams => step?.params as ChubbyParams;
+const kind = ({ step }: ClaimContext): string => step?.event.kind ?? '';
+const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
+const now = ({ step }: ClaimContext): number => step?.world.node(step.node ?? '').clock.localUs ?? 0;
+const isReceived = (context: ClaimContext, type: string): boolean => receivedMessage(context)?.type === type;
+const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
+const equalsNumber = (value: unknown, words: string): boolean => value === Number(words);
+const granted = (context: ClaimContext): number => after(context).votes.filter((vote) => vote.granted).length;
 /** Returns true if `node` took the step and, if `sender` is given, handled a message from it. */
-const acted = (court: Court, node: string, sender?: string): boolean =>
-  self(court) === node && (sender === undefined || from(court) === sender);
+const isStepOf = (context: ClaimContext, node: string, sender?: string): boolean =>
+  self(context) === node && (sender === undefined || from(context) === sender);
 
 /** Returns true if the step sent a message of this type, with these fields, to this node. */
-function sent(court: Court, type: string, to: string, fields: object = {}): boolean {
-  return sentTo(court, type, (message) =>
+function hasSent(context: ClaimContext, type: string, to: string, fields: object = {}): boolean {
+  return getRecipients(context, type, (message) =>
     Object.entries(fields).every(([name, value]) => message[name] === value),
   ).includes(to);
 }
 
-const voting: readonly Claim[] = [
+const votingClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} starts and waits for a random backoff`),
-    holds: (court, node = '') =>
-      acted(court, node) && kind(court) === 'start' && after(court).promiseUntil === null,
+    words: globalRegex(`^${N} starts and waits for a random backoff`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && kind(context) === 'start' && after(context).promiseUntil === null,
   },
   {
-    words: rx(`^${N} restarts.* will not vote for the next ${MS}`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) &&
-      kind(court) === 'restart' &&
-      after(court).waitUntil === now(court) + usOf(ms),
+    words: globalRegex(`^${N} restarts.* will not vote for the next ${MS}`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) &&
+      kind(context) === 'restart' &&
+      after(context).waitUntil === now(context) + parseMsToUs(ms),
   },
   {
-    words: rx(`^${N} has waited long enough`),
-    holds: (court, node = '') =>
-      acted(court, node) && now(court) >= (before(court).waitUntil ?? Infinity),
+    words: globalRegex(`^${N} has waited long enough`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && now(context) >= (before(context).waitUntil ?? Infinity),
   },
   {
-    words: rx(`^${N} starts with ${N} as the master`),
-    holds: (court, node = '', master = '') =>
-      acted(court, node) && nodeIn(court.now, node).leader === master,
+    words: globalRegex(`^${N} starts with ${N} as the master`),
+    holds: (context, node = '', master = '') =>
+      isStepOf(context, node) && getNodeSnapshot(context.now, node).leader === master,
   },
   {
-    words: rx(`^${N} knows of no master, so it requests votes for ballot ${COUNT}\\.`),
-    holds: (court, node = '', ballot = '') =>
-      acted(court, node) &&
-      after(court).promisedTo === node &&
-      is(after(court).stable.promisedBallot, ballot),
+    words: globalRegex(`^${N} knows of no master, so it requests votes for ballot ${COUNT}\\.`),
+    holds: (context, node = '', ballot = '') =>
+      isStepOf(context, node) &&
+      after(context).promisedTo === node &&
+      equalsNumber(after(context).stable.promisedBallot, ballot),
   },
   {
-    words: rx(`It needs ${COUNT} of ${COUNT}`),
-    holds: (court, needed = '', count = '') =>
-      is(majority(court), needed) && is(court.ids.length, count),
+    words: globalRegex(`It needs ${COUNT} of ${COUNT}`),
+    holds: (context, needed = '', count = '') =>
+      equalsNumber(getMajoritySize(context), needed) && equalsNumber(context.ids.length, count),
   },
   {
-    words: rx(`^${N} rejects the VOTE_REQ from ${N}`),
-    holds: (court, node = '', sender = '') =>
-      acted(court, node, sender) && sent(court, 'VOTE', sender, { granted: false }),
+    words: globalRegex(`^${N} rejects the VOTE_REQ from ${N}`),
+    holds: (context, node = '', sender = '') =>
+      isStepOf(context, node, sender) && hasSent(context, 'VOTE', sender, { granted: false }),
   },
   {
-    words: rx(`^${N} votes for ${N} and promises not to elect a different master for ${MS}`),
-    holds: (court, node = '', sender = '', ms = '') =>
-      acted(court, node, sender) &&
-      after(court).promisedTo === sender &&
-      after(court).promiseUntil === now(court) + usOf(ms),
+    words: globalRegex(`^${N} votes for ${N} and promises not to elect a different master for ${MS}`),
+    holds: (context, node = '', sender = '', ms = '') =>
+      isStepOf(context, node, sender) &&
+      after(context).promisedTo === sender &&
+      after(context).promiseUntil === now(context) + parseMsToUs(ms),
   },
   {
-    words: rx(`^${N} has ${COUNT} of the ${COUNT} votes it needs`),
-    holds: (court, node = '', votes = '', needed = '') =>
-      acted(court, node) && is(granted(court), votes) && is(majority(court), needed),
+    words: globalRegex(`^${N} has ${COUNT} of the ${COUNT} votes it needs`),
+    holds: (context, node = '', votes = '', needed = '') =>
+      isStepOf(context, node) && equalsNumber(granted(context), votes) && equalsNumber(getMajoritySize(context), needed),
   },
   {
-    words: rx(`^${N} refuses to vote for ${N}`),
-    holds: (court, sender = '', node = '') =>
-      acted(court, node, sender) && field(court, 'granted') === false,
+    words: globalRegex(`^${N} refuses to vote for ${N}`),
+    holds: (context, sender = '', node = '') =>
+      isStepOf(context, node, sender) && field(context, 'granted') === false,
   },
   {
-    words: rx(`^${N} becomes the master because a majority has voted for it`),
-    holds: (court, node = '') => believes(court.now, node) && granted(court) >= majority(court),
+    words: globalRegex(`^${N} becomes the master because a majority has voted for it`),
+    holds: (context, node = '') => believesItIsLeader(context.now, node) && granted(context) >= getMajoritySize(context),
   },
   {
-    words: rx(`^${N}’s promise expires without a renewal`),
-    holds: (court, node = '') =>
-      now(court) >= (before(court).promiseUntil ?? Infinity) &&
-      nodeIn(court.now, node).leader === null,
+    words: globalRegex(`^${N}’s promise expires without a renewal`),
+    holds: (context, node = '') =>
+      now(context) >= (before(context).promiseUntil ?? Infinity) &&
+      getNodeSnapshot(context.now, node).leader === null,
   },
 ];
 
-const mastering: readonly Claim[] = [
+const masterClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} receives (RENEW_ACK|WRITE_ACK) from ${N}, which`),
+    words: globalRegex(`^${N} receives (RENEW_ACK|WRITE_ACK) from ${N}, which`),
     holds: ({ step }, node, type, from) =>
       step?.from === from && step.node === node && step.message?.type === type,
   },
   {
-    words: rx(
+    words: globalRegex(
       `^(?:[nc]\\d+) learns from ${N} that (?:its name was written|the lock is not available)`,
     ),
     holds: ({ step }, from) => step?.from === from,
   },
   {
-    words: rx(`no longer needs the vote from ${N}`),
+    words: globalRegex(`no longer needs the vote from ${N}`),
     holds: ({ step }, from) => step?.from === from && step.message?.['granted'] === true,
   },
   {
-    words: rx(`^${N} sends RENEW to the other replicas`),
-    holds: (court, node = '') =>
-      acted(court, node) && sentTo(court, 'RENEW').length === court.ids.length - 1,
+    words: globalRegex(`^${N} sends RENEW to the other replicas`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && getRecipients(context, 'RENEW').length === context.ids.length - 1,
   },
   {
-    words: rx(`^${N} renews ${N}’s master lease and will not elect a different master for ${MS}`),
-    holds: (court, node = '', sender = '', ms = '') =>
-      acted(court, node, sender) &&
-      nodeIn(court.now, node).leader === sender &&
-      after(court).promiseUntil === now(court) + usOf(ms),
+    words: globalRegex(`^${N} renews ${N}’s master lease and will not elect a different master for ${MS}`),
+    holds: (context, node = '', sender = '', ms = '') =>
+      isStepOf(context, node, sender) &&
+      getNodeSnapshot(context.now, node).leader === sender &&
+      after(context).promiseUntil === now(context) + parseMsToUs(ms),
   },
   {
-    words: rx(`^A majority has renewed ${N}’s lease`),
-    holds: (court, node = '') =>
-      acted(court, node) && (after(court).leaseEnd ?? 0) > (before(court).leaseEnd ?? 0),
+    words: globalRegex(`^A majority has renewed ${N}’s lease`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && (after(context).leaseEnd ?? 0) > (before(context).leaseEnd ?? 0),
   },
   {
-    words: rx(`^${N} cannot commit writes because too many replicas`),
-    holds: (court, node = '') =>
-      acted(court, node) && sentTo(court, 'VOTE_REQ').length === court.ids.length - 1,
+    words: globalRegex(`^${N} cannot commit writes because too many replicas`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && getRecipients(context, 'VOTE_REQ').length === context.ids.length - 1,
   },
   {
-    words: rx(`^${N}’s master lease has expired by its own clock, so it steps down`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      now(court) >= (before(court).leaseEnd ?? Infinity) &&
-      !believes(court.now, node),
+    words: globalRegex(`^${N}’s master lease has expired by its own clock, so it steps down`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      now(context) >= (before(context).leaseEnd ?? Infinity) &&
+      !believesItIsLeader(context.now, node),
   },
   {
-    words: rx(`^${N} stores the session and lock state from ${N}’s WRITE`),
-    holds: (court, node = '', sender = '') =>
-      acted(court, node, sender) && after(court).stable.version === field(court, 'version'),
+    words: globalRegex(`^${N} stores the session and lock state from ${N}’s WRITE`),
+    holds: (context, node = '', sender = '') =>
+      isStepOf(context, node, sender) && after(context).stable.version === field(context, 'version'),
   },
   {
-    words: rx(`^A majority has stored ${N}’s write`),
-    holds: (court, node = '') => {
-      const { committed, synced } = after(court);
+    words: globalRegex(`^A majority has stored ${N}’s write`),
+    holds: (context, node = '') => {
+      const { committed, synced } = after(context);
       const count = synced.filter(({ version }) => version >= (committed ?? Infinity)).length;
-      return acted(court, node) && count >= majority(court);
+      return isStepOf(context, node) && count >= getMajoritySize(context);
     },
   },
   {
-    words: rx(`^${N} starts epoch ${COUNT} and replicates`),
-    holds: (court, node = '', epoch = '') =>
-      acted(court, node) &&
-      is(after(court).stable.database.epoch, epoch) &&
-      after(court).stage === 'epoch',
+    words: globalRegex(`^${N} starts epoch ${COUNT} and replicates`),
+    holds: (context, node = '', epoch = '') =>
+      isStepOf(context, node) &&
+      equalsNumber(after(context).stable.database.epoch, epoch) &&
+      after(context).stage === 'epoch',
   },
   {
-    words: rx(`^Epoch ${COUNT} is committed\\. ${N} notifies every client`),
-    holds: (court, epoch = '', node = '') =>
-      acted(court, node) &&
-      is(after(court).stable.database.epoch, epoch) &&
-      after(court).leases.length === after(court).stable.database.sessions.length,
+    words: globalRegex(`^Epoch ${COUNT} is committed\\. ${N} notifies every client`),
+    holds: (context, epoch = '', node = '') =>
+      isStepOf(context, node) &&
+      equalsNumber(after(context).stable.database.epoch, epoch) &&
+      after(context).leases.length === after(context).stable.database.sessions.length,
   },
   {
-    words: rx(`^Every client has acknowledged epoch ${COUNT}, so ${N} now serves all`),
-    holds: (court, epoch = '', node = '') =>
-      acted(court, node) &&
-      is(after(court).stable.database.epoch, epoch) &&
-      after(court).stage === 'open',
+    words: globalRegex(`^Every client has acknowledged epoch ${COUNT}, so ${N} now serves all`),
+    holds: (context, epoch = '', node = '') =>
+      isStepOf(context, node) &&
+      equalsNumber(after(context).stable.database.epoch, epoch) &&
+      after(context).stage === 'open',
   },
 ];
 
-const serving: readonly Claim[] = [
+const sessionClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} receives WHO_IS_MASTER and replies that the master is (\\w+)\\.`),
-    holds: (court, node = '', master = '') =>
-      acted(court, node) &&
-      sent(court, 'MASTER', from(court), { master: master === 'unknown' ? null : master }),
+    words: globalRegex(`^${N} receives WHO_IS_MASTER and replies that the master is (\\w+)\\.`),
+    holds: (context, node = '', master = '') =>
+      isStepOf(context, node) &&
+      hasSent(context, 'MASTER', from(context), { master: master === 'unknown' ? null : master }),
   },
   {
-    words: rx(`^${N} is not the master, so it redirects ${N}`),
-    holds: (court, node = '', sender = '') =>
-      acted(court, node, sender) && sent(court, 'MASTER', sender),
+    words: globalRegex(`^${N} is not the master, so it redirects ${N}`),
+    holds: (context, node = '', sender = '') =>
+      isStepOf(context, node, sender) && hasSent(context, 'MASTER', sender),
   },
   {
-    words: rx(`^${N} holds the KeepAlive from ${N} until its new epoch`),
-    holds: (court, node = '', sender = '') =>
-      acted(court, node, sender) && after(court).parked.some((one) => one.client === sender),
+    words: globalRegex(`^${N} holds the KeepAlive from ${N} until its new epoch`),
+    holds: (context, node = '', sender = '') =>
+      isStepOf(context, node, sender) && after(context).parked.some((one) => one.client === sender),
   },
   {
-    words: rx(`^${N} notifies ${N} that its session has expired`),
-    holds: (court, one = '', other = '') =>
-      isCome(court, 'SESSION_EXPIRED')
-        ? acted(court, other, one) &&
-          field(court, 'session') === wasClient(court).session &&
-          client(court).session === null
-        : acted(court, one, other) && sent(court, 'SESSION_EXPIRED', other),
+    words: globalRegex(`^${N} notifies ${N} that its session has expired`),
+    holds: (context, one = '', other = '') =>
+      isReceived(context, 'SESSION_EXPIRED')
+        ? isStepOf(context, other, one) &&
+          field(context, 'session') === clientBefore(context).session &&
+          clientAfter(context).session === null
+        : isStepOf(context, one, other) && hasSent(context, 'SESSION_EXPIRED', other),
   },
   {
-    words: rx(
+    words: globalRegex(
       `^${N} is still using epoch ${COUNT}, so ${N} replies with WRONG_EPOCH\\(${COUNT}\\)`,
     ),
-    holds: (court, sender = '', old = '', node = '', epoch = '') =>
-      acted(court, node, sender) &&
-      is(field(court, 'epoch'), old) &&
-      sent(court, 'WRONG_EPOCH', sender, { epoch: Number(epoch) }),
+    holds: (context, sender = '', old = '', node = '', epoch = '') =>
+      isStepOf(context, node, sender) &&
+      equalsNumber(field(context, 'epoch'), old) &&
+      hasSent(context, 'WRONG_EPOCH', sender, { epoch: Number(epoch) }),
   },
   {
-    words: rx(`^${N} has sent a KeepAlive\\. ${N} holds it until`),
-    holds: (court, sender = '', node = '') =>
-      acted(court, node, sender) &&
-      after(court).leases.some((one) => one.client === sender && one.kept !== null),
+    words: globalRegex(`^${N} has sent a KeepAlive\\. ${N} holds it until`),
+    holds: (context, sender = '', node = '') =>
+      isStepOf(context, node, sender) &&
+      after(context).leases.some((one) => one.client === sender && one.kept !== null),
   },
   {
-    words: rx(`^${N} answers a KeepAlive and extends the client’s session lease by ${MS}`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) &&
-      sentTo(court, 'KEEPALIVE_REPLY', ({ leaseLen }) => leaseLen === usOf(ms)).length > 0,
+    words: globalRegex(`^${N} answers a KeepAlive and extends the client’s session lease by ${MS}`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) &&
+      getRecipients(context, 'KEEPALIVE_REPLY', ({ leaseLen }) => leaseLen === parseMsToUs(ms)).length > 0,
   },
   {
-    words: rx(`^${N} opens a session for ${N}`),
-    holds: (court, node = '', sender = '') =>
-      acted(court, node, sender) && after(court).leases.some((one) => one.client === sender),
+    words: globalRegex(`^${N} opens a session for ${N}`),
+    holds: (context, node = '', sender = '') =>
+      isStepOf(context, node, sender) && after(context).leases.some((one) => one.client === sender),
   },
   {
-    words: rx(`^A client’s session lease has expired, so ${N} ends the session`),
-    holds: (court, node = '') =>
-      acted(court, node) && after(court).leases.length < before(court).leases.length,
+    words: globalRegex(`^A client’s session lease has expired, so ${N} ends the session`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && after(context).leases.length < before(context).leases.length,
   },
   {
-    words: rx(`^${N} grants the lock to ${N} and will reply once`),
-    holds: (court, node = '', sender = '') =>
-      acted(court, node, sender) && after(court).stable.database.holder === field(court, 'session'),
+    words: globalRegex(`^${N} grants the lock to ${N} and will reply once`),
+    holds: (context, node = '', sender = '') =>
+      isStepOf(context, node, sender) && after(context).stable.database.holder === field(context, 'session'),
   },
   {
-    words: rx(`^${N} cannot acquire the lock from ${N}`),
-    holds: (court, sender = '', node = '') =>
-      acted(court, node, sender) && sent(court, 'LOCK', sender, { generation: null }),
+    words: globalRegex(`^${N} cannot acquire the lock from ${N}`),
+    holds: (context, sender = '', node = '') =>
+      isStepOf(context, node, sender) && hasSent(context, 'LOCK', sender, { generation: null }),
   },
   {
-    words: rx(`^${N} accepts the write from ${N} because`),
-    holds: (court, node = '', sender = '') =>
-      acted(court, node, sender) &&
-      after(court).stable.database.writtenBy === field(court, 'generation') &&
-      after(court).stable.database.generation === field(court, 'generation'),
+    words: globalRegex(`^${N} accepts the write from ${N} because`),
+    holds: (context, node = '', sender = '') =>
+      isStepOf(context, node, sender) &&
+      after(context).stable.database.writtenBy === field(context, 'generation') &&
+      after(context).stable.database.generation === field(context, 'generation'),
   },
   {
-    words: rx(`^${N} rejects the write from ${N} because`),
-    holds: (court, node = '', sender = '') =>
-      acted(court, node, sender) && sent(court, 'CONTENTS_SET', sender, { done: false }),
+    words: globalRegex(`^${N} rejects the write from ${N} because`),
+    holds: (context, node = '', sender = '') =>
+      isStepOf(context, node, sender) && hasSent(context, 'CONTENTS_SET', sender, { done: false }),
   },
   {
-    words: rx(`^${N} has released the lock, so the lock is available`),
-    holds: (court, sender = '') =>
-      from(court) === sender && after(court).stable.database.holder === null,
+    words: globalRegex(`^${N} has released the lock, so the lock is available`),
+    holds: (context, sender = '') =>
+      from(context) === sender && after(context).stable.database.holder === null,
   },
   {
-    words: rx(`^The holder’s session expired .* keeps the lock unavailable for ${MS}`),
-    holds: (court, ms = '') =>
-      before(court).stable.database.holder !== null &&
-      after(court).freeAt === now(court) + usOf(ms),
+    words: globalRegex(`^The holder’s session expired .* keeps the lock unavailable for ${MS}`),
+    holds: (context, ms = '') =>
+      before(context).stable.database.holder !== null &&
+      after(context).freeAt === now(context) + parseMsToUs(ms),
   },
   {
-    words: rx(`^The lock-delay has ended, so ${N} notifies`),
-    holds: (court, node = '') =>
-      acted(court, node) && now(court) >= (before(court).freeAt ?? Infinity),
+    words: globalRegex(`^The lock-delay has ended, so ${N} notifies`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && now(context) >= (before(context).freeAt ?? Infinity),
   },
 ];
 
-const using: readonly Claim[] = [
+const clientClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} starts without a session`),
-    holds: (court, node = '') => acted(court, node) && client(court).session === null,
+    words: globalRegex(`^${N} starts without a session`),
+    holds: (context, node = '') => isStepOf(context, node) && clientAfter(context).session === null,
   },
   {
-    words: rx(`^${N} sends WHO_IS_MASTER to ${N}`),
-    holds: (court, node = '', to = '') => acted(court, node) && sent(court, 'WHO_IS_MASTER', to),
+    words: globalRegex(`^${N} sends WHO_IS_MASTER to ${N}`),
+    holds: (context, node = '', to = '') => isStepOf(context, node) && hasSent(context, 'WHO_IS_MASTER', to),
   },
   {
-    words: rx(`^${N} learns that ${N} is the master and asks it to (open a|extend the) session`),
-    holds: (court, node = '', master = '', what = '') =>
-      acted(court, node) &&
-      field(court, 'master') === master &&
-      sent(court, what === 'open a' ? 'OPEN' : 'KEEPALIVE', master),
+    words: globalRegex(`^${N} learns that ${N} is the master and asks it to (open a|extend the) session`),
+    holds: (context, node = '', master = '', what = '') =>
+      isStepOf(context, node) &&
+      field(context, 'master') === master &&
+      hasSent(context, what === 'open a' ? 'OPEN' : 'KEEPALIVE', master),
   },
   {
-    words: rx(`^${N} knows of no master, so ${N} will ask ${N} next`),
-    holds: (court, sender = '', node = '', to = '') =>
-      acted(court, node, sender) &&
-      field(court, 'master') === null &&
-      court.ids.indexOf(to) === client(court).asked % court.ids.length,
+    words: globalRegex(`^${N} knows of no master, so ${N} will ask ${N} next`),
+    holds: (context, sender = '', node = '', to = '') =>
+      isStepOf(context, node, sender) &&
+      field(context, 'master') === null &&
+      context.ids.indexOf(to) === clientAfter(context).asked % context.ids.length,
   },
   {
-    words: rx(String.raw`^${N} is not the master, so ${N} waits ([\d.]+) ms before looking`),
-    holds: (court, sender = '', node = '', ms = '') =>
-      acted(court, node, sender) &&
-      field(court, 'master') !== sender &&
-      court.step!.effects.some(
+    words: globalRegex(String.raw`^${N} is not the master, so ${N} waits ([\d.]+) ms before looking`),
+    holds: (context, sender = '', node = '', ms = '') =>
+      isStepOf(context, node, sender) &&
+      field(context, 'master') !== sender &&
+      context.step!.effects.some(
         (effect) => effect.do === 'setTimer' && Math.abs(effect.us / 1000 - Number(ms)) < 1,
       ),
   },
   {
-    words: rx(`^${N} has opened a session and sends ACQUIRE`),
-    holds: (court, node = '') =>
-      acted(court, node) && client(court).session !== null && sentTo(court, 'ACQUIRE').length === 1,
+    words: globalRegex(`^${N} has opened a session and sends ACQUIRE`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && clientAfter(context).session !== null && getRecipients(context, 'ACQUIRE').length === 1,
   },
   {
-    words: rx(`^${N}’s session has been extended`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      isCome(court, 'KEEPALIVE_REPLY') &&
-      sentTo(court, 'KEEPALIVE').length === 1,
+    words: globalRegex(`^${N}’s session has been extended`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      isReceived(context, 'KEEPALIVE_REPLY') &&
+      getRecipients(context, 'KEEPALIVE').length === 1,
   },
   {
-    words: rx(`^${N}’s local lease has expired.* waits up to ${MS}`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) &&
-      now(court) >= (wasClient(court).leaseEnd ?? Infinity) &&
-      params(court).graceUs === usOf(ms),
+    words: globalRegex(`^${N}’s local lease has expired.* waits up to ${MS}`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) &&
+      now(context) >= (clientBefore(context).leaseEnd ?? Infinity) &&
+      params(context).graceUs === parseMsToUs(ms),
   },
   {
-    words: rx(`^A master has extended ${N}’s session`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      wasClient(court).status === 'jeopardy' &&
-      client(court).status === 'safe',
+    words: globalRegex(`^A master has extended ${N}’s session`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      clientBefore(context).status === 'jeopardy' &&
+      clientAfter(context).status === 'safe',
   },
   {
-    words: rx(
+    words: globalRegex(
       `^No master responded within the ${MS} grace period, so ${N} treats its session as expired`,
     ),
-    holds: (court, ms = '', node = '') =>
-      acted(court, node) &&
-      params(court).graceUs === usOf(ms) &&
-      now(court) >= (wasClient(court).graceEnd ?? Infinity) &&
-      client(court).session === null,
+    holds: (context, ms = '', node = '') =>
+      isStepOf(context, node) &&
+      params(context).graceUs === parseMsToUs(ms) &&
+      now(context) >= (clientBefore(context).graceEnd ?? Infinity) &&
+      clientAfter(context).session === null,
   },
   {
-    words: rx(`^${N} learns that epoch ${COUNT} has started and resends`),
-    holds: (court, node = '', epoch = '') =>
-      acted(court, node) &&
-      is(client(court).epoch, epoch) &&
-      sentTo(court, 'KEEPALIVE', (message) => message['epoch'] === Number(epoch)).length === 1,
+    words: globalRegex(`^${N} learns that epoch ${COUNT} has started and resends`),
+    holds: (context, node = '', epoch = '') =>
+      isStepOf(context, node) &&
+      equalsNumber(clientAfter(context).epoch, epoch) &&
+      getRecipients(context, 'KEEPALIVE', (message) => message['epoch'] === Number(epoch)).length === 1,
   },
   {
-    words: rx(`^${N} has acquired the lock, so it is the primary`),
-    holds: (court, node = '') => acted(court, node) && client(court).holds !== null,
+    words: globalRegex(`^${N} has acquired the lock, so it is the primary`),
+    holds: (context, node = '') => isStepOf(context, node) && clientAfter(context).holds !== null,
   },
   {
-    words: rx(`^${N} has lost the lock and is no longer the primary`),
-    holds: (court, node = '') => acted(court, node) && client(court).holds === null,
+    words: globalRegex(`^${N} has lost the lock and is no longer the primary`),
+    holds: (context, node = '') => isStepOf(context, node) && clientAfter(context).holds === null,
   },
   {
-    words: rx(`^${N} releases the lock\\.`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      wasClient(court).holds !== null &&
-      sentTo(court, 'RELEASE').length === 1,
+    words: globalRegex(`^${N} releases the lock\\.`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      clientBefore(context).holds !== null &&
+      getRecipients(context, 'RELEASE').length === 1,
   },
 ];
 
-export const claims: readonly Claim[] = [...voting, ...mastering, ...serving, ...using];
+export const claims: readonly CaptionClaim[] = [...votingClaims, ...masterClaims, ...sessionClaims, ...clientClaims];

@@ -5,17 +5,17 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { ReplicaState } from '../../protocol/types';
-import type { Algorithm, Json, Part } from '../../../../engine/protocol';
+import type { Algorithm, Json, ProtocolLayer } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
-import { loadProperties, propertiesOf } from '../../../../properties/registry';
-import type { Finding } from '../../../../properties/types';
+import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
+import type { PropertyResult } from '../../../../properties/types';
 
 beforeAll(() => loadProperties('chubby'));
 
 const IDS = ['M1', 'C1', 'C2', 'C3', 'C4', 'C5', 'C6', 'C7', 'C8'];
 
-function cell(
+function createScenario(
   commands: readonly Command[],
   params: { readonly [name: string]: Json } = {},
   more: Partial<Scenario> = {},
@@ -33,29 +33,29 @@ function cell(
 }
 
 /** Runs the scenario and returns the results by property ID. */
-function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
-  const findings = runToEnd(scenario, played, propertiesOf).findings();
+function evaluate(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+  const findings = runToEnd(scenario, played, getLoadedProperties).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
 /** Returns Chubby with a modified replica layer. */
-function changed(change: (part: Part) => Part): Algorithm {
+function mutateReplica(change: (part: ProtocolLayer) => ProtocolLayer): Algorithm {
   const part = algorithm.kinds['replica']?.parts['chubby'];
   if (part === undefined) throw new Error('there is no such part');
   const replica = { parts: { chubby: change(part) }, order: ['chubby'] };
   return { ...algorithm, kinds: { ...algorithm.kinds, replica } };
 }
 
-const LOST: readonly Command[] = [{ atMs: 2000, do: 'crash', node: 'leader' }];
-const CUT: readonly Command[] = [
+const MASTER_CRASH: readonly Command[] = [{ atMs: 2000, do: 'crash', node: 'leader' }];
+const PARTITION_WITH_SLOW_CLOCK: readonly Command[] = [
   { atMs: 2000, do: 'partition', groups: [['n1'], ['rest']] },
   { atMs: 2000, do: 'clock', node: 'n1', ppm: -400_000 },
 ];
 
 describe("Chubby’s properties", () => {
   it("hold with their assumptions met in a fault-free run and during a failover", () => {
-    for (const commands of [[], LOST]) {
-      const findings = found(cell(commands));
+    for (const commands of [[], MASTER_CRASH]) {
+      const findings = evaluate(createScenario(commands));
       for (const id of IDS) {
         expect(findings.get(id), id).toMatchObject({ breach: null, assumed: true });
       }
@@ -63,15 +63,15 @@ describe("Chubby’s properties", () => {
   });
 
   it("C1: two valid leases are an expected violation when a clock is too slow", () => {
-    expect(found(cell(CUT)).get('C1')).toMatchObject({ verdict: 'lesson', assumed: false });
+    expect(evaluate(createScenario(PARTITION_WITH_SLOW_CLOCK)).get('C1')).toMatchObject({ verdict: 'lesson', assumed: false });
   });
 
   it("C7: a late write is an expected violation with no lock-delay, and is prevented by a long one", () => {
     const slow: readonly Command[] = [
       { atMs: 2000, do: 'set', link: { from: 'c1', to: 'n1', oneWay: true, delayMs: 2500 } },
     ];
-    expect(found(cell(slow, { lockDelayMs: 0 })).get('C7')).toMatchObject({ verdict: 'lesson' });
-    expect(found(cell(slow, { lockDelayMs: 4000 })).get('C7')).toMatchObject({
+    expect(evaluate(createScenario(slow, { lockDelayMs: 0 })).get('C7')).toMatchObject({ verdict: 'lesson' });
+    expect(evaluate(createScenario(slow, { lockDelayMs: 4000 })).get('C7')).toMatchObject({
       breach: null,
       assumed: true,
     });
@@ -81,7 +81,7 @@ describe("Chubby’s properties", () => {
     // No write commits for longer than a session lease plus a lock-delay, and then all replies
     // arrive at once.
     const types = ['WRITE_ACK'];
-    const scenario = cell(
+    const scenario = createScenario(
       [
         { atMs: 2000, do: 'crash', node: 'c1' },
         { atMs: 2100, do: 'restart', node: 'c1' },
@@ -93,7 +93,7 @@ describe("Chubby’s properties", () => {
       { leaseMs: 1200, lockDelayMs: 1000, clients: 1 },
       { nodes: 3, seed: '1', network: { delayMs: [1, 150] }, untilMs: 14_000 },
     );
-    const finding = found(scenario).get('C7');
+    const finding = evaluate(scenario).get('C7');
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
     expect(JSON.stringify(finding)).toContain('a client mistook a grant to an earlier session');
   });
@@ -102,7 +102,7 @@ describe("Chubby’s properties", () => {
 describe("Chubby’s checkers", () => {
   it("C1: detects a lease measured from the arrival of the votes", () => {
     // The votes for n2 are slow to arrive, and then n2 is partitioned.
-    const late = changed((part) => ({
+    const late = mutateReplica((part) => ({
       ...part,
       on: {
         ...part.on,
@@ -115,7 +115,7 @@ describe("Chubby’s checkers", () => {
     const links = Object.fromEntries(
       ['n1', 'n3', 'n4', 'n5'].map((from) => [`${from}>n2`, { delayMs: 400 }]),
     );
-    const scenario = cell(
+    const scenario = createScenario(
       [
         { atMs: 10, do: 'timeout', node: 'n2' },
         { atMs: 425, do: 'partition', groups: [['n2'], ['rest']] },
@@ -123,12 +123,12 @@ describe("Chubby’s checkers", () => {
       {},
       { initial: {}, network: { delayMs: 10, links } },
     );
-    expect(found(scenario, late).get('C1')).toMatchObject({ verdict: 'bug' });
-    expect(found(scenario).get('C1')).toMatchObject({ breach: null, assumed: true });
+    expect(evaluate(scenario, late).get('C1')).toMatchObject({ verdict: 'bug' });
+    expect(evaluate(scenario).get('C1')).toMatchObject({ breach: null, assumed: true });
   });
 
   it("C1: detects a renewal measured from its acknowledgment", () => {
-    const late = changed((part) => ({
+    const late = mutateReplica((part) => ({
       ...part,
       on: {
         ...part.on,
@@ -142,36 +142,36 @@ describe("Chubby’s checkers", () => {
     const links = Object.fromEntries(
       ['n2', 'n3', 'n4', 'n5'].map((from) => [`${from}>n1`, { delayMs: 300 }]),
     );
-    const scenario = cell(
+    const scenario = createScenario(
       [{ atMs: 2000, do: 'cut', from: 'n1', to: ['n2', 'n3', 'n4', 'n5'], oneWay: true }],
       { backoffMs: [1, 150] },
       { network: { delayMs: 5, links } },
     );
     const findings = ['1', '2', '3', '4'].map((seed) =>
-      found({ ...scenario, seed }, late).get('C1'),
+      evaluate({ ...scenario, seed }, late).get('C1'),
     );
     expect(findings.some((one) => one?.verdict === 'bug')).toBe(true);
     for (const seed of ['1', '2', '3', '4']) {
-      expect(found({ ...scenario, seed }).get('C1')).toMatchObject({ breach: null, assumed: true });
+      expect(evaluate({ ...scenario, seed }).get('C1')).toMatchObject({ breach: null, assumed: true });
     }
   });
 
   it("C1: detects a missing wait after a restart", () => {
-    const hasty = changed((part) => ({ ...part, onRestart: part.onStart }));
+    const mutant = mutateReplica((part) => ({ ...part, onRestart: part.onStart }));
     // The master is partitioned. The other replicas restart, forget their promises and immediately
     // elect a new master.
     const node = ['n2', 'n3', 'n4', 'n5'];
-    const scenario = cell([
+    const scenario = createScenario([
       { atMs: 2000, do: 'partition', groups: [['n1'], ['rest']] },
       { atMs: 2010, do: 'crash', node },
       { atMs: 2020, do: 'restart', node },
     ]);
-    expect(found(scenario, hasty).get('C1')).toMatchObject({ verdict: 'bug' });
-    expect(found(scenario).get('C1')).toMatchObject({ breach: null, assumed: true });
+    expect(evaluate(scenario, mutant).get('C1')).toMatchObject({ verdict: 'bug' });
+    expect(evaluate(scenario).get('C1')).toMatchObject({ breach: null, assumed: true });
   });
 
   it("C3: detects an unchecked sequencer", () => {
-    const blind = changed((part) => ({
+    const ignoresSequencer = mutateReplica((part) => ({
       ...part,
       on: {
         ...part.on,
@@ -184,13 +184,13 @@ describe("Chubby’s checkers", () => {
     const slow: readonly Command[] = [
       { atMs: 2000, do: 'set', link: { from: 'c1', to: 'n1', oneWay: true, delayMs: 2500 } },
     ];
-    const scenario = cell(slow, { lockDelayMs: 0 });
-    expect(found(scenario, blind).get('C3')).toMatchObject({ verdict: 'bug' });
-    expect(found(scenario).get('C3')).toMatchObject({ breach: null });
+    const scenario = createScenario(slow, { lockDelayMs: 0 });
+    expect(evaluate(scenario, ignoresSequencer).get('C3')).toMatchObject({ verdict: 'bug' });
+    expect(evaluate(scenario).get('C3')).toMatchObject({ breach: null });
   });
 
   it("C7: detects a skipped lock-delay", () => {
-    const hasty = changed((part) => ({
+    const mutant = mutateReplica((part) => ({
       ...part,
       timeouts: {
         ...part.timeouts,
@@ -203,17 +203,17 @@ describe("Chubby’s checkers", () => {
     const slow: readonly Command[] = [
       { atMs: 2000, do: 'set', link: { from: 'c1', to: 'n1', oneWay: true, delayMs: 2500 } },
     ];
-    const scenario = cell(slow, { lockDelayMs: 4000 });
-    expect(found(scenario, hasty).get('C7')).toMatchObject({ verdict: 'bug' });
-    expect(found(scenario).get('C7')).toMatchObject({ breach: null, assumed: true });
+    const scenario = createScenario(slow, { lockDelayMs: 4000 });
+    expect(evaluate(scenario, mutant).get('C7')).toMatchObject({ verdict: 'bug' });
+    expect(evaluate(scenario).get('C7')).toMatchObject({ breach: null, assumed: true });
   });
 
   it("C6: detects replicas that never request votes", () => {
-    const silent = changed((part) => ({
+    const silent = mutateReplica((part) => ({
       ...part,
       timeouts: { ...part.timeouts, backoff: () => undefined },
     }));
-    const scenario = { ...cell(LOST), untilMs: 40_000 };
-    expect(found(scenario, silent).get('C6')).toMatchObject({ verdict: 'stalled' });
+    const scenario = { ...createScenario(MASTER_CRASH), untilMs: 40_000 };
+    expect(evaluate(scenario, silent).get('C6')).toMatchObject({ verdict: 'stalled' });
   });
 });

@@ -4,300 +4,300 @@
  */
 import type { ClientState, ConsulParams, ServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { Claim, Court } from '../../../../narration/testing/claim';
-import { believes, nodeIn, sentTo } from '../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
+import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
-const rx = (source: string): RegExp => new RegExp(source, 'g');
+const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const came = ({ step }: Court): AnyMessage | null => step?.message ?? null;
-const client = ({ step }: Court): ClientState => step?.after as ClientState;
-const wasClient = ({ step }: Court): ClientState => step?.before as ClientState;
-const server = ({ step }: Court): ServerState => step?.after as unknown as ServerState;
-const wasServer = ({ step }: Court): ServerState => step?.before as unknown as ServerState;
-const params = ({ step }: Court): ConsulParams => step?.params as ConsulParams;
-const usOf = (ms: string): number => Math.round(Number(ms) * 1000);
-const now = ({ step }: Court): number => step?.world.node(step.node ?? '').clock.localUs ?? 0;
-const acted = ({ step }: Court, node: string, from?: string): boolean =>
+const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
+const clientAfter = ({ step }: ClaimContext): ClientState => step?.after as ClientState;
+const clientBefore = ({ step }: ClaimContext): ClientState => step?.before as ClientState;
+const serverAfter = ({ step }: ClaimContext): ServerState => step?.after as unknown as ServerState;
+const serverBefore = ({ step }: ClaimContext): ServerState => step?.before as unknown as ServerState;
+const params = ({ step }: ClaimContext): ConsulParams => step?.params as ConsulParams;
+const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
+const now = ({ step }: ClaimContext): number => step?.world.node(step.node ?? '').clock.localUs ?? 0;
+const isStepOf = ({ step }: ClaimContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
-const field = (court: Court, name: string): unknown => came(court)?.[name];
-const key = (court: Court) => server(court).database.key;
+const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
+const key = (context: ClaimContext) => serverAfter(context).database.key;
 
-const servers: readonly Claim[] = [
+const serverClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${S} rejects ${N}’s request because it knows of no active Raft leader`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) && nodeIn(court.now, node).leader === null,
+    words: globalRegex(`^${S} rejects ${N}’s request because it knows of no active Raft leader`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) && getNodeSnapshot(context.now, node).leader === null,
   },
   {
-    words: rx(`^${N}’s request was rejected because ${S} was not (the Raft leader|ready yet)`),
-    holds: (court, node = '', from = '', why = '') =>
-      acted(court, node, from) &&
-      came(court)?.type === 'NotLeader' &&
-      (why === 'the Raft leader' || !court.now.nodes.has('s2')),
+    words: globalRegex(`^${N}’s request was rejected because ${S} was not (the Raft leader|ready yet)`),
+    holds: (context, node = '', from = '', why = '') =>
+      isStepOf(context, node, from) &&
+      receivedMessage(context)?.type === 'NotLeader' &&
+      (why === 'the Raft leader' || !context.now.nodes.has('s2')),
   },
   {
-    words: rx(`^${S} starts with an empty log`),
-    holds: (court, node = '') => acted(court, node) && court.step?.event.kind === 'start',
+    words: globalRegex(`^${S} starts with an empty log`),
+    holds: (context, node = '') => isStepOf(context, node) && context.step?.event.kind === 'start',
   },
   {
-    words: rx(`^${S} restarts and will rebuild its state from the log`),
-    holds: (court, node = '') => acted(court, node) && court.step?.event.kind === 'restart',
+    words: globalRegex(`^${S} restarts and will rebuild its state from the log`),
+    holds: (context, node = '') => isStepOf(context, node) && context.step?.event.kind === 'restart',
   },
   {
-    words: rx(`^${S} is now the Raft leader and resets every session timer to ${MS}`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) &&
-      server(court).ready &&
+    words: globalRegex(`^${S} is now the Raft leader and resets every session timer to ${MS}`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) &&
+      serverAfter(context).ready &&
       // If the caption follows a disk write, the deadline was computed when the write began.
-      server(court).timers.every(({ endUs }) =>
-        court.step?.event.kind === 'written'
-          ? endUs < now(court) + usOf(ms)
-          : endUs === now(court) + usOf(ms),
+      serverAfter(context).timers.every(({ endUs }) =>
+        context.step?.event.kind === 'written'
+          ? endUs < now(context) + parseMsToUs(ms)
+          : endUs === now(context) + parseMsToUs(ms),
       ) &&
-      usOf(ms) === 2 * params(court).ttlUs,
+      parseMsToUs(ms) === 2 * params(context).ttlUs,
   },
   {
-    words: rx(`^${S} is no longer the Raft leader`),
-    holds: (court, node = '') => acted(court, node) && server(court).role !== 'leader',
+    words: globalRegex(`^${S} is no longer the Raft leader`),
+    holds: (context, node = '') => isStepOf(context, node) && serverAfter(context).role !== 'leader',
   },
   {
-    words: rx(`^${S} is not the Raft leader, so it redirects ${N} to ${S}`),
-    holds: (court, node = '', from = '', leader = '') =>
-      acted(court, node, from) &&
-      sentTo(court, 'NotLeader', (m) => m['leader'] === leader).includes(from),
+    words: globalRegex(`^${S} is not the Raft leader, so it redirects ${N} to ${S}`),
+    holds: (context, node = '', from = '', leader = '') =>
+      isStepOf(context, node, from) &&
+      getRecipients(context, 'NotLeader', (m) => m['leader'] === leader).includes(from),
   },
   {
-    words: rx(`^${S} receives (\\w+) from ${N} and appends it to the Raft log`),
-    holds: (court, node = '', type = '', from = '') =>
-      acted(court, node, from) && came(court)?.type === type && wasServer(court).role === 'leader',
+    words: globalRegex(`^${S} receives (\\w+) from ${N} and appends it to the Raft log`),
+    holds: (context, node = '', type = '', from = '') =>
+      isStepOf(context, node, from) && receivedMessage(context)?.type === type && serverBefore(context).role === 'leader',
   },
   {
-    words: rx(`^${S} records that ${N} holds the lock`),
-    holds: (court, node = '', holder = '') => acted(court, node) && key(court)?.holder === holder,
+    words: globalRegex(`^${S} records that ${N} holds the lock`),
+    holds: (context, node = '', holder = '') => isStepOf(context, node) && key(context)?.holder === holder,
   },
   {
-    words: rx(`^${S} records that ${N} has released the lock`),
-    holds: (court, node = '') => acted(court, node) && (key(court)?.holder ?? null) === null,
+    words: globalRegex(`^${S} records that ${N} has released the lock`),
+    holds: (context, node = '') => isStepOf(context, node) && (key(context)?.holder ?? null) === null,
   },
   {
-    words: rx(`^${S} records that ${N}’s session has ended, which frees the lock`),
-    holds: (court, node = '') => acted(court, node) && (key(court)?.holder ?? null) === null,
+    words: globalRegex(`^${S} records that ${N}’s session has ended, which frees the lock`),
+    holds: (context, node = '') => isStepOf(context, node) && (key(context)?.holder ?? null) === null,
   },
   {
-    words: rx(`^${S} denies ${N} the lock because the lock-delay`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) &&
-      now(court) < (wasServer(court).freeAt ?? 0) &&
-      sentTo(court, 'AcquireReply', (m) => m['done'] === false).includes(from),
+    words: globalRegex(`^${S} denies ${N} the lock because the lock-delay`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) &&
+      now(context) < (serverBefore(context).freeAt ?? 0) &&
+      getRecipients(context, 'AcquireReply', (m) => m['done'] === false).includes(from),
   },
   {
-    words: rx(`^The lock holder’s session has ended, so ${S} starts a lock-delay of ${MS}`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) && params(court).lockDelayUs === usOf(ms),
+    words: globalRegex(`^The lock holder’s session has ended, so ${S} starts a lock-delay of ${MS}`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) && params(context).lockDelayUs === parseMsToUs(ms),
   },
   {
-    words: rx(`^${S} renews ${N}’s session for another ${MS}`),
-    holds: (court, node = '', from = '', ms = '') =>
-      acted(court, node, from) &&
-      server(court).timers.some(
-        (one) => one.session === field(court, 'session') && one.endUs === now(court) + usOf(ms),
+    words: globalRegex(`^${S} renews ${N}’s session for another ${MS}`),
+    holds: (context, node = '', from = '', ms = '') =>
+      isStepOf(context, node, from) &&
+      serverAfter(context).timers.some(
+        (one) => one.session === field(context, 'session') && one.endUs === now(context) + parseMsToUs(ms),
       ),
   },
   {
-    words: rx(`^${S} cannot renew ${N}’s session because the session has already ended`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) &&
-      !wasServer(court).timers.some(
-        (one) => one.session === field(court, 'session') && !one.ending,
+    words: globalRegex(`^${S} cannot renew ${N}’s session because the session has already ended`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) &&
+      !serverBefore(context).timers.some(
+        (one) => one.session === field(context, 'session') && !one.ending,
       ),
   },
   {
-    words: rx(`^A session has not been renewed for ${MS}, so ${S} invalidates it`),
-    holds: (court, ms = '', node = '') =>
-      acted(court, node) &&
-      wasServer(court).timers.some(
+    words: globalRegex(`^A session has not been renewed for ${MS}, so ${S} invalidates it`),
+    holds: (context, ms = '', node = '') =>
+      isStepOf(context, node) &&
+      serverBefore(context).timers.some(
         (one) =>
-          String(one.session) === court.step?.event.timer?.key &&
-          now(court) - one.fromUs >= usOf(ms),
+          String(one.session) === context.step?.event.timer?.key &&
+          now(context) - one.fromUs >= parseMsToUs(ms),
       ),
   },
   {
-    words: rx(`^${S} replies to ${N} with the current state of the lock`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) && sentTo(court, 'QueryReply').includes(from),
+    words: globalRegex(`^${S} replies to ${N} with the current state of the lock`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) && getRecipients(context, 'QueryReply').includes(from),
   },
   {
-    words: rx(`^${S} holds ${N}’s blocking query`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) && server(court).blocked.some((one) => one.client === from),
+    words: globalRegex(`^${S} holds ${N}’s blocking query`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) && serverAfter(context).blocked.some((one) => one.client === from),
   },
   {
-    words: rx(`^A blocking query times out, so ${S} replies`),
-    holds: (court, node = '') => acted(court, node) && sentTo(court, 'QueryReply').length === 1,
+    words: globalRegex(`^A blocking query times out, so ${S} replies`),
+    holds: (context, node = '') => isStepOf(context, node) && getRecipients(context, 'QueryReply').length === 1,
   },
 ];
 
-const stopsLeading = (court: Court, node: string): boolean =>
-  believes(court.was, node) && !believes(court.now, node);
+const stopsLeading = (context: ClaimContext, node: string): boolean =>
+  believesItIsLeader(context.was, node) && !believesItIsLeader(context.now, node);
 /**
  * Returns true if the node keeps acting as the leader although its session is no longer renewed.
  */
-const leadsOn = (court: Court, node: string): boolean =>
-  acted(court, node) &&
-  believes(court.now, node) &&
-  client(court).sessionEnd === null &&
-  !params(court).careful;
+const leadsWithoutRenewal = (context: ClaimContext, node: string): boolean =>
+  isStepOf(context, node) &&
+  believesItIsLeader(context.now, node) &&
+  clientAfter(context).sessionEnd === null &&
+  !params(context).careful;
 
-const asks = (court: Court, type: string): boolean => sentTo(court, type).length === 1;
+const sendsOne = (context: ClaimContext, type: string): boolean => getRecipients(context, type).length === 1;
 
-const clients: readonly Claim[] = [
+const clientClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} starts and sends SessionCreate`),
-    holds: (court, node = '') => acted(court, node) && asks(court, 'SessionCreate'),
+    words: globalRegex(`^${N} starts and sends SessionCreate`),
+    holds: (context, node = '') => isStepOf(context, node) && sendsOne(context, 'SessionCreate'),
   },
   {
-    words: rx(`^${N} now has a session and sends Acquire`),
-    holds: (court, node = '') =>
-      acted(court, node) && client(court).session !== null && asks(court, 'Acquire'),
+    words: globalRegex(`^${N} now has a session and sends Acquire`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && clientAfter(context).session !== null && sendsOne(context, 'Acquire'),
   },
   {
-    words: rx(`^${N} sends SessionRenew`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      sentTo(court, 'SessionRenew', (m) => m['session'] === client(court).session).length === 1,
+    words: globalRegex(`^${N} sends SessionRenew`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      getRecipients(context, 'SessionRenew', (m) => m['session'] === clientAfter(context).session).length === 1,
   },
   {
-    words: rx(`^${N}’s renewal succeeded, so its session is valid for ${MS} from when it sent`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) && params(court).ttlUs === usOf(ms) && field(court, 'done') === true,
+    words: globalRegex(`^${N}’s renewal succeeded, so its session is valid for ${MS} from when it sent`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) && params(context).ttlUs === parseMsToUs(ms) && field(context, 'done') === true,
   },
   {
-    words: rx(`^${N} learns that its session was invalidated and requests a new one`),
-    holds: (court, node = '') =>
-      acted(court, node) && wasClient(court).session !== null && asks(court, 'SessionCreate'),
+    words: globalRegex(`^${N} learns that its session was invalidated and requests a new one`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && clientBefore(context).session !== null && sendsOne(context, 'SessionCreate'),
   },
   {
-    words: rx(`^${N} has been unable to renew its session for ${MS} by its own clock`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) &&
-      wasClient(court).session !== null &&
-      params(court).ttlUs === usOf(ms) &&
-      now(court) >= (wasClient(court).sessionEnd ?? Infinity) &&
-      nodeIn(court.now, node).leader === null,
+    words: globalRegex(`^${N} has been unable to renew its session for ${MS} by its own clock`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) &&
+      clientBefore(context).session !== null &&
+      params(context).ttlUs === parseMsToUs(ms) &&
+      now(context) >= (clientBefore(context).sessionEnd ?? Infinity) &&
+      getNodeSnapshot(context.now, node).leader === null,
   },
   {
-    words: rx(`^${N}’s request times out, so it retries with ${S}`),
-    holds: (court, node = '', to = '') => acted(court, node) && client(court).store === to,
+    words: globalRegex(`^${N}’s request times out, so it retries with ${S}`),
+    holds: (context, node = '', to = '') => isStepOf(context, node) && clientAfter(context).store === to,
   },
   {
-    words: rx(`^${N} learns that ${S} is the Raft leader and resends its request there`),
-    holds: (court, node = '', to = '') =>
-      acted(court, node) && field(court, 'leader') === to && client(court).store === to,
+    words: globalRegex(`^${N} learns that ${S} is the Raft leader and resends its request there`),
+    holds: (context, node = '', to = '') =>
+      isStepOf(context, node) && field(context, 'leader') === to && clientAfter(context).store === to,
   },
   {
-    words: rx(`^${N} acquires the lock and becomes the leader`),
-    holds: (court, node = '') => believes(court.now, node) && field(court, 'done') === true,
+    words: globalRegex(`^${N} acquires the lock and becomes the leader`),
+    holds: (context, node = '') => believesItIsLeader(context.now, node) && field(context, 'done') === true,
   },
   {
-    words: rx(`^${N} is denied the lock and sends Query`),
-    holds: (court, node = '') =>
-      acted(court, node) && field(court, 'done') === false && asks(court, 'Query'),
+    words: globalRegex(`^${N} is denied the lock and sends Query`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && field(context, 'done') === false && sendsOne(context, 'Query'),
   },
   {
-    words: rx(`^${N} confirms that its session holds the lock, so it is the leader`),
-    holds: (court, node = '') => believes(court.now, node) && field(court, 'holder') === node,
+    words: globalRegex(`^${N} confirms that its session holds the lock, so it is the leader`),
+    holds: (context, node = '') => believesItIsLeader(context.now, node) && field(context, 'holder') === node,
   },
   {
-    words: rx(`^${N} learns that its previous session still holds the lock`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      field(court, 'holder') === node &&
-      !believes(court.now, node) &&
-      asks(court, 'Query'),
+    words: globalRegex(`^${N} learns that its previous session still holds the lock`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      field(context, 'holder') === node &&
+      !believesItIsLeader(context.now, node) &&
+      sendsOne(context, 'Query'),
   },
   {
-    words: rx(`^${N} learns that ${N} holds the lock and sends a blocking query`),
-    holds: (court, node = '', holder = '') =>
-      acted(court, node) && field(court, 'holder') === holder && asks(court, 'Query'),
+    words: globalRegex(`^${N} learns that ${N} holds the lock and sends a blocking query`),
+    holds: (context, node = '', holder = '') =>
+      isStepOf(context, node) && field(context, 'holder') === holder && sendsOne(context, 'Query'),
   },
   {
-    words: rx(`^${N} learns that the lock is free and sends Acquire`),
-    holds: (court, node = '') =>
-      acted(court, node) && field(court, 'session') === null && asks(court, 'Acquire'),
+    words: globalRegex(`^${N} learns that the lock is free and sends Acquire`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && field(context, 'session') === null && sendsOne(context, 'Acquire'),
   },
   {
-    words: rx(`^${N} checks again whether the lock is free`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      wasClient(court).awaited === null &&
-      sentTo(court, 'Query', (m) => m['index'] === 0).length === 1,
+    words: globalRegex(`^${N} checks again whether the lock is free`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      clientBefore(context).awaited === null &&
+      getRecipients(context, 'Query', (m) => m['index'] === 0).length === 1,
   },
   {
-    words: rx(
+    words: globalRegex(
       `^After ${MS} without a renewal, the client library silently gives up\\. ${N} keeps acting as leader`,
     ),
-    holds: (court, ms = '', node = '') =>
-      leadsOn(court, node) &&
-      params(court).ttlUs === usOf(ms) &&
-      now(court) >= (wasClient(court).sessionEnd ?? Infinity),
+    holds: (context, ms = '', node = '') =>
+      leadsWithoutRenewal(context, node) &&
+      params(context).ttlUs === parseMsToUs(ms) &&
+      now(context) >= (clientBefore(context).sessionEnd ?? Infinity),
   },
   {
-    words: rx(`^${N}’s session was invalidated, but .*\\. \\1 keeps acting as leader`),
-    holds: (court, node = '') => leadsOn(court, node) && field(court, 'done') === false,
+    words: globalRegex(`^${N}’s session was invalidated, but .*\\. \\1 keeps acting as leader`),
+    holds: (context, node = '') => leadsWithoutRenewal(context, node) && field(context, 'done') === false,
   },
   {
-    words: rx(`^${S} has crashed, so ${N} retries with ${S}`),
-    holds: (court, from = '', node = '', to = '') =>
-      acted(court, node, from) &&
-      came(court)?.type === 'Closed' &&
-      !believes(court.was, node) &&
-      client(court).store === to &&
-      (court.step?.effects ?? []).some((effect) => effect.do === 'send' && effect.to === to),
+    words: globalRegex(`^${S} has crashed, so ${N} retries with ${S}`),
+    holds: (context, from = '', node = '', to = '') =>
+      isStepOf(context, node, from) &&
+      receivedMessage(context)?.type === 'Closed' &&
+      !believesItIsLeader(context.was, node) &&
+      clientAfter(context).store === to &&
+      (context.step?.effects ?? []).some((effect) => effect.do === 'send' && effect.to === to),
   },
   {
-    words: rx(`^${S} has crashed, so ${N}’s blocking query fails\\. \\2 steps down`),
-    holds: (court, from = '', node = '') =>
-      acted(court, node, from) && came(court)?.type === 'Closed' && stopsLeading(court, node),
+    words: globalRegex(`^${S} has crashed, so ${N}’s blocking query fails\\. \\2 steps down`),
+    holds: (context, from = '', node = '') =>
+      isStepOf(context, node, from) && receivedMessage(context)?.type === 'Closed' && stopsLeading(context, node),
   },
   {
-    words: rx(`^The reply to ${N}’s blocking query is ${MS} overdue\\. .* \\1 finally steps down`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) && params(court).tcpUs === usOf(ms) && stopsLeading(court, node),
+    words: globalRegex(`^The reply to ${N}’s blocking query is ${MS} overdue\\. .* \\1 finally steps down`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) && params(context).tcpUs === parseMsToUs(ms) && stopsLeading(context, node),
   },
   {
-    words: rx(`^${N} learns that it has lost the lock and steps down`),
-    holds: (court, node = '') =>
-      believes(court.was, node) &&
-      (field(court, 'session') === null || field(court, 'session') !== client(court).session),
+    words: globalRegex(`^${N} learns that it has lost the lock and steps down`),
+    holds: (context, node = '') =>
+      believesItIsLeader(context.was, node) &&
+      (field(context, 'session') === null || field(context, 'session') !== clientAfter(context).session),
   },
   {
-    words: rx(`^The lock is free, but ${N} waits ${MS} before`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) && field(court, 'session') === null && params(court).retryUs === usOf(ms),
+    words: globalRegex(`^The lock is free, but ${N} waits ${MS} before`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) && field(context, 'session') === null && params(context).retryUs === parseMsToUs(ms),
   },
   {
-    words: rx(`^${N} steps down and sends Release`),
-    holds: (court, node = '') =>
-      acted(court, node) && !believes(court.now, node) && asks(court, 'Release'),
+    words: globalRegex(`^${N} steps down and sends Release`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && !believesItIsLeader(context.now, node) && sendsOne(context, 'Release'),
   },
   {
-    words: rx(`^${N} sends SessionDestroy`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      sentTo(court, 'SessionDestroy', (m) => m['session'] === wasClient(court).session).length ===
+    words: globalRegex(`^${N} sends SessionDestroy`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      getRecipients(context, 'SessionDestroy', (m) => m['session'] === clientBefore(context).session).length ===
         1,
   },
   {
-    words: rx(`^${N} receives ReleaseReply`),
-    holds: (court, node = '') => acted(court, node) && came(court)?.type === 'ReleaseReply',
+    words: globalRegex(`^${N} receives ReleaseReply`),
+    holds: (context, node = '') => isStepOf(context, node) && receivedMessage(context)?.type === 'ReleaseReply',
   },
   {
-    words: rx(`^${N} learns that its session has been destroyed and requests`),
-    holds: (court, node = '') => acted(court, node) && asks(court, 'SessionCreate'),
+    words: globalRegex(`^${N} learns that its session has been destroyed and requests`),
+    holds: (context, node = '') => isStepOf(context, node) && sendsOne(context, 'SessionCreate'),
   },
 ];
 
-export const claims: readonly Claim[] = [...servers, ...clients];
+export const claims: readonly CaptionClaim[] = [...serverClaims, ...clientClaims];

@@ -5,22 +5,22 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { ClientState, ServerState } from '../../protocol/types';
-import type { Algorithm, Json, Part } from '../../../../engine/protocol';
+import type { Algorithm, Json, ProtocolLayer } from '../../../../engine/protocol';
 import { ObservedRun } from '../../../../fuzz/observed';
-import { assemble } from '../../../../scenario/assemble';
+import { buildRunSpec } from '../../../../scenario/assemble';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
-import { loadProperties, propertiesOf } from '../../../../properties/registry';
-import type { Finding } from '../../../../properties/types';
+import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
+import type { PropertyResult } from '../../../../properties/types';
 
 beforeAll(() => loadProperties('consul'));
 
 const IDS = ['K1', 'K2', 'K3', 'K4', 'K5', 'K6', 'K7'];
 
-function three(
+function createScenario(
   commands: readonly Command[],
   params: { readonly [name: string]: Json } = {},
-  more: Partial<Scenario> = {},
+  overrides: Partial<Scenario> = {},
 ): Scenario {
   return {
     v: 2,
@@ -38,39 +38,39 @@ function three(
       heartbeatMs: 30,
       ...params,
     },
-    ...more,
+    ...overrides,
   };
 }
 
 /** Runs a scenario and returns the results by property ID. */
-function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
-  const findings = runToEnd(scenario, played, propertiesOf).findings();
+function checkProperties(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+  const findings = runToEnd(scenario, played, getLoadedProperties).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
 /** Returns Consul with the top protocol layer of its candidates or servers changed. */
-function changed(kind: 'candidate' | 'replica', change: (part: Part) => Part): Algorithm {
-  const of = algorithm.kinds[kind];
-  const name = of?.order[0] ?? '';
-  const part = of?.parts[name];
-  if (of === undefined || part === undefined) throw new Error('there is no such part');
-  const parts = { ...of.parts, [name]: change(part) };
-  return { ...algorithm, kinds: { ...algorithm.kinds, [kind]: { ...of, parts } } };
+function withChangedLayer(kind: 'candidate' | 'replica', change: (part: ProtocolLayer) => ProtocolLayer): Algorithm {
+  const nodeKind = algorithm.kinds[kind];
+  const name = nodeKind?.order[0] ?? '';
+  const part = nodeKind?.parts[name];
+  if (nodeKind === undefined || part === undefined) throw new Error('there is no such part');
+  const parts = { ...nodeKind.parts, [name]: change(part) };
+  return { ...algorithm, kinds: { ...algorithm.kinds, [kind]: { ...nodeKind, parts } } };
 }
 
-const LOST: readonly Command[] = [{ atMs: 2500, do: 'crash', node: 'leader' }];
-const ENDED: readonly Command[] = [{ atMs: 2500, do: 'act', node: 'leader', action: 'destroy' }];
+const CRASH_LEADER: readonly Command[] = [{ atMs: 2500, do: 'crash', node: 'leader' }];
+const DESTROY_SESSION: readonly Command[] = [{ atMs: 2500, do: 'act', node: 'leader', action: 'destroy' }];
 
 describe("Consul properties", () => {
   it("hold with their assumptions met in fault-free runs and across client and Raft failovers", () => {
     const store: readonly Command[] = [{ atMs: 2500, do: 'crash', node: 'store-leader' }];
     for (const [commands, replicas] of [
       [[], 1],
-      [LOST, 1],
-      [ENDED, 3],
+      [CRASH_LEADER, 1],
+      [DESTROY_SESSION, 3],
       [store, 3],
     ] as const) {
-      const findings = found(three(commands, { replicas }));
+      const findings = checkProperties(createScenario(commands, { replicas }));
       for (const id of IDS) expect(findings.get(id), id).toMatchObject({ breach: null });
       for (const id of ['K1', 'K2', 'K3', 'K4', 'K5', 'K7']) {
         expect(findings.get(id)?.assumed, id).toBe(true);
@@ -81,26 +81,26 @@ describe("Consul properties", () => {
 
   it("K7: reports split brain after a long pause as an expected violation", () => {
     const pause: Command = { atMs: 2500, do: 'pause', node: 'leader', forMs: 4000 };
-    const finding = found(three([pause], { lockDelayMs: 0 })).get('K7');
+    const finding = checkProperties(createScenario([pause], { lockDelayMs: 0 })).get('K7');
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
   });
 });
 
 describe('K7 without careful', () => {
-  const judged = (commands: readonly Command[]): Finding | undefined =>
-    found(three(commands, { careful: false })).get('K7');
+  const evaluateK7 = (commands: readonly Command[]): PropertyResult | undefined =>
+    checkProperties(createScenario(commands, { careful: false })).get('K7');
 
   it("reports an expected violation when a partitioned leader is never notified", () => {
-    const away: Command = { atMs: 2500, do: 'partition', groups: [['leader'], ['rest']] };
-    const finding = judged([away]);
+    const partition: Command = { atMs: 2500, do: 'partition', groups: [['leader'], ['rest']] };
+    const finding = evaluateK7([partition]);
     expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
     expect(finding?.why).toContain('“careful” is off');
-    expect(found(three([away])).get('K7')).toMatchObject({ verdict: 'holds', assumed: true });
+    expect(checkProperties(createScenario([partition])).get('K7')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 
   it("still applies when no message is lost", () => {
-    expect(judged([])).toMatchObject({ verdict: 'holds', assumed: true });
-    expect(judged(ENDED)).toMatchObject({ verdict: 'holds', assumed: true });
+    expect(evaluateK7([])).toMatchObject({ verdict: 'holds', assumed: true });
+    expect(evaluateK7(DESTROY_SESSION)).toMatchObject({ verdict: 'holds', assumed: true });
   });
 });
 
@@ -108,15 +108,15 @@ describe("K7 re-evaluated for a subset of the candidates", () => {
   it("ignores an excluded leader that was already paused", () => {
     const pause: Command = { atMs: 2500, do: 'pause', node: 'leader' };
     const run = new ObservedRun(
-      assemble({ ...three([pause]), untilMs: 8000 }, algorithm),
-      propertiesOf('consul'),
+      buildRunSpec({ ...createScenario([pause]), untilMs: 8000 }, algorithm),
+      getLoadedProperties('consul'),
     );
     while (run.kernel.us < 3000_000) run.kernel.step();
     const [leader] = run.kernel.view.candidates.filter((id) => run.kernel.view.node(id).paused);
     const core = run.kernel.view.candidates.filter((id) => id !== leader);
-    run.beginAnew(
+    run.startLateMonitor(
       core,
-      propertiesOf('consul').filter(({ id }) => id === 'K7'),
+      getLoadedProperties('consul').filter(({ id }) => id === 'K7'),
     );
     while (run.kernel.step());
     const [late] = run.lateFindings(run.kernel.us);
@@ -127,7 +127,7 @@ describe("K7 re-evaluated for a subset of the candidates", () => {
 
 describe("bug detection", () => {
   it("K2 and K7: detects a server that expires sessions before their TTL", () => {
-    const hasty = changed('replica', (part) => ({
+    const mutated = withChangedLayer('replica', (part) => ({
       ...part,
       timeouts: {
         ...part.timeouts,
@@ -145,16 +145,16 @@ describe("bug detection", () => {
         },
       },
     }));
-    const away: readonly Command[] = [
+    const partition: readonly Command[] = [
       { atMs: 2500, do: 'partition', groups: [['leader'], ['rest']] },
     ];
-    const findings = found(three(away, { lockDelayMs: 0 }), hasty);
+    const findings = checkProperties(createScenario(partition, { lockDelayMs: 0 }), mutated);
     expect(findings.get('K2')).toMatchObject({ verdict: 'bug' });
     expect(findings.get('K7')).toMatchObject({ verdict: 'bug', assumed: true });
   });
 
   it("K3: detects a server without a lock-delay", () => {
-    const hasty = changed('replica', (part) => ({
+    const mutated = withChangedLayer('replica', (part) => ({
       ...part,
       on: {
         ...part.on,
@@ -164,12 +164,12 @@ describe("bug detection", () => {
         },
       },
     }));
-    expect(found(three(ENDED), hasty).get('K3')).toMatchObject({ verdict: 'bug' });
-    expect(found(three(ENDED)).get('K3')).toMatchObject({ breach: null });
+    expect(checkProperties(createScenario(DESTROY_SESSION), mutated).get('K3')).toMatchObject({ verdict: 'bug' });
+    expect(checkProperties(createScenario(DESTROY_SESSION)).get('K3')).toMatchObject({ breach: null });
   });
 
   it("K5: detects a client that trusts its session as long as the servers keep it", () => {
-    const trusting = changed('candidate', (part) => ({
+    const trusting = withChangedLayer('candidate', (part) => ({
       ...part,
       on: {
         ...part.on,
@@ -180,23 +180,23 @@ describe("bug detection", () => {
         },
       },
     }));
-    const away: readonly Command[] = [
+    const partition: readonly Command[] = [
       { atMs: 2500, do: 'partition', groups: [['leader'], ['rest']] },
     ];
-    expect(found(three(away), trusting).get('K5')).toMatchObject({ verdict: 'bug' });
-    expect(found(three(away)).get('K5')).toMatchObject({ breach: null });
+    expect(checkProperties(createScenario(partition), trusting).get('K5')).toMatchObject({ verdict: 'bug' });
+    expect(checkProperties(createScenario(partition)).get('K5')).toMatchObject({ breach: null });
   });
 
   it("K6: detects clients that never retry", () => {
-    const once = changed('candidate', (part) => ({
+    const once = withChangedLayer('candidate', (part) => ({
       ...part,
       timeouts: {
         ...part.timeouts,
         retry: (_s, ctx) => ctx.setTimer('retry', 5_000_000),
       },
     }));
-    const scenario = three(LOST, {}, { untilMs: 60_000, network: { delayMs: [1, 5] } });
-    expect(found(scenario, once).get('K6')).toMatchObject({ verdict: 'stalled' });
-    expect(found(scenario).get('K6')).toMatchObject({ verdict: 'holds' });
+    const scenario = createScenario(CRASH_LEADER, {}, { untilMs: 60_000, network: { delayMs: [1, 5] } });
+    expect(checkProperties(scenario, once).get('K6')).toMatchObject({ verdict: 'stalled' });
+    expect(checkProperties(scenario).get('K6')).toMatchObject({ verdict: 'holds' });
   });
 });

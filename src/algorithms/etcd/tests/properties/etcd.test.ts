@@ -4,24 +4,24 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import type { Algorithm, Context, Part } from '../../../../engine/protocol';
+import type { Algorithm, Context, ProtocolLayer } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
-import { loadProperties, propertiesOf } from '../../../../properties/registry';
-import type { Finding } from '../../../../properties/types';
-import { examplesOf } from '../../../../scenario/examples';
+import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
+import type { PropertyResult } from '../../../../properties/types';
+import { getAlgorithmPresets } from '../../../../scenario/examples';
 
 beforeAll(() => loadProperties('etcd'), 60_000);
 
 const IDS = ['K1', 'K2', 'K3', 'K4', 'K5', 'K6', 'K7', 'K8', 'K9'];
-const RAFT = ['raft:R1', 'raft:R2', 'raft:R3', 'raft:R4', 'raft:R5', 'raft:R6', 'raft:R7'].concat([
+const RAFT_PROPERTY_IDS = ['raft:R1', 'raft:R2', 'raft:R3', 'raft:R4', 'raft:R5', 'raft:R6', 'raft:R7'].concat([
   'raft:R8',
   'raft:R9',
   'raft:R10',
   'raft:R11',
 ]);
 
-function store(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
+function createScenario(commands: readonly Command[], overrides: Partial<Scenario> = {}): Scenario {
   return {
     v: 2,
     algorithm: 'etcd',
@@ -30,18 +30,18 @@ function store(commands: readonly Command[], more: Partial<Scenario> = {}): Scen
     commands,
     untilMs: 11_000,
     params: { ttlMs: 3000, replicas: 3 },
-    ...more,
+    ...overrides,
   };
 }
 
 /** Runs a scenario and returns the results by property ID. */
-function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
-  const findings = runToEnd(scenario, played, propertiesOf).findings();
+function checkProperties(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+  const findings = runToEnd(scenario, played, getLoadedProperties).findings();
   return new Map(findings.map((one) => [one.id, one]));
 }
 
 /** Returns etcd with one protocol layer of a node kind changed. */
-function changed(kind: string, name: string, change: (part: Part) => Part): Algorithm {
+function withChangedLayer(kind: string, name: string, change: (part: ProtocolLayer) => ProtocolLayer): Algorithm {
   const node = algorithm.kinds[kind];
   const part = node?.parts[name];
   if (node === undefined || part === undefined) throw new Error('there is no such part');
@@ -50,8 +50,8 @@ function changed(kind: string, name: string, change: (part: Part) => Part): Algo
 }
 
 /** Returns a preset's scenario with optional parameter overrides. */
-function preset(id: string, params: Scenario['params'] = {}): Scenario {
-  const example = examplesOf(algorithm).find((one) => one.id === id)
+function getPresetScenario(id: string, params: Scenario['params'] = {}): Scenario {
+  const example = getAlgorithmPresets(algorithm).find((one) => one.id === id)
     ?.scenario as unknown as Scenario;
   return { ...example, params: { ...example.params, ...params }, untilMs: 13_000 };
 }
@@ -63,8 +63,8 @@ describe("etcd properties", () => {
       { atMs: 5000, do: 'crash', node: 'store-leader' },
     ];
     for (const commands of [[], both]) {
-      const findings = found(store(commands));
-      for (const id of [...IDS, ...RAFT]) {
+      const findings = checkProperties(createScenario(commands));
+      for (const id of [...IDS, ...RAFT_PROPERTY_IDS]) {
         expect(findings.get(id), id).toMatchObject({ breach: null });
       }
       expect(findings.get('K7')).toMatchObject({ assumed: true });
@@ -79,47 +79,47 @@ describe("etcd properties", () => {
       ['cut-off', 'messages were lost'],
     ] as const) {
       const verdict = { verdict: 'lesson', assumed: false };
-      const finding = found(preset(id)).get('K7');
+      const finding = checkProperties(getPresetScenario(id)).get('K7');
       expect(finding, id).toMatchObject(verdict);
       expect(finding?.why, id).toContain(why);
     }
   });
 
   it("K8: reports leading after the session ends as an expected violation, and holds with `careful`", () => {
-    expect(found(preset('pause')).get('K8')).toMatchObject({ verdict: 'lesson', assumed: false });
-    const careful = found(preset('pause', { careful: true })).get('K8');
+    expect(checkProperties(getPresetScenario('pause')).get('K8')).toMatchObject({ verdict: 'lesson', assumed: false });
+    const careful = checkProperties(getPresetScenario('pause', { careful: true })).get('K8');
     expect(careful).toMatchObject({ verdict: 'holds', assumed: true });
   });
 
   it("K5: reports leading without a key as an expected violation, and holds with `checkKey`", () => {
-    expect(found(preset('drift')).get('K5')).toMatchObject({ verdict: 'lesson', assumed: false });
-    expect(found(preset('own-key')).get('K5')).toMatchObject({ verdict: 'holds', assumed: true });
+    expect(checkProperties(getPresetScenario('drift')).get('K5')).toMatchObject({ verdict: 'lesson', assumed: false });
+    expect(checkProperties(getPresetScenario('own-key')).get('K5')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 });
 
 describe("bug detection", () => {
   it("K5: detects a candidate that does not check its own key", () => {
-    const trusting = changed('candidate', 'client', (part) => ({
+    const trusting = withChangedLayer('candidate', 'client', (part) => ({
       ...part,
       on: {
         ...part.on,
         RangeReply: (s, m, ctx) => part.on['RangeReply']?.(s, { ...m, mine: true }, ctx),
       },
     }));
-    expect(found(preset('own-key'), trusting).get('K5')).toMatchObject({ verdict: 'bug' });
+    expect(checkProperties(getPresetScenario('own-key'), trusting).get('K5')).toMatchObject({ verdict: 'bug' });
   });
 
   it("raft:R6: detects a server that forgets its vote", () => {
-    const masked = (ctx: Context): Context =>
+    const withoutPersist = (ctx: Context): Context =>
       Object.create(ctx, { persist: { value: () => undefined } }) as Context;
-    const forgetful = changed('replica', 'raft', (part) => ({
+    const forgetful = withChangedLayer('replica', 'raft', (part) => ({
       ...part,
       on: Object.fromEntries(
         Object.entries(part.on).map(([type, handle]) => [
           type,
-          (s: never, m: never, ctx: Context) => handle(s, m, masked(ctx) as never),
+          (s: never, m: never, ctx: Context) => handle(s, m, withoutPersist(ctx) as never),
         ]),
-      ) as Part['on'],
+      ) as ProtocolLayer['on'],
     }));
     const forgets: readonly Command[] = [
       { atMs: 100, do: 'timeout', node: 's1' },
@@ -132,11 +132,11 @@ describe("bug detection", () => {
       untilMs: 3000,
       params: { ttlMs: 3000, replicas: 3, preVote: false },
     };
-    const broken = [...found(store(forgets, slow), forgetful).values()]
+    const broken = [...checkProperties(createScenario(forgets, slow), forgetful).values()]
       .filter(({ verdict }) => verdict === 'bug')
       .map(({ id }) => id);
     expect(broken).toContain('raft:R6');
     for (const id of broken) expect(id).toMatch(/^raft:/);
-    expect(found(store(forgets, slow)).get('raft:R6')).toMatchObject({ verdict: 'holds' });
+    expect(checkProperties(createScenario(forgets, slow)).get('raft:R6')).toMatchObject({ verdict: 'holds' });
   });
 });

@@ -4,28 +4,28 @@
  */
 import type { CandidateState, KubernetesParams, ServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { Claim, Court } from '../../../../narration/testing/claim';
-import { believes, nodeIn, sentTo } from '../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
+import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
-const rx = (source: string): RegExp => new RegExp(source, 'g');
+const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const came = ({ step }: Court): AnyMessage | null => step?.message ?? null;
-const after = ({ step }: Court): CandidateState => step?.after as CandidateState;
-const before = ({ step }: Court): CandidateState => step?.before as CandidateState;
-const stored = ({ step }: Court) => (step!.after as unknown as ServerState).stable;
-const params = ({ step }: Court): KubernetesParams => step?.params as KubernetesParams;
-const usOf = (ms: string): number => Math.round(Number(ms) * 1000);
-const now = ({ step }: Court): number => step?.world.node(step.node ?? '').clock.localUs ?? 0;
-const acted = ({ step }: Court, node: string, from?: string): boolean =>
+const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
+const after = ({ step }: ClaimContext): CandidateState => step?.after as CandidateState;
+const before = ({ step }: ClaimContext): CandidateState => step?.before as CandidateState;
+const stored = ({ step }: ClaimContext) => (step!.after as unknown as ServerState).stable;
+const params = ({ step }: ClaimContext): KubernetesParams => step?.params as KubernetesParams;
+const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
+const now = ({ step }: ClaimContext): number => step?.world.node(step.node ?? '').clock.localUs ?? 0;
+const isStepOf = ({ step }: ClaimContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
-const field = (court: Court, name: string): unknown => came(court)?.[name];
+const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
 /** Extracts the node ID from a lease holder's process identity. */
-const nodeOf = (holder: unknown): string => String(holder ?? '').replace(/_.*/, '');
-const takes = (court: Court): boolean =>
-  sentTo(court, 'Update', (m) => m['holder'] === after(court).identity).length === 1;
+const getHolderNode = (holder: unknown): string => String(holder ?? '').replace(/_.*/, '');
+const triesToAcquire = (context: ClaimContext): boolean =>
+  getRecipients(context, 'Update', (m) => m['holder'] === after(context).identity).length === 1;
 
 /** Matches a duration as captions write it: in seconds to one decimal, or in milliseconds. */
 const SPAN = String.raw`(\d+(?:\.\d)?) (ms|s)\.`;
@@ -34,197 +34,197 @@ const SPAN = String.raw`(\d+(?:\.\d)?) (ms|s)\.`;
  * Returns true if the stated duration is the time left until the leader's deadline, which is
  * counted from when it sent its request.
  */
-function isLeft(court: Court, span: string, unit: string): boolean {
-  const { deadline } = after(court);
-  const { retryUs, deadlineUs } = params(court);
-  const until = (before(court).pending?.sentUs ?? 0) + retryUs + deadlineUs;
-  const [whole, most] = unit === 's' ? [1_000_000, 50_000] : [1000, 500];
-  return deadline === until && Math.abs(until - now(court) - Number(span) * whole) <= most;
+function matchesRemainingTime(context: ClaimContext, span: string, unit: string): boolean {
+  const { deadline } = after(context);
+  const { retryUs, deadlineUs } = params(context);
+  const until = (before(context).pending?.sentUs ?? 0) + retryUs + deadlineUs;
+  const [usPerUnit, toleranceUs] = unit === 's' ? [1_000_000, 50_000] : [1000, 500];
+  return deadline === until && Math.abs(until - now(context) - Number(span) * usPerUnit) <= toleranceUs;
 }
 
-const candidates: readonly Claim[] = [
+const candidateClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} starts and sends Get`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      ['start', 'restart'].includes(court.step?.event.kind ?? '') &&
-      sentTo(court, 'Get').length === 1,
+    words: globalRegex(`^${N} starts and sends Get`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      ['start', 'restart'].includes(context.step?.event.kind ?? '') &&
+      getRecipients(context, 'Get').length === 1,
   },
   {
-    words: rx(`^${N} sends Update to renew its lease, so`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      before(court).observed?.holder === before(court).identity &&
-      sentTo(court, 'Update', (m) => m['holder'] === before(court).identity).length === 1,
+    words: globalRegex(`^${N} sends Update to renew its lease, so`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      before(context).observed?.holder === before(context).identity &&
+      getRecipients(context, 'Update', (m) => m['holder'] === before(context).identity).length === 1,
   },
   {
-    words: rx(`^${N} sends Get to check who holds the lease`),
-    holds: (court, node = '') => acted(court, node) && sentTo(court, 'Get').length === 1,
+    words: globalRegex(`^${N} sends Get to check who holds the lease`),
+    holds: (context, node = '') => isStepOf(context, node) && getRecipients(context, 'Get').length === 1,
   },
   {
-    words: rx(`^The Lease object does not exist yet, so ${N} sends Create`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      field(court, 'found') === false &&
-      sentTo(court, 'Create', (m) => m['holder'] === after(court).identity).length === 1,
+    words: globalRegex(`^The Lease object does not exist yet, so ${N} sends Create`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      field(context, 'found') === false &&
+      getRecipients(context, 'Create', (m) => m['holder'] === after(context).identity).length === 1,
   },
   {
-    words: rx(`^${N} learns from ${S} that ${N} holds the lease, so it remains on standby`),
-    holds: (court, node = '', from = '', holder = '') =>
-      acted(court, node, from) &&
-      nodeOf(field(court, 'holder')) === holder &&
-      Math.min(after(court).triedUs, now(court)) <
-        (after(court).observedTime ?? 0) + params(court).leaseUs,
+    words: globalRegex(`^${N} learns from ${S} that ${N} holds the lease, so it remains on standby`),
+    holds: (context, node = '', from = '', holder = '') =>
+      isStepOf(context, node, from) &&
+      getHolderNode(field(context, 'holder')) === holder &&
+      Math.min(after(context).triedUs, now(context)) <
+        (after(context).observedTime ?? 0) + params(context).leaseUs,
   },
   {
-    words: rx(
+    words: globalRegex(
       `^${N} finds that the lease is still held under the identity it had before restarting`,
     ),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      nodeOf(field(court, 'holder')) === node &&
-      field(court, 'holder') !== after(court).identity &&
-      nodeIn(court.now, node).leader === null,
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      getHolderNode(field(context, 'holder')) === node &&
+      field(context, 'holder') !== after(context).identity &&
+      getNodeSnapshot(context.now, node).leader === null,
   },
   {
-    words: rx(`^${N} learns that ${N} now holds the lease, but keeps acting as leader`),
-    holds: (court, node = '', holder = '') =>
-      acted(court, node) &&
-      nodeOf(field(court, 'holder')) === holder &&
-      believes(court.now, node) &&
-      (after(court).deadline ?? 0) > now(court),
+    words: globalRegex(`^${N} learns that ${N} now holds the lease, but keeps acting as leader`),
+    holds: (context, node = '', holder = '') =>
+      isStepOf(context, node) &&
+      getHolderNode(field(context, 'holder')) === holder &&
+      believesItIsLeader(context.now, node) &&
+      (after(context).deadline ?? 0) > now(context),
   },
   {
-    words: rx(`^${N} learns that it still holds the lease and sends Update`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      field(court, 'holder') === after(court).identity &&
-      sentTo(court, 'Update').length === 1,
+    words: globalRegex(`^${N} learns that it still holds the lease and sends Update`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      field(context, 'holder') === after(context).identity &&
+      getRecipients(context, 'Update').length === 1,
   },
   {
-    words: rx(`^The lease has no holder, so ${N} sends Update`),
-    holds: (court, node = '') =>
-      acted(court, node) && field(court, 'holder') === null && takes(court),
+    words: globalRegex(`^The lease has no holder, so ${N} sends Update`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && field(context, 'holder') === null && triesToAcquire(context),
   },
   {
-    words: rx(`^${N} has seen no renewal from ${N} for ${MS}, so it sends Update`),
-    holds: (court, node = '', holder = '', ms = '') =>
-      acted(court, node) &&
-      nodeOf(field(court, 'holder')) === holder &&
-      now(court) - (before(court).observedTime ?? Infinity) >= usOf(ms) &&
-      takes(court),
+    words: globalRegex(`^${N} has seen no renewal from ${N} for ${MS}, so it sends Update`),
+    holds: (context, node = '', holder = '', ms = '') =>
+      isStepOf(context, node) &&
+      getHolderNode(field(context, 'holder')) === holder &&
+      now(context) - (before(context).observedTime ?? Infinity) >= parseMsToUs(ms) &&
+      triesToAcquire(context),
   },
   {
-    words: rx(`^${N}’s write fails with a conflict`),
-    holds: (court, node = '') => acted(court, node) && field(court, 'done') === false,
+    words: globalRegex(`^${N}’s write fails with a conflict`),
+    holds: (context, node = '') => isStepOf(context, node) && field(context, 'done') === false,
   },
   {
-    words: rx(`^${N}’s request times out after ${MS}`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) &&
-      court.step?.event.timer?.name === 'call' &&
-      params(court).callUs === usOf(ms),
+    words: globalRegex(`^${N}’s request times out after ${MS}`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) &&
+      context.step?.event.timer?.name === 'call' &&
+      params(context).callUs === parseMsToUs(ms),
   },
   {
-    words: rx(
+    words: globalRegex(
       `^${N}’s request fails immediately, because the API server process on ${S} has crashed`,
     ),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) &&
-      came(court)?.type === 'Reset' &&
-      before(court).pending !== null &&
-      after(court).pending?.number !== before(court).pending?.number,
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) &&
+      receivedMessage(context)?.type === 'Reset' &&
+      before(context).pending !== null &&
+      after(context).pending?.number !== before(context).pending?.number,
   },
   {
-    words: rx(
+    words: globalRegex(
       `^${N} acquires the lease and becomes the leader\\. Unless .*, it will step down in ${SPAN}`,
     ),
-    holds: (court, node = '', span = '', unit = '') =>
-      believes(court.now, node) && field(court, 'done') === true && isLeft(court, span, unit),
+    holds: (context, node = '', span = '', unit = '') =>
+      believesItIsLeader(context.now, node) && field(context, 'done') === true && matchesRemainingTime(context, span, unit),
   },
   {
-    words: rx(
+    words: globalRegex(
       `^${N} has renewed its lease\\. Unless it renews again, it will step down in ${SPAN}`,
     ),
-    holds: (court, node = '', span = '', unit = '') =>
-      believes(court.now, node) && believes(court.was, node) && isLeft(court, span, unit),
+    holds: (context, node = '', span = '', unit = '') =>
+      believesItIsLeader(context.now, node) && believesItIsLeader(context.was, node) && matchesRemainingTime(context, span, unit),
   },
   {
-    words: rx(
+    words: globalRegex(
       `^${N} has been unable to renew its lease for ${MS} by its own clock, so it steps down`,
     ),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) &&
-      params(court).retryUs + params(court).deadlineUs === usOf(ms) &&
-      now(court) >= (before(court).deadline ?? Infinity) &&
-      nodeIn(court.now, node).leader === null,
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) &&
+      params(context).retryUs + params(context).deadlineUs === parseMsToUs(ms) &&
+      now(context) >= (before(context).deadline ?? Infinity) &&
+      getNodeSnapshot(context.now, node).leader === null,
   },
   {
-    words: rx(`^${N} steps down and then releases the lease`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      nodeIn(court.now, node).leader === null &&
-      sentTo(court, 'Update', (m) => m['holder'] === null).length === 1,
+    words: globalRegex(`^${N} steps down and then releases the lease`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      getNodeSnapshot(context.now, node).leader === null &&
+      getRecipients(context, 'Update', (m) => m['holder'] === null).length === 1,
   },
   {
-    words: rx(`^${N} releases the lease but keeps acting as leader`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      believes(court.now, node) &&
-      sentTo(court, 'Update', (m) => m['holder'] === null).length === 1,
+    words: globalRegex(`^${N} releases the lease but keeps acting as leader`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      believesItIsLeader(context.now, node) &&
+      getRecipients(context, 'Update', (m) => m['holder'] === null).length === 1,
   },
   {
-    words: rx(`^${N} receives the reply to its release request and only now steps down`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      before(court).pending?.what === 'release' &&
-      believes(court.was, node) &&
-      nodeIn(court.now, node).leader === null,
+    words: globalRegex(`^${N} receives the reply to its release request and only now steps down`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      before(context).pending?.what === 'release' &&
+      believesItIsLeader(context.was, node) &&
+      getNodeSnapshot(context.now, node).leader === null,
   },
 ];
 
-const servers: readonly Claim[] = [
+const serverClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^The API server ${S} starts with its stored data intact`),
-    holds: (court, node = '') => acted(court, node),
+    words: globalRegex(`^The API server ${S} starts with its stored data intact`),
+    holds: (context, node = '') => isStepOf(context, node),
   },
   {
-    words: rx(`^${S} replies to ${N} that (?:${N} holds the lease|the lease has no holder)`),
-    holds: (court, node = '', from = '', holder = '') =>
-      acted(court, node, from) &&
+    words: globalRegex(`^${S} replies to ${N} that (?:${N} holds the lease|the lease has no holder)`),
+    holds: (context, node = '', from = '', holder = '') =>
+      isStepOf(context, node, from) &&
       (holder === ''
-        ? stored(court).record?.holder === null
-        : nodeOf(stored(court).record?.holder) === holder) &&
-      sentTo(court, 'GetReply').includes(from),
+        ? stored(context).record?.holder === null
+        : getHolderNode(stored(context).record?.holder) === holder) &&
+      getRecipients(context, 'GetReply').includes(from),
   },
   {
-    words: rx(`^${S} replies to ${N} that the Lease object does not exist yet`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) && stored(court).record === null,
+    words: globalRegex(`^${S} replies to ${N} that the Lease object does not exist yet`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) && stored(context).record === null,
   },
   {
-    words: rx(`^${S} records ${N} as the lease holder`),
-    holds: (court, node = '', holder = '') =>
-      acted(court, node) && nodeOf(stored(court).record?.holder) === holder,
+    words: globalRegex(`^${S} records ${N} as the lease holder`),
+    holds: (context, node = '', holder = '') =>
+      isStepOf(context, node) && getHolderNode(stored(context).record?.holder) === holder,
   },
   {
-    words: rx(`^${S} records that the lease has been released`),
-    holds: (court, node = '') => acted(court, node) && stored(court).record?.holder === null,
+    words: globalRegex(`^${S} records that the lease has been released`),
+    holds: (context, node = '') => isStepOf(context, node) && stored(context).record?.holder === null,
   },
   {
-    words: rx(`^${S} rejects ${N}’s Create, because the Lease object already exists`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) &&
-      stored(court).record !== null &&
-      sentTo(court, 'CreateReply', (m) => m['done'] === false).includes(from),
+    words: globalRegex(`^${S} rejects ${N}’s Create, because the Lease object already exists`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) &&
+      stored(context).record !== null &&
+      getRecipients(context, 'CreateReply', (m) => m['done'] === false).includes(from),
   },
   {
-    words: rx(`^${S} rejects ${N}’s Update, because its resourceVersion is out of date`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) &&
-      field(court, 'resourceVersion') !== stored(court).resourceVersion &&
-      sentTo(court, 'UpdateReply', (m) => m['done'] === false).includes(from),
+    words: globalRegex(`^${S} rejects ${N}’s Update, because its resourceVersion is out of date`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) &&
+      field(context, 'resourceVersion') !== stored(context).resourceVersion &&
+      getRecipients(context, 'UpdateReply', (m) => m['done'] === false).includes(from),
   },
 ];
 
-export const claims: readonly Claim[] = [...candidates, ...servers];
+export const claims: readonly CaptionClaim[] = [...candidateClaims, ...serverClaims];

@@ -5,17 +5,17 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { CandidateState, ServerState } from '../../protocol/types';
-import type { Algorithm, Part } from '../../../../engine/protocol';
+import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
-import { loadProperties, propertiesOf } from '../../../../properties/registry';
-import type { Finding } from '../../../../properties/types';
+import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
+import type { PropertyResult } from '../../../../properties/types';
 
 beforeAll(() => loadProperties('kubernetes'));
 
-const IDS = ['K1', 'K2', 'K4', 'K5', 'K6', 'K7'];
+const PROPERTY_IDS = ['K1', 'K2', 'K4', 'K5', 'K6', 'K7'];
 
-function three(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
+function createThreeNodeScenario(commands: readonly Command[], overrides: Partial<Scenario> = {}): Scenario {
   return {
     v: 2,
     algorithm: 'kubernetes',
@@ -24,18 +24,18 @@ function three(commands: readonly Command[], more: Partial<Scenario> = {}): Scen
     commands,
     untilMs: 9000,
     params: { leaseDurationMs: 3000, renewDeadlineMs: 2000, retryPeriodMs: 200 },
-    ...more,
+    ...overrides,
   };
 }
 
 /** Runs a scenario and returns the results by property ID. */
-function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
-  const findings = runToEnd(scenario, played, propertiesOf).findings();
-  return new Map(findings.map((one) => [one.id, one]));
+function checkProperties(scenario: Scenario, testedAlgorithm: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+  const results = runToEnd(scenario, testedAlgorithm, getLoadedProperties).findings();
+  return new Map(results.map((one) => [one.id, one]));
 }
 
 /** Returns the algorithm with a modified protocol layer for the candidates or the API server. */
-function changed(kind: 'candidate' | 'replica', change: (part: Part) => Part): Algorithm {
+function mutateLayer(kind: 'candidate' | 'replica', change: (part: ProtocolLayer) => ProtocolLayer): Algorithm {
   const of = algorithm.kinds[kind];
   const name = of?.order[0] ?? '';
   const part = of?.parts[name];
@@ -44,18 +44,18 @@ function changed(kind: 'candidate' | 'replica', change: (part: Part) => Part): A
   return { ...algorithm, kinds };
 }
 
-const LOST: readonly Command[] = [{ atMs: 2000, do: 'crash', node: 'leader' }];
-const AWAY: readonly Command[] = [
+const CRASH_LEADER: readonly Command[] = [{ atMs: 2000, do: 'crash', node: 'leader' }];
+const PARTITION_LEADER: readonly Command[] = [
   { atMs: 2000, do: 'partition', groups: [['leader'], ['rest']] },
   { atMs: 6000, do: 'heal' },
 ];
 
 describe("Kubernetes properties", () => {
   it("hold with their assumptions met in a fault-free run, after a crash and after a partition", () => {
-    for (const commands of [[], LOST, AWAY]) {
-      const findings = found(three(commands));
-      for (const id of IDS) {
-        expect(findings.get(id), id).toMatchObject({ breach: null, assumed: true });
+    for (const commands of [[], CRASH_LEADER, PARTITION_LEADER]) {
+      const results = checkProperties(createThreeNodeScenario(commands));
+      for (const id of PROPERTY_IDS) {
+        expect(results.get(id), id).toMatchObject({ breach: null, assumed: true });
       }
     }
   });
@@ -63,37 +63,37 @@ describe("Kubernetes properties", () => {
   it("K7: reports two leaders as an expected violation after a long pause or with a slow clock", () => {
     const pause: Command = { atMs: 2000, do: 'pause', node: 'leader', forMs: 6000 };
     const slow: Command = { atMs: 1000, do: 'clock', node: 'leader', ppm: -500_000 };
-    for (const commands of [[pause], [slow, ...AWAY]]) {
-      const finding = found(three(commands)).get('K7');
-      expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
+    for (const commands of [[pause], [slow, ...PARTITION_LEADER]]) {
+      const result = checkProperties(createThreeNodeScenario(commands)).get('K7');
+      expect(result).toMatchObject({ verdict: 'lesson', assumed: false });
     }
   });
 
   it("K7: blames the settings rather than the clocks when the settings allow two leaders", () => {
     const params = { leaseDurationMs: 2000, renewDeadlineMs: 4000, retryPeriodMs: 200 };
-    const finding = found(three(AWAY, { params })).get('K7');
-    expect(finding).toMatchObject({ verdict: 'lesson', assumed: false });
-    expect(finding?.why).toMatch(/both believe they are the leader.* these settings let/);
+    const result = checkProperties(createThreeNodeScenario(PARTITION_LEADER, { params })).get('K7');
+    expect(result).toMatchObject({ verdict: 'lesson', assumed: false });
+    expect(result?.why).toMatch(/both believe they are the leader.* these settings let/);
   });
 
   it("K7: reports an expected violation if the lease is between the deadline and the deadline plus a retry period", () => {
     const params = { leaseDurationMs: 3000, renewDeadlineMs: 2900, retryPeriodMs: 2000 };
     const cut: Command = { atMs: 100, do: 'partition', groups: [['leader'], ['rest']] };
-    const look: Command = { atMs: 200, do: 'timeout', node: ['n1', 'n3'] };
-    const findings = found(three([cut, look, { ...look, atMs: 3500 }], { params }));
-    expect(findings.get('K5')).toMatchObject({ breach: null });
-    expect(findings.get('K7')).toMatchObject({ verdict: 'lesson', assumed: false });
+    const poll: Command = { atMs: 200, do: 'timeout', node: ['n1', 'n3'] };
+    const results = checkProperties(createThreeNodeScenario([cut, poll, { ...poll, atMs: 3500 }], { params }));
+    expect(results.get('K5')).toMatchObject({ breach: null });
+    expect(results.get('K7')).toMatchObject({ verdict: 'lesson', assumed: false });
   });
 
   it("K6: does not require a leader while the API server is down", () => {
-    const findings = found(three([{ atMs: 2000, do: 'crash', node: 's1' }], { untilMs: 60_000 }));
-    expect(findings.get('K6')).toMatchObject({ verdict: 'holds', assumed: false });
+    const results = checkProperties(createThreeNodeScenario([{ atMs: 2000, do: 'crash', node: 's1' }], { untilMs: 60_000 }));
+    expect(results.get('K6')).toMatchObject({ verdict: 'holds', assumed: false });
   });
 });
 
 describe("detection of injected bugs", () => {
   it("K1: detects an API server that ignores resourceVersion", () => {
-    const blind = changed('replica', (part) => ({
+    const ignoresVersion = mutateLayer('replica', (part) => ({
       ...part,
       on: {
         ...part.on,
@@ -107,13 +107,13 @@ describe("detection of injected bugs", () => {
       { atMs: 1500, do: 'act', node: 'leader', action: 'release' },
       { atMs: 1700, do: 'timeout', node: ['n1', 'n2', 'n3'] },
     ];
-    const scenario = three(race, { network: { delayMs: [5, 60] } });
-    expect(found(scenario, blind).get('K1')).toMatchObject({ verdict: 'bug' });
-    expect(found(scenario).get('K1')).toMatchObject({ breach: null });
+    const scenario = createThreeNodeScenario(race, { network: { delayMs: [5, 60] } });
+    expect(checkProperties(scenario, ignoresVersion).get('K1')).toMatchObject({ verdict: 'bug' });
+    expect(checkProperties(scenario).get('K1')).toMatchObject({ breach: null });
   });
 
   it("K2 and K7: detect a candidate that takes over before the lease expires", () => {
-    const hasty = changed('candidate', (part) => ({
+    const takesOverEarly = mutateLayer('candidate', (part) => ({
       ...part,
       on: {
         ...part.on,
@@ -124,13 +124,13 @@ describe("detection of injected bugs", () => {
         },
       },
     }));
-    const findings = found(three(AWAY), hasty);
-    expect(findings.get('K2')).toMatchObject({ verdict: 'bug' });
-    expect(findings.get('K7')).toMatchObject({ verdict: 'bug', assumed: true });
+    const results = checkProperties(createThreeNodeScenario(PARTITION_LEADER), takesOverEarly);
+    expect(results.get('K2')).toMatchObject({ verdict: 'bug' });
+    expect(results.get('K7')).toMatchObject({ verdict: 'bug', assumed: true });
   });
 
   it("K4: detects a takeover that does not increment the transition count", () => {
-    const same = changed('candidate', (part) => ({
+    const keepsCount = mutateLayer('candidate', (part) => ({
       ...part,
       on: {
         ...part.on,
@@ -140,11 +140,11 @@ describe("detection of injected bugs", () => {
         },
       },
     }));
-    expect(found(three(LOST), same).get('K4')).toMatchObject({ verdict: 'bug' });
+    expect(checkProperties(createThreeNodeScenario(CRASH_LEADER), keepsCount).get('K4')).toMatchObject({ verdict: 'bug' });
   });
 
   it("K5 and K7: detect a leader that ignores its renew deadline", () => {
-    const endless = changed('candidate', (part) => ({
+    const ignoresDeadline = mutateLayer('candidate', (part) => ({
       ...part,
       on: {
         ...part.on,
@@ -155,13 +155,13 @@ describe("detection of injected bugs", () => {
         },
       },
     }));
-    const findings = found(three(AWAY), endless);
-    expect(findings.get('K5')).toMatchObject({ verdict: 'bug' });
-    expect(findings.get('K7')).toMatchObject({ verdict: 'bug' });
+    const results = checkProperties(createThreeNodeScenario(PARTITION_LEADER), ignoresDeadline);
+    expect(results.get('K5')).toMatchObject({ verdict: 'bug' });
+    expect(results.get('K7')).toMatchObject({ verdict: 'bug' });
   });
 
   it("K6: detects candidates that poll only once", () => {
-    const once = changed('candidate', (part) => ({
+    const stopsPolling = mutateLayer('candidate', (part) => ({
       ...part,
       timeouts: {
         ...part.timeouts,
@@ -171,7 +171,7 @@ describe("detection of injected bugs", () => {
         },
       },
     }));
-    const scenario = three(LOST, { untilMs: 60_000 });
-    expect(found(scenario, once).get('K6')).toMatchObject({ verdict: 'stalled' });
+    const scenario = createThreeNodeScenario(CRASH_LEADER, { untilMs: 60_000 });
+    expect(checkProperties(scenario, stopsPolling).get('K6')).toMatchObject({ verdict: 'stalled' });
   });
 });

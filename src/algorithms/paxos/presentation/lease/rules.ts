@@ -3,53 +3,53 @@
  * rule applies. `i` is the node itself, T is the lease duration, and M is an acceptor's wait after
  * a restart.
  */
-import type { Json, Step, Values } from '../../../../engine/protocol';
-import { shown } from '../../../../sdk/conditions';
-import { pseudocodeOf } from '../../../../sdk/ruleTable';
-import type { Condition, Rules, Told } from '../../../../sdk/ruleTable';
+import type { Json, Step, ConditionValues } from '../../../../engine/protocol';
+import { formatPseudocodeValue } from '../../../../sdk/conditions';
+import { buildPseudocode } from '../../../../sdk/ruleTable';
+import type { RuleCondition, TypedRuleTable, RuleContext } from '../../../../sdk/ruleTable';
 import { appliesRule } from '../../../shared/deviations';
-import { named } from '../../protocol/lease/ballot';
+import { formatLeaseBallot } from '../../protocol/lease/ballot';
 import type { LeaseParams, LeaseState } from '../../protocol/lease/types';
 import { defineCondition } from '../conditions';
-import { findTimerMs, getCommonValues } from '../sentenceValues';
+import { findTimerMs, getCommonSentenceValues } from '../sentenceValues';
 
 const BASIC = 'PaxosLease, section 3';
 const RELEASING = 'PaxosLease, section 7: releasing leases';
 const LIVENESS = 'PaxosLease, section 5: liveness';
 const KEYSPACE = 'PaxosLease, section 6: extending leases; timing from Keyspace';
 const HINTS = 'PaxosLease, section 3: learn messages are hints';
-const OURS = 'Conclave design choice; not specified in the paper';
+const DESIGN_CHOICE = 'Conclave design choice; not specified in the paper';
 
 const START = 'On start or restart';
-const TRY = 'Proposer: starting a round';
+const START_ROUND = 'Proposer: starting a round';
 const PREPARED = 'Proposer: on PrepareReply';
 const PROPOSED = 'Proposer: on ProposeReply';
 const REFUSED = 'Proposer: on Nack';
-const END = 'Proposer: lease timer';
+const LEASE_TIMER = 'Proposer: lease timer';
 const ACCEPT = 'Acceptor';
 const LEARN = 'Learner: hints';
 const RELEASE = 'Release';
 
-type LeaseStep = Told<LeaseState, LeaseParams>;
+type LeaseStep = RuleContext<LeaseState, LeaseParams>;
 
 const formatBallot = (ballot: Json | undefined, { world }: Step): string =>
-  named(Number(ballot), world.candidates);
+  formatLeaseBallot(Number(ballot), world.candidates);
 
-const formatLeft = (us: Json | undefined): string => `${Number(us) / 1000} ms left`;
+const formatTimeLeft = (us: Json | undefined): string => `${Number(us) / 1000} ms left`;
 
-const formatRound = ({ b, ballot, phase }: Values, step: Step): string =>
-  `${formatBallot(b, step)}, ${formatBallot(ballot, step)} ${shown(phase)}`;
+const formatRound = ({ b, ballot, phase }: ConditionValues, step: Step): string =>
+  `${formatBallot(b, step)}, ${formatBallot(ballot, step)} ${formatPseudocodeValue(phase)}`;
 
-const formatAcceptance = ({ b, phase, leftUs }: Values, step: Step): string =>
-  `${formatBallot(b, step)}, ${phase === 'propose' ? formatLeft(leftUs) : shown(phase)}`;
+const formatAcceptance = ({ b, phase, leftUs }: ConditionValues, step: Step): string =>
+  `${formatBallot(b, step)}, ${phase === 'propose' ? formatTimeLeft(leftUs) : formatPseudocodeValue(phase)}`;
 
-const formatRelease = ({ accepted, b }: Values, step: Step): string =>
+const formatRelease = ({ accepted, b }: ConditionValues, step: Step): string =>
   `${formatBallot(accepted, step)}, ${formatBallot(b, step)}`;
 
-const formatLearn = ({ holder, phase, leftUs }: Values): string =>
-  `${holder === true ? 'holder' : shown(phase)}, ${formatLeft(leftUs)}`;
+const formatLearn = ({ holder, phase, leftUs }: ConditionValues): string =>
+  `${holder === true ? 'holder' : formatPseudocodeValue(phase)}, ${formatTimeLeft(leftUs)}`;
 
-function compareBallots(text: string): Condition {
+function compareBallots(text: string): RuleCondition {
   return defineCondition(text, ({ b, promised }, step) => {
     const sign = b === promised ? '=' : Number(b) < Number(promised) ? '<' : '>';
     return `${formatBallot(b, step)} ${sign} ${formatBallot(promised, step)}`;
@@ -57,13 +57,13 @@ function compareBallots(text: string): Condition {
 }
 
 /** `from` is always a node ID here. `asker` (the sender) and `whom` (the receiver) may be "itself". */
-export function getLeaseValues(told: Told<unknown, unknown>): Values {
-  const { from, node } = told.step;
+export function getLeaseValues(input: RuleContext<unknown, unknown>): ConditionValues {
+  const { from, node } = input.step;
   const [asker, whom] = from === node ? ['itself', 'itself'] : [from, node];
-  return { ...getCommonValues(told), from, asker, whom };
+  return { ...getCommonSentenceValues(input), from, asker, whom };
 }
 
-const tellIfRoundStarts = ({ step }: LeaseStep): Values => ({
+const getStartsRoundValue = ({ step }: LeaseStep): ConditionValues => ({
   startsRound: appliesRule(step, 'LPR1'),
 });
 
@@ -74,30 +74,30 @@ function classifyIgnoredReply({ step, before, message }: LeaseStep): string {
   return before.accepts.some((node) => node === step.from) ? 'duplicate' : 'late';
 }
 
-export const leaseTable = {
+export const leaseRuleTable = {
   LST1: {
     group: START,
     source: BASIC,
     lines: ['on start, if i is a proposer: start a round after proposeAt'],
     if: 'i is a proposer',
-    say: {
+    caption: {
       by: 'startsRound',
       true: '{{node}} starts and sends Prepare to all acceptors to find out whether the lease is free.',
       false: '{{node}} starts and will request the lease in {{waitMs}} ms.',
     },
-    tell: (told) => ({ ...tellIfRoundStarts(told), waitMs: findTimerMs(told.step, 'retry') }),
+    getValues: (input) => ({ ...getStartsRoundValue(input), waitMs: findTimerMs(input.step, 'retry') }),
   },
   LST3: {
     group: START,
     source: BASIC,
     do: 'on restart: restarts := restarts + 1; persist; start the retry timer',
-    say: {
+    caption: {
       by: 'silentMs',
       null: '{{node}} restarts and has forgotten its promises, but it will reply to proposers immediately.',
       other:
         '{{node}} restarts and has forgotten its promises, so it will not reply to any proposer for {{silentMs}} ms.',
     },
-    tell: ({ step }) => ({ silentMs: findTimerMs(step, 'silence') }),
+    getValues: ({ step }) => ({ silentMs: findTimerMs(step, 'silence') }),
   },
   LST4: {
     group: START,
@@ -109,34 +109,34 @@ export const leaseTable = {
     source: 'scenario',
     lines: ['if the scenario names a holder: start as if all had just accepted it'],
     if: 'the scenario names a holder',
-    say: {
+    caption: {
       by: 'isHolder',
       true: 'The run starts with {{node}} already holding the lease.',
       false: 'At the start of the run, {{node}} has already accepted {{owner}} as the leaseholder.',
     },
-    tell: ({ after }) => ({ isHolder: after.held !== null, owner: after.accepted?.owner ?? null }),
+    getValues: ({ after }) => ({ isHolder: after.held !== null, owner: after.accepted?.owner ?? null }),
   },
   LRT1: {
-    group: TRY,
+    group: START_ROUND,
     source: LIVENESS,
     lines: ['when the retry timer fires: start a round'],
     if: 'i is a proposer',
-    say: {
+    caption: {
       by: 'isHolder',
       false: '{{node}} tries to acquire the lease and sends Prepare to all acceptors.',
       true: '{{node}} tries again to extend its lease and sends Prepare to all acceptors.',
     },
-    tell: ({ after }) => ({ isHolder: after.held !== null }),
+    getValues: ({ after }) => ({ isHolder: after.held !== null }),
   },
   LEX1: {
-    group: TRY,
+    group: START_ROUND,
     source: KEYSPACE,
     lines: ['when the extend timer fires, if i holds the lease: start a round'],
     if: 'i holds the lease',
-    say: '{{node}} tries to extend its lease and sends Prepare to all acceptors.',
+    caption: '{{node}} tries to extend its lease and sends Prepare to all acceptors.',
   },
   LPR1: {
-    group: TRY,
+    group: START_ROUND,
     source: BASIC,
     lines: [
       'to start a round: b := (highest run seen + 1, restarts, i)',
@@ -154,13 +154,13 @@ export const leaseTable = {
       'the retry timeout has not expired',
       'the reply is empty or names i',
     ],
-    say: {
+    caption: {
       by: 'isEmpty',
       true: '{{from}} reports to {{whom}} that the lease is free. The proposer has {{open}} of the {{needed}} replies it needs.',
       false:
         '{{from}} reports to {{whom}} that there is no competing lease. The proposer has {{open}} of the {{needed}} replies it needs.',
     },
-    tell: ({ after, message }) => ({ isEmpty: message['owner'] === null, open: after.open.length }),
+    getValues: ({ after, message }) => ({ isEmpty: message['owner'] === null, open: after.open.length }),
   },
   LPR3: {
     group: PREPARED,
@@ -170,13 +170,13 @@ export const leaseTable = {
       '    then send Propose(b, i, T) to all',
     ],
     if: 'open >= majority',
-    say: {
+    caption: {
       by: 'isHolder',
       false:
         'A majority reports that the lease is free. {{node}} starts its {{leaseMs}} ms lease timer and then sends Propose.',
       true: 'A majority reports no competing lease. {{node}} starts a new {{leaseMs}} ms lease timer and then sends Propose to extend its lease.',
     },
-    tell: ({ before, params }) => ({
+    getValues: ({ before, params }) => ({
       isHolder: before.held !== null,
       leaseMs: params.leaseUs / 1000,
     }),
@@ -186,14 +186,14 @@ export const leaseTable = {
     source: BASIC,
     lines: ['if the reply names another owner: count it as a rejection'],
     if: 'the reply names another owner',
-    say: '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}.',
+    caption: '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}.',
   },
   LPR5: {
     group: PREPARED,
-    source: OURS,
+    source: DESIGN_CHOICE,
     lines: ['if a majority is no longer possible: wait for the retry timer'],
     if: 'acceptors that have not rejected < majority',
-    say: {
+    caption: {
       by: 'type',
       PrepareReply:
         '{{from}} reports to {{whom}} that it has granted the lease to {{owner}}. Unable to win a majority, {{node}} will retry later.',
@@ -202,10 +202,10 @@ export const leaseTable = {
   },
   LPR6: {
     group: PREPARED,
-    source: OURS,
+    source: DESIGN_CHOICE,
     lines: ['if the reply is from another round, a duplicate or late: ignore it'],
     if: defineCondition('the reply is from another round, a duplicate or late', formatRound),
-    say: '{{node}} ignores a late PrepareReply from {{asker}}.',
+    caption: '{{node}} ignores a late PrepareReply from {{asker}}.',
   },
   LPP1: {
     group: PROPOSED,
@@ -215,8 +215,8 @@ export const leaseTable = {
       'the reply is current, not a duplicate, and at least T/14 is left',
       formatAcceptance,
     ),
-    say: '{{from}} has accepted {{whom}} as the leaseholder. The proposer has {{accepts}} of the {{needed}} acceptances it needs.',
-    tell: ({ after }) => ({ accepts: after.accepts.length }),
+    caption: '{{from}} has accepted {{whom}} as the leaseholder. The proposer has {{accepts}} of the {{needed}} acceptances it needs.',
+    getValues: ({ after }) => ({ accepts: after.accepts.length }),
   },
   LPP2: {
     group: PROPOSED,
@@ -226,13 +226,13 @@ export const leaseTable = {
       '    until its timer expires; send Learn; extend after 1/7 of the time left',
     ],
     if: 'accepted >= majority',
-    say: {
+    caption: {
       by: 'wasHolder',
       false:
         'A majority has accepted {{node}}’s proposal. By its own timer, it holds the lease for the next {{leftMs}} ms.',
       true: 'A majority has accepted {{node}}’s extension. By its own timer, it holds the lease for the next {{leftMs}} ms.',
     },
-    tell: ({ before, values }) => ({
+    getValues: ({ before, values }) => ({
       wasHolder: before.held !== null,
       leftMs: Math.round(Number(values['leftUs']) / 1000),
     }),
@@ -245,7 +245,7 @@ export const leaseTable = {
       of: 'LPP1',
       if: defineCondition('the reply is stale, a duplicate or too late', formatAcceptance),
     },
-    say: {
+    caption: {
       by: 'reply',
       surplus: '{{node}} receives a ProposeReply from {{asker}} but already holds the lease.',
       stale:
@@ -253,33 +253,33 @@ export const leaseTable = {
       duplicate: '{{node}} ignores a duplicate ProposeReply from {{asker}}.',
       late: '{{node}} ignores a ProposeReply from {{asker}} because too little time is left on the lease.',
     },
-    tell: (told) => ({ reply: classifyIgnoredReply(told) }),
+    getValues: (input) => ({ reply: classifyIgnoredReply(input) }),
   },
   LNK1: {
     group: REFUSED,
-    source: OURS,
+    source: DESIGN_CHOICE,
     lines: ['on Nack(b, c): record c; count it as a rejection'],
     if: 'the Nack is for the current round and not a duplicate',
-    say: '{{node}} receives a Nack because {{from}} has promised a higher ballot.',
+    caption: '{{node}} receives a Nack because {{from}} has promised a higher ballot.',
   },
   LNK2: {
     group: REFUSED,
-    source: OURS,
+    source: DESIGN_CHOICE,
     lines: ['on any other Nack(b, c): only record c'],
     else: { of: 'LNK1', if: 'the Nack is from another round or a duplicate' },
-    say: '{{node}} receives a Nack from {{asker}} that no longer affects its current round.',
+    caption: '{{node}} receives a Nack from {{asker}} that no longer affects its current round.',
   },
   LLE1: {
-    group: END,
+    group: LEASE_TIMER,
     source: BASIC,
     lines: [
       'when the lease timer expires: give up the lease,',
       '  or drop the proposal if it is still pending',
     ],
     if: defineCondition('i holds the lease or has a pending proposal', ({ holder, phase }) =>
-      holder === true ? 'holds the lease' : shown(phase),
+      holder === true ? 'holds the lease' : formatPseudocodeValue(phase),
     ),
-    say: {
+    caption: {
       by: 'holder',
       true: '{{node}}’s lease timer expires, so it no longer holds the lease.',
       false:
@@ -291,7 +291,7 @@ export const leaseTable = {
     source: BASIC,
     lines: ['during the restart wait: do not reply to any message'],
     if: 'i is in its restart wait',
-    say: '{{node}} does not reply to {{asker}} because it restarted recently and may have forgotten a promise.',
+    caption: '{{node}} does not reply to {{asker}} because it restarted recently and may have forgotten a promise.',
   },
   LAC1: {
     group: ACCEPT,
@@ -301,12 +301,12 @@ export const leaseTable = {
       '  reply with the accepted proposal, or empty',
     ],
     if: compareBallots('b >= promised'),
-    say: {
+    caption: {
       by: 'isFree',
       true: '{{node}} replies to {{asker}} that the lease is free.',
       false: '{{node}} replies to {{asker}} that it has granted the lease to {{owner}}.',
     },
-    tell: ({ before: { accepted } }) => ({
+    getValues: ({ before: { accepted } }) => ({
       isFree: accepted === null,
       owner: accepted?.owner ?? null,
     }),
@@ -316,12 +316,12 @@ export const leaseTable = {
     source: BASIC,
     lines: ['on Prepare(b) or Propose(b), b < promised: reply Nack if nack is on'],
     if: compareBallots('b < promised'),
-    say: {
+    caption: {
       by: 'nack',
       true: '{{node}} sends a Nack to {{asker}} because it has promised a higher ballot.',
       false: '{{node}} does not reply to {{asker}} because it has promised a higher ballot.',
     },
-    tell: ({ params }) => ({ nack: params.nack }),
+    getValues: ({ params }) => ({ nack: params.nack }),
   },
   LAC3: {
     group: ACCEPT,
@@ -331,22 +331,22 @@ export const leaseTable = {
       '  accepted := (b, p); start timer T; reply',
     ],
     if: compareBallots('b >= promised'),
-    say: '{{node}} accepts {{owner}} as the leaseholder for the next {{leaseMs}} ms.',
-    tell: ({ message }) => ({ leaseMs: Number(message['forUs']) / 1000 }),
+    caption: '{{node}} accepts {{owner}} as the leaseholder for the next {{leaseMs}} ms.',
+    getValues: ({ message }) => ({ leaseMs: Number(message['forUs']) / 1000 }),
   },
   LAC4: {
     group: ACCEPT,
     source: BASIC,
     lines: ['when timer T expires: accepted := empty; keep promised'],
     if: 'a proposal is accepted',
-    say: 'The lease that {{node}} granted to {{owner}} expires. This acceptor now considers the lease free.',
+    caption: 'The lease that {{node}} granted to {{owner}} expires. This acceptor now considers the lease free.',
   },
   LAC8: {
     group: ACCEPT,
     source: BASIC,
     lines: ['when the restart wait M expires: resume replying'],
     if: 'i is in its restart wait',
-    say: '{{node}} has waited long enough after its restart and resumes replying to proposers.',
+    caption: '{{node}} has waited long enough after its restart and resumes replying to proposers.',
   },
   LLN1: {
     group: LEARN,
@@ -362,7 +362,7 @@ export const leaseTable = {
         formatLearn,
       ),
     },
-    say: '{{node}} learns that {{from}} holds the lease, so it follows {{from}} and does not request the lease.',
+    caption: '{{node}} learns that {{from}} holds the lease, so it follows {{from}} and does not request the lease.',
   },
   LLN2: {
     group: LEARN,
@@ -372,62 +372,62 @@ export const leaseTable = {
       'i is the holder or is proposing, or the Learn is stale or late',
       formatLearn,
     ),
-    say: '{{node}} ignores a Learn message in which {{from}} claims the lease.',
+    caption: '{{node}} ignores a Learn message in which {{from}} claims the lease.',
   },
   LLN3: {
     group: LEARN,
     source: HINTS,
     lines: ['when the hint expires: holder := none; if i is a proposer, start a round'],
     if: 'a holder is known',
-    say: {
+    caption: {
       by: 'startsRound',
       true: '{{node}} has not heard from the leaseholder {{owner}} in time, so it sends Prepare to all acceptors.',
       false:
         '{{node}} has not heard from the leaseholder {{owner}} in time and no longer knows who holds the lease.',
     },
-    tell: tellIfRoundStarts,
+    getValues: getStartsRoundValue,
   },
   LRE1: {
     group: RELEASE,
     source: RELEASING,
     lines: ['on a release request: give up the lease,', '  then send Release(b) to all'],
     if: 'i holds the lease',
-    say: '{{node}} steps down and then sends Release to all acceptors.',
+    caption: '{{node}} steps down and then sends Release to all acceptors.',
   },
   LRE2: {
     group: RELEASE,
     source: RELEASING,
     lines: ['  if i does not hold the lease: do nothing'],
     else: { of: 'LRE1', if: 'i does not hold the lease' },
-    say: '{{node}} has no lease to release.',
+    caption: '{{node}} has no lease to release.',
   },
   LAC5: {
     group: RELEASE,
     source: RELEASING,
     lines: ['on Release(b), if the accepted ballot is b: accepted := empty'],
     if: defineCondition('the accepted ballot is b', formatRelease),
-    say: '{{node}} receives Release from {{asker}} and now considers the lease free.',
+    caption: '{{node}} receives Release from {{asker}} and now considers the lease free.',
   },
   LAC6: {
     group: RELEASE,
     source: RELEASING,
     lines: ['on any other Release: ignore it'],
     else: { of: 'LAC5', if: defineCondition('the accepted ballot is not b', formatRelease) },
-    say: '{{node}} ignores Release from {{asker}} because it has no record of that lease.',
+    caption: '{{node}} ignores Release from {{asker}} because it has no record of that lease.',
   },
   LLN4: {
     group: RELEASE,
     source: RELEASING,
     lines: ['on Release from the known holder: expire the hint'],
     if: 'the sender is the known holder',
-    say: {
+    caption: {
       by: 'startsRound',
       true: '{{from}} has released the lease, so {{node}} sends Prepare to all acceptors.',
       false: '{{from}} has released the lease, so {{node}} no longer considers it the leader.',
     },
-    tell: tellIfRoundStarts,
+    getValues: getStartsRoundValue,
   },
-} satisfies Rules<LeaseState, LeaseParams>;
+} satisfies TypedRuleTable<LeaseState, LeaseParams>;
 
-export const leaseRules = pseudocodeOf(leaseTable);
-export type LeaseRule = keyof typeof leaseTable;
+export const leaseRules = buildPseudocode(leaseRuleTable);
+export type LeaseRule = keyof typeof leaseRuleTable;

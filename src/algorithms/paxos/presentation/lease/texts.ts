@@ -1,9 +1,9 @@
 /** English UI text for PaxosLease. Rule captions are defined with the rules. */
-import { textsOf } from '../../../../sdk/ruleTable';
-import { leaseTable } from './rules';
+import { buildCaptionTexts } from '../../../../sdk/ruleTable';
+import { leaseRuleTable } from './rules';
 import { sharedTexts } from '../single/texts';
 
-const words = {
+const labels = {
   'role.waiting': 'no lease',
   'role.preparing': 'preparing',
   'role.proposing': 'proposing',
@@ -33,7 +33,7 @@ const words = {
   'until.retry': 'time until the next lease request',
 };
 
-const why = {
+const roleChangeReasons = {
   'why.started': 'it started',
   'why.returned': 'it restarted and lost its state',
   'why.seated': 'the scenario starts in this state',
@@ -50,7 +50,7 @@ const why = {
   'why.hintEnded': 'its hint about the leaseholder expired',
 };
 
-const panel = {
+const panelTexts = {
   'action.release': 'Release the lease',
 
   'param.proposers':
@@ -81,7 +81,7 @@ const panel = {
     'The leaseholder according to the last Learn message. This is only a hint, and it expires.',
 };
 
-const about = {
+const aboutTexts = {
   'about.assumes.1':
     'All clocks run at the same rate. They do not need to be synchronized, and message delays are unbounded.',
   'about.assumes.2':
@@ -99,9 +99,9 @@ const about = {
 export const en: { readonly [key: string]: string } = {
   toWin: 'A node becomes the leader once a majority has granted it the lease.',
   ...sharedTexts,
-  ...words,
-  ...why,
-  ...textsOf(leaseTable),
-  ...panel,
-  ...about,
+  ...labels,
+  ...roleChangeReasons,
+  ...buildCaptionTexts(leaseRuleTable),
+  ...panelTexts,
+  ...aboutTexts,
 };

@@ -4,81 +4,81 @@
  */
 import type {
   AnyMessage,
-  Face,
-  Held,
+  Presentation,
+  BlockingLease,
   Json,
-  MessageFace,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
-  Until,
+  Decoration,
+  LayerState,
+  Deadline,
   WorldView,
 } from '../../../../engine/protocol';
-import { majority } from '../../../shared/quorum';
+import { getMajoritySize } from '../../../shared/quorum';
 import { appliesRule } from '../../../shared/deviations';
 import { holdsLease } from '../../protocol/lease/authority';
-import { placeOf, runOf } from '../../protocol/lease/ballot';
-import { sentencesOf } from '../../../../sdk/ruleTable';
-import { getLeaseValues, leaseTable } from './rules';
+import { getProposerPosition, getRunCounter } from '../../protocol/lease/ballot';
+import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
+import { getLeaseValues, leaseRuleTable } from './rules';
 import { en } from './texts';
 import type { LeaseParams, LeaseState } from '../../protocol/lease/types';
 
-const FREE: MessageFace = {
+const PREPARE: MessageStyle = {
   word: 'word.lease.prepare',
   initial: 'P',
   shape: 'request',
-  colour: 'ask',
+  color: 'ask',
 };
-const MORE: MessageFace = { ...FREE, word: 'word.lease.prepareMore' };
-const OPEN: MessageFace = { word: 'word.lease.open', initial: 'PR', shape: 'grant', colour: 'yes' };
-const HELD: MessageFace = {
+const PREPARE_EXTENSION: MessageStyle = { ...PREPARE, word: 'word.lease.prepareMore' };
+const REPLY_FREE: MessageStyle = { word: 'word.lease.open', initial: 'PR', shape: 'grant', color: 'yes' };
+const REPLY_TAKEN: MessageStyle = {
   word: 'word.lease.held',
   initial: 'PR',
   shape: 'refusal',
-  colour: 'no',
+  color: 'no',
 };
-const TAKE: MessageFace = {
+const PROPOSE: MessageStyle = {
   word: 'word.lease.propose',
   initial: 'PP',
   shape: 'request',
-  colour: 'ask',
+  color: 'ask',
 };
-const ACCEPTED: MessageFace = {
+const ACCEPTED: MessageStyle = {
   word: 'word.lease.accepted',
   initial: 'PPR',
   shape: 'grant',
-  colour: 'yes',
+  color: 'yes',
 };
-const NACK: MessageFace = { word: 'word.lease.nack', initial: 'N', shape: 'refusal', colour: 'no' };
-const RELEASE: MessageFace = {
+const NACK: MessageStyle = { word: 'word.lease.nack', initial: 'N', shape: 'refusal', color: 'no' };
+const RELEASE: MessageStyle = {
   word: 'word.lease.release',
   initial: 'R',
   shape: 'announce',
-  colour: 'lead',
+  color: 'lead',
 };
-const LEARN: MessageFace = {
+const LEARN: MessageStyle = {
   word: 'word.lease.learn',
   initial: 'L',
   shape: 'announce',
-  colour: 'lead',
+  color: 'lead',
 };
 
 /** Formats a ballot as its run counter and proposer position, such as `3.2`. */
-function short(ballot: unknown): string {
-  return `${runOf(Number(ballot))}.${placeOf(Number(ballot))}`;
+function formatShortBallot(ballot: unknown): string {
+  return `${getRunCounter(Number(ballot))}.${getProposerPosition(Number(ballot))}`;
 }
 
 const withBallot =
-  (face: MessageFace) =>
-  (message: AnyMessage): MessageFace => ({ ...face, carries: short(message['b']) });
+  (style: MessageStyle) =>
+  (message: AnyMessage): MessageStyle => ({ ...style, carries: formatShortBallot(message['b']) });
 
-const messages: Face['messages'] = {
-  Prepare: (m) => withBallot(m['extends'] === true ? MORE : FREE)(m),
+const messages: Presentation['messages'] = {
+  Prepare: (m) => withBallot(m['extends'] === true ? PREPARE_EXTENSION : PREPARE)(m),
   PrepareReply: (m) =>
-    m['owner'] === null || placeOf(Number(m['accepted'])) === placeOf(Number(m['b']))
-      ? withBallot(OPEN)(m)
-      : withBallot(HELD)(m),
-  Propose: withBallot(TAKE),
+    m['owner'] === null || getProposerPosition(Number(m['accepted'])) === getProposerPosition(Number(m['b']))
+      ? withBallot(REPLY_FREE)(m)
+      : withBallot(REPLY_TAKEN)(m),
+  Propose: withBallot(PROPOSE),
   ProposeReply: withBallot(ACCEPTED),
   Nack: withBallot(NACK),
   Release: withBallot(RELEASE),
@@ -89,11 +89,11 @@ const messages: Face['messages'] = {
  * Finds the timer that stops an acceptor from granting the lease to any node but `owner`. `dueUs`
  * is in simulation time.
  */
-function shield(
+function findBlockingTimer(
   world: WorldView,
   id: NodeId,
   owner: NodeId,
-): { readonly until: Until; readonly dueUs: number } | null {
+): { readonly until: Deadline; readonly dueUs: number } | null {
   const { up, state, timers } = world.node(id);
   if (!up) return null;
   const { silent, accepted } = state as LeaseState;
@@ -106,28 +106,28 @@ function shield(
  * Returns the timer after which another proposer could find the lease free on a majority of
  * acceptors.
  */
-function protectedUntil(world: WorldView, owner: NodeId): Until | null {
+function findProtectionEnd(world: WorldView, owner: NodeId): Deadline | null {
   const all = world.candidates;
-  const shields = all
-    .flatMap((id) => shield(world, id, owner) ?? [])
+  const blockingTimers = all
+    .flatMap((id) => findBlockingTimer(world, id, owner) ?? [])
     .sort((a, b) => b.dueUs - a.dueUs);
   // Crashed acceptors cannot reply to a competing proposer either.
   const down = all.filter((id) => !world.node(id).up).length;
-  const needed = all.length - majority(all.length) + 1 - down;
-  return (needed < 1 ? shields[0] : shields[needed - 1])?.until ?? null;
+  const needed = all.length - getMajoritySize(all.length) + 1 - down;
+  return (needed < 1 ? blockingTimers[0] : blockingTimers[needed - 1])?.until ?? null;
 }
 
 /**
  * While there is no leader, finds a former holder's lease that enough acceptors still honor to
  * block every other proposer.
  */
-function heldBy(world: WorldView): Held | null {
+function findLingeringLease(world: WorldView): BlockingLease | null {
   for (const of of world.candidates) {
     const { up, state } = world.node(of);
     // Skip a proposer that is still acquiring the lease: its grants are not left over from an old
     // lease.
     if (up && (state as LeaseState).phase !== 'none') continue;
-    const until = protectedUntil(world, of);
+    const until = findProtectionEnd(world, of);
     if (until === null || !('timer' in until) || until.timer !== 'accepted') continue;
     const { leaseUs: wholeUs } = world.params as LeaseParams;
     return { what: 'held.lease', of, until, wholeUs, label: 'lease.left', endedBy: 'Release' };
@@ -135,15 +135,15 @@ function heldBy(world: WorldView): Held | null {
   return null;
 }
 
-function answers(
+function createReplyRing(
   { candidates }: WorldView,
   yes: readonly NodeId[],
   no: readonly NodeId[],
   label: string,
-): Ornament {
+): Decoration {
   return {
     kind: 'voters',
-    notch: majority(candidates.length),
+    notch: getMajoritySize(candidates.length),
     voters: candidates.map((node) => ({
       node,
       vote: yes.includes(node) ? 'yes' : no.includes(node) ? 'no' : 'pending',
@@ -152,16 +152,16 @@ function answers(
   };
 }
 
-function ornaments(state: PartState, world: WorldView, node: NodeId): readonly Ornament[] {
+function getDecorations(state: LayerState, world: WorldView, node: NodeId): readonly Decoration[] {
   const s = state as LeaseState;
   const wholeUs = (world.params as LeaseParams).leaseUs;
   if (s.held !== null) {
-    const holder: Until = { timer: 'lease', of: node, key: s.held.timer };
-    const service = protectedUntil(world, node);
+    const holder: Deadline = { timer: 'lease', of: node, key: s.held.timer };
+    const service = findProtectionEnd(world, node);
     return [{ kind: 'lease', wholeUs, holder, service, label: 'lease.lease' }];
   }
-  if (s.phase === 'prepare') return [answers(world, s.open, s.against, 'lease.open')];
-  if (s.phase === 'propose') return [answers(world, s.accepts, s.against, 'lease.accepts')];
+  if (s.phase === 'prepare') return [createReplyRing(world, s.open, s.against, 'lease.open')];
+  if (s.phase === 'propose') return [createReplyRing(world, s.accepts, s.against, 'lease.accepts')];
   if (s.silent) return [{ kind: 'window', timer: 'silence', label: 'lease.silence' }];
   const { accepted } = s;
   // Show the time left only for a former holder's lease, which blocks other proposers until it
@@ -170,36 +170,36 @@ function ornaments(state: PartState, world: WorldView, node: NodeId): readonly O
   return [{ kind: 'arc', until: { timer: 'accepted', of: node }, wholeUs, label: 'lease.left' }];
 }
 
-function one(name: string, value: Json, durable = false, help = name) {
+function describeVariable(name: string, value: Json, durable = false, help = name) {
   return { name, value, durable, help: `var.${help}` };
 }
 
 /**
  * The node list is not available here, so ballots show the proposer's position instead of its ID.
  */
-function variables(state: PartState): ReturnType<Face['variables']> {
+function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as LeaseState;
-  const ballot = (b: number | undefined): Json => (b === undefined || b === 0 ? null : short(b));
+  const ballot = (b: number | undefined): Json => (b === undefined || b === 0 ? null : formatShortBallot(b));
   return [
-    one('restarts', s.stable.restarts, true),
-    one('run', s.run),
-    one('phase', s.phase),
-    one('ballot', ballot(s.ballot)),
-    one('open', [...s.open]),
-    one('against', [...s.against]),
-    one('accepts', [...s.accepts]),
-    one('held', ballot(s.held?.ballot)),
-    one('silent', s.silent),
-    one('highestPromised', ballot(s.promised), false, 'promised'),
-    one(
+    describeVariable('restarts', s.stable.restarts, true),
+    describeVariable('run', s.run),
+    describeVariable('phase', s.phase),
+    describeVariable('ballot', ballot(s.ballot)),
+    describeVariable('open', [...s.open]),
+    describeVariable('against', [...s.against]),
+    describeVariable('accepts', [...s.accepts]),
+    describeVariable('held', ballot(s.held?.ballot)),
+    describeVariable('silent', s.silent),
+    describeVariable('highestPromised', ballot(s.promised), false, 'promised'),
+    describeVariable(
       'acceptedProposal',
-      s.accepted === null ? null : `${s.accepted.owner}, ${short(s.accepted.ballot)}`,
+      s.accepted === null ? null : `${s.accepted.owner}, ${formatShortBallot(s.accepted.ballot)}`,
     ),
-    one('hint', s.hint?.owner ?? null),
+    describeVariable('hint', s.hint?.owner ?? null),
   ];
 }
 
-export const leaseFace: Face = {
+export const leasePresentation: Presentation = {
   roles: {
     waiting: { glyph: 'plain', word: 'role.waiting' },
     preparing: { glyph: 'hand', word: 'role.preparing' },
@@ -221,12 +221,12 @@ export const leaseFace: Face = {
     const { leaseUs, retryUsMax } = params as LeaseParams;
     return { routineUs: Math.ceil(leaseUs / 7), detectionUs: leaseUs + retryUsMax };
   },
-  heldBy,
+  heldBy: findLingeringLease,
   electedBy: () => 'why.holds',
   badge: () => null,
-  sentences: sentencesOf(leaseTable, getLeaseValues),
-  variables,
-  ornaments,
+  sentences: buildCaptionFunctions(leaseRuleTable, getLeaseValues),
+  variables: getVariables,
+  decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3', 'about.differs.4'],

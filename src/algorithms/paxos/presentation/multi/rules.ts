@@ -2,31 +2,31 @@
  * The Multi-Paxos rules by ID, with pseudocode, conditions and captions. The handlers decide which
  * rule applies. `i` is the node itself, which is proposer, acceptor and learner.
  */
-import type { Json, Step, Values } from '../../../../engine/protocol';
-import { shown } from '../../../../sdk/conditions';
-import { pseudocodeOf } from '../../../../sdk/ruleTable';
-import type { Rules } from '../../../../sdk/ruleTable';
+import type { Json, Step, ConditionValues } from '../../../../engine/protocol';
+import { formatPseudocodeValue } from '../../../../sdk/conditions';
+import { buildPseudocode } from '../../../../sdk/ruleTable';
+import type { TypedRuleTable } from '../../../../sdk/ruleTable';
 import type { MultiParams, MultiState, NumberedSlot } from '../../protocol/types';
 import { NACK_IS_OFF, defineCondition, defineEquality, formatNack } from '../conditions';
 
 const PROMISES = 'Lamport, Paxos Made Simple, section 2.2';
 const LOG = 'Lamport, Paxos Made Simple, section 3';
-const OURS = 'Conclave design choice; not specified in the paper';
+const DESIGN_CHOICE = 'Conclave design choice; not specified in the paper';
 
 const START = 'On start and restart';
-const ONE_A = 'Leader election: phase 1';
-const ONE_B = 'Acceptor: phase 1';
-const TWO_A = 'Leader: phase 2';
-const TWO_B = 'Acceptor: phase 2';
+const PHASE_1A = 'Leader election: phase 1';
+const PHASE_1B = 'Acceptor: phase 1';
+const PHASE_2A = 'Leader: phase 2';
+const PHASE_2B = 'Acceptor: phase 2';
 const LEARN = 'Learner';
-const BEAT = 'Heartbeats';
+const HEARTBEATS = 'Heartbeats';
 
 const UNANSWERED = defineCondition('b >= maxBal, or nack is off', ({ b, maxBal, nack }) =>
-  Number(b) >= Number(maxBal) ? `${shown(b)} >= ${shown(maxBal)}` : formatNack(nack),
+  Number(b) >= Number(maxBal) ? `${formatPseudocodeValue(b)} >= ${formatPseudocodeValue(maxBal)}` : formatNack(nack),
 );
 
-const formatPending = ({ role, pending }: Values): string =>
-  `${shown(role)}, ${pending === true ? 'pending' : 'not pending'}`;
+const formatPending = ({ role, pending }: ConditionValues): string =>
+  `${formatPseudocodeValue(role)}, ${pending === true ? 'pending' : 'not pending'}`;
 
 /** Formats a command as `“x = 1”` or `“read x”`. */
 function formatCommand(command: Json | undefined): string {
@@ -52,38 +52,38 @@ function formatSlotRange(slots: readonly number[]): string {
   return first === last ? `slot ${first}` : `slots ${first} to ${last}`;
 }
 
-export const multiTable = {
+export const multiPaxosRuleTable = {
   MST1: {
     group: START,
-    source: OURS,
+    source: DESIGN_CHOICE,
     do: 'on start: become follower; if i is a proposer, start the retry timer',
-    say: '{{node}} starts and waits to hear from a leader.',
+    caption: '{{node}} starts and waits to hear from a leader.',
   },
   MST2: {
     group: START,
-    source: OURS,
+    source: DESIGN_CHOICE,
     do: 'on restart: reload the persistent state, then do the same',
-    say: '{{node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
-    tell: ({ after }) => ({ maxBal: after.stable.maxBal, chosen: after.stable.ledger.length }),
+    caption: '{{node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
+    getValues: ({ after }) => ({ maxBal: after.stable.maxBal, chosen: after.stable.ledger.length }),
   },
   MST3: {
     group: START,
     source: 'scenario',
     do: 'if the scenario specifies logs or a leader: start with them',
-    say: {
+    caption: {
       by: 'role',
       none: '{{node}} starts with the log that the scenario specifies.',
       leader: 'The run starts with {{node}} as the leader in ballot {{b}}.',
       follower: 'The run starts with {{node}} as a follower of {{leader}}.',
     },
-    tell: ({ after: { leader, leaderBallot, role } }) => ({
+    getValues: ({ after: { leader, leaderBallot, role } }) => ({
       role: leader === null ? 'none' : role,
       leader,
       b: leaderBallot,
     }),
   },
   MRT1: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: LOG,
     lines: [
       'when the retry timer fires, if i is not the leader:',
@@ -92,23 +92,23 @@ export const multiTable = {
       '  send Prepare(b, first) to all, where first is the lowest unlearned slot',
     ],
     if: 'role is not leader',
-    say: {
+    caption: {
       by: 'writes',
       false:
         '{{node}} has not heard from a leader. It starts ballot {{b}} and sends Prepare to all acceptors for slots {{first}} and up.',
       true: '{{node}} has not heard from a leader. It starts ballot {{b}} and writes it to disk before sending Prepare.',
     },
-    tell: ({ after }) => ({ b: after.ballot, first: after.firstSlot }),
+    getValues: ({ after }) => ({ b: after.ballot, first: after.firstSlot }),
   },
   MRT2: {
-    group: ONE_A,
-    source: OURS,
+    group: PHASE_1A,
+    source: DESIGN_CHOICE,
     lines: ['when the retry timer fires, if i is the leader: do nothing'],
     else: { of: 'MRT1', if: defineEquality('role', 'leader') },
-    say: '{{node}} is already the leader, so it ignores the election timeout.',
+    caption: '{{node}} is already the leader, so it ignores the election timeout.',
   },
   MPP1: {
-    group: ONE_B,
+    group: PHASE_1B,
     source: PROMISES,
     lines: [
       'on Prepare(b, first), if b > maxBal:',
@@ -116,7 +116,7 @@ export const multiTable = {
       '  reply Promise(b, all accepted values in slots >= first)',
     ],
     if: 'b > maxBal',
-    say: {
+    caption: {
       by: 'reply',
       empty:
         '{{node}} sends Promise({{b}}) to {{from}} and will reject lower ballots. It has no accepted values to report.',
@@ -126,7 +126,7 @@ export const multiTable = {
         '{{node}} sends Promise({{b}}) to {{from}} and reports the values it has accepted for {{count}} slots.',
       writes: '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}.',
     },
-    tell: ({ step }) => {
+    getValues: ({ step }) => {
       const promise = step.effects.find((effect) => effect.do === 'send');
       if (promise === undefined) return { reply: 'writes' };
       const count = (promise.message['slots'] as readonly NumberedSlot[]).length;
@@ -134,51 +134,51 @@ export const multiTable = {
     },
   },
   MPP2: {
-    group: ONE_B,
+    group: PHASE_1B,
     source: PROMISES,
     lines: ['on Prepare(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
-    say: '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+    caption: '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   },
   MPP3: {
-    group: ONE_B,
+    group: PHASE_1B,
     source: PROMISES,
     lines: ['on any other Prepare: ignore it'],
     else: { of: 'MPP1', if: 'b <= maxBal' },
     if: UNANSWERED,
-    say: '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+    caption: '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   },
   MPM1: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: LOG,
     lines: ['on Promise(b, slots) for the current phase 1: count it'],
     if: ['b = ballot', defineEquality('role', 'preparing')],
-    say: '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
-    tell: ({ after }) => ({ yes: after.promises.length }),
+    caption: '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
+    getValues: ({ after }) => ({ yes: after.promises.length }),
   },
   MPM2: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: LOG,
     lines: ['  if a majority has promised: become leader; send Heartbeat to all'],
     if: 'promises >= majority',
-    say: 'A majority has promised ballot {{b}}, so {{node}} is the leader. There is nothing to recover from earlier ballots.',
+    caption: 'A majority has promised ballot {{b}}, so {{node}} is the leader. There is nothing to recover from earlier ballots.',
   },
   MPM3: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: LOG,
     lines: [
       '    if slots are reported: re-propose each one',
       '      with the value of the highest ballot reported for it;',
       '      fill any gaps with no-ops',
     ],
-    if: defineCondition('some slots are reported', ({ reported }) => `${shown(reported)} reported`),
-    say: {
+    if: defineCondition('some slots are reported', ({ reported }) => `${formatPseudocodeValue(reported)} reported`),
+    caption: {
       by: 'hasGaps',
       false:
         'A majority has promised ballot {{b}}, so {{node}} is the leader. It re-proposes what the acceptors reported for {{slots}}.',
       true: 'A majority has promised ballot {{b}}, so {{node}} is the leader. It sends Accept for {{slots}}, with a no-op in {{gaps}}.',
     },
-    tell: ({ step, before, message }) => {
+    getValues: ({ step, before, message }) => {
       const reported = [...before.reported, ...(message['slots'] as readonly NumberedSlot[])];
       const proposed = findProposedSlots(step);
       const gaps = proposed.filter((slot) => !reported.some((one) => one.slot === slot));
@@ -190,66 +190,66 @@ export const multiTable = {
     },
   },
   MPM5: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: LOG,
     lines: ['on any other Promise: ignore it'],
     if: 'the ballot is not in phase 1',
-    say: '{{node}} ignores a late Promise for ballot {{b}}.',
+    caption: '{{node}} ignores a late Promise for ballot {{b}}.',
   },
   MNK1: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: PROMISES,
     lines: ['on Nack(b, maxBal) for the current phase 1: count it'],
     if: ['b = ballot', defineEquality('role', 'preparing')],
-    say: '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
+    caption: '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
   },
   MNK2: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: PROMISES,
     lines: ['  if a majority is no longer possible: abandon the ballot'],
     if: 'acceptors that have not rejected < majority',
-    say: 'Ballot {{b}} can no longer win a majority, so {{node}} abandons it.',
+    caption: 'Ballot {{b}} can no longer win a majority, so {{node}} abandons it.',
   },
   MNK4: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: PROMISES,
     lines: ['on Nack(b, maxBal), if i is the leader of ballot b: step down'],
     if: [defineEquality('role', 'leader'), 'b = ballot'],
-    say: '{{node}} steps down because a Nack from {{from}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
+    caption: '{{node}} steps down because a Nack from {{from}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
   },
   MNK3: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: PROMISES,
     lines: ['on any other Nack: only record maxBal'],
     if: 'i is no longer running that ballot',
-    say: '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
+    caption: '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
   },
   MCR1: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: LOG,
     lines: [
       'on a client request, if i is the leader:',
       '  send Accept(b, next free slot, request) to all',
     ],
     if: defineEquality('role', 'leader'),
-    say: 'The leader, {{node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
-    tell: ({ before }) => ({ slot: before.nextSlot }),
+    caption: 'The leader, {{node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
+    getValues: ({ before }) => ({ slot: before.nextSlot }),
   },
   MCR2: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: LOG,
     lines: ['on a client request, otherwise: reject it and name the leader'],
     else: { of: 'MCR1', if: 'role is not leader' },
-    say: {
+    caption: {
       by: 'knowsLeader',
       false:
         '{{node}} is not the leader, so it rejects the request. It does not know of any leader.',
       true: '{{node}} is not the leader, so it rejects the request. It believes that {{leader}} is the leader.',
     },
-    tell: ({ before: { leader } }) => ({ knowsLeader: leader !== null, leader }),
+    getValues: ({ before: { leader } }) => ({ knowsLeader: leader !== null, leader }),
   },
   MAC1: {
-    group: TWO_B,
+    group: PHASE_2B,
     source: LOG,
     lines: [
       'on Accept(b, slot, value), if b >= maxBal:',
@@ -257,79 +257,79 @@ export const multiTable = {
       '  follow the owner of b; reply Accepted(b, slot)',
     ],
     if: 'b >= maxBal',
-    say: {
+    caption: {
       by: 'writes',
       false:
         '{{node}} accepts {{value}} for slot {{slot}} in ballot {{b}} and sends Accepted to {{from}}.',
       true: '{{node}} accepts {{value}} for slot {{slot}} in ballot {{b}} and writes the value to disk before replying.',
     },
-    tell: ({ message }) => ({ value: formatCommand(message['command'] as Json) }),
+    getValues: ({ message }) => ({ value: formatCommand(message['command'] as Json) }),
   },
   MAC2: {
-    group: TWO_B,
+    group: PHASE_2B,
     source: PROMISES,
     lines: ['on Accept(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
-    say: '{{node}} rejects the Accept for slot {{slot}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
+    caption: '{{node}} rejects the Accept for slot {{slot}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
   MAC3: {
-    group: TWO_B,
+    group: PHASE_2B,
     source: PROMISES,
     lines: ['on Accept(b), if b < maxBal and nack is off: ignore it'],
     else: { of: 'MAC1', if: 'b < maxBal' },
     if: NACK_IS_OFF,
-    say: '{{node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
+    caption: '{{node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
   MAD1: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: LOG,
     lines: ['on Accepted(b, slot), if i is the leader of b and slot is pending: count it'],
     if: defineCondition('i is the leader of b and slot is pending', formatPending),
-    say: '{{node}} has {{yes}} of the {{needed}} acceptances it needs for slot {{slot}}.',
-    tell: ({ after, message }) => ({
+    caption: '{{node}} has {{yes}} of the {{needed}} acceptances it needs for slot {{slot}}.',
+    getValues: ({ after, message }) => ({
       yes: after.proposals.find(({ slot }) => slot === message['slot'])?.from.length ?? 0,
     }),
   },
   MAD2: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: LOG,
     lines: [
       '  if a majority has accepted: the value is chosen',
       '    add it to the ledger; send Chosen(b, slot, value) to all other nodes',
     ],
     if: 'acceptances >= majority',
-    say: {
+    caption: {
       by: 'hasPeers',
       false: 'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen.',
       true: 'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen. {{node}} sends Chosen to the other nodes.',
     },
-    tell: ({ step, before, message }) => ({
+    getValues: ({ step, before, message }) => ({
       hasPeers: step.world.candidates.length > 1,
       value: formatCommand(before.proposals.find(({ slot }) => slot === message['slot'])?.command),
     }),
   },
   MAD3: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: LOG,
     lines: ['on any other Accepted: ignore it'],
     else: {
       of: 'MAD1',
       if: defineCondition('i is not the leader of b, or slot is not pending', formatPending),
     },
-    say: '{{node}} ignores a late Accepted message for slot {{slot}}.',
+    caption: '{{node}} ignores a late Accepted message for slot {{slot}}.',
   },
   MCH1: {
     group: LEARN,
     source: LOG,
     lines: ['on Chosen(b, slot, value), if slot is new: add it to the ledger'],
     if: 'slot is not in the ledger',
-    say: {
+    caption: {
       by: 'hasGap',
       false:
         '{{node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger is complete up to slot {{chosen}}.',
       true: '{{node}} learns that {{value}} was chosen for slot {{slot}}. Its ledger has a gap and is complete only up to slot {{chosen}}.',
     },
-    tell: ({ after, message }) => ({
+    getValues: ({ after, message }) => ({
       hasGap: after.stable.ledger.length < Number(message['slot']),
       chosen: after.stable.ledger.length,
       value: formatCommand(message['command'] as Json),
@@ -340,71 +340,71 @@ export const multiTable = {
     source: LOG,
     lines: ['on any other Chosen: ignore it'],
     else: { of: 'MCH1', if: 'slot is in the ledger' },
-    say: '{{node}} already knows the value chosen for slot {{slot}}.',
+    caption: '{{node}} already knows the value chosen for slot {{slot}}.',
   },
   MHB1: {
-    group: BEAT,
-    source: OURS,
+    group: HEARTBEATS,
+    source: DESIGN_CHOICE,
     lines: ['every heartbeatMs, if i is the leader: send Heartbeat(b, ledger) to all'],
     if: defineEquality('role', 'leader'),
-    say: '{{node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
+    caption: '{{node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
   },
   MHB2: {
-    group: BEAT,
-    source: OURS,
+    group: HEARTBEATS,
+    source: DESIGN_CHOICE,
     lines: ['  resend Accept for slots pending since the previous heartbeat'],
     if: 'slots have been pending since the last heartbeat',
-    say: '{{node}} sends a Heartbeat to the other nodes and resends Accept for pending {{slots}}.',
-    tell: ({ step }) => ({ slots: formatSlotRange(findProposedSlots(step)) }),
+    caption: '{{node}} sends a Heartbeat to the other nodes and resends Accept for pending {{slots}}.',
+    getValues: ({ step }) => ({ slots: formatSlotRange(findProposedSlots(step)) }),
   },
   MHB3: {
-    group: BEAT,
-    source: OURS,
+    group: HEARTBEATS,
+    source: DESIGN_CHOICE,
     lines: [
       'on Heartbeat(b), if b >= maxBal and b >= the ballot of the current leader:',
       '  follow the owner of b; restart the retry timer; reply HeartbeatReply(b, ledger)',
     ],
     if: 'b >= maxBal and b >= the leader’s ballot',
-    say: '{{node}} receives a Heartbeat for ballot {{b}} and recognizes {{leader}} as the leader.',
-    tell: ({ after }) => ({ leader: after.leader ?? '' }),
+    caption: '{{node}} receives a Heartbeat for ballot {{b}} and recognizes {{leader}} as the leader.',
+    getValues: ({ after }) => ({ leader: after.leader ?? '' }),
   },
   MHB4: {
-    group: BEAT,
+    group: HEARTBEATS,
     source: PROMISES,
     lines: ['on Heartbeat(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
-    say: '{{node}} rejects the Heartbeat from {{from}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
+    caption: '{{node}} rejects the Heartbeat from {{from}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
   MHB5: {
-    group: BEAT,
-    source: OURS,
+    group: HEARTBEATS,
+    source: DESIGN_CHOICE,
     lines: ['on any other Heartbeat: ignore it'],
     else: { of: 'MHB3', if: 'b < maxBal or b < the leader’s ballot' },
     if: UNANSWERED,
-    say: '{{node}} silently ignores the Heartbeat from {{from}} in ballot {{b}}, which is out of date.',
+    caption: '{{node}} silently ignores the Heartbeat from {{from}} in ballot {{b}}, which is out of date.',
   },
   MHR1: {
-    group: BEAT,
-    source: OURS,
+    group: HEARTBEATS,
+    source: DESIGN_CHOICE,
     lines: ['on HeartbeatReply(b, ledger), if the follower is up to date: do nothing'],
     if: 'follower’s ledger >= ledger at last heartbeat',
-    say: '{{node}} learns from a HeartbeatReply that {{from}}’s ledger is up to date.',
+    caption: '{{node}} learns from a HeartbeatReply that {{from}}’s ledger is up to date.',
   },
   MHR2: {
-    group: BEAT,
-    source: OURS,
+    group: HEARTBEATS,
+    source: DESIGN_CHOICE,
     lines: ['on HeartbeatReply, if the follower is missing slots: send Chosen for each'],
     else: { of: 'MHR1', if: 'follower’s ledger < ledger at last heartbeat' },
-    say: '{{from}}’s ledger is complete only up to slot {{chosen}}, so {{node}} sends Chosen for the missing slots.',
+    caption: '{{from}}’s ledger is complete only up to slot {{chosen}}, so {{node}} sends Chosen for the missing slots.',
   },
   MHR3: {
-    group: BEAT,
-    source: OURS,
+    group: HEARTBEATS,
+    source: DESIGN_CHOICE,
     lines: ['on HeartbeatReply for another ballot: ignore it'],
     if: 'i is not the leader of b',
-    say: '{{node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
+    caption: '{{node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
   },
-} satisfies Rules<MultiState, MultiParams>;
+} satisfies TypedRuleTable<MultiState, MultiParams>;
 
-export const multiRules = pseudocodeOf(multiTable);
-export type MultiRule = keyof typeof multiTable;
+export const multiPaxosRules = buildPseudocode(multiPaxosRuleTable);
+export type MultiRule = keyof typeof multiPaxosRuleTable;

@@ -1,9 +1,9 @@
 /** English UI text for Multi-Paxos. Rule captions are defined with the rules. */
-import { textsOf } from '../../../../sdk/ruleTable';
-import { multiTable } from './rules';
+import { buildCaptionTexts } from '../../../../sdk/ruleTable';
+import { multiPaxosRuleTable } from './rules';
 import { sharedTexts } from '../single/texts';
 
-const words = {
+const labels = {
   'role.follower': 'follower (acceptor and learner)',
   'role.preparing': 'proposer (phase 1)',
   'role.leader': 'distinguished leader',
@@ -13,7 +13,7 @@ const words = {
   'word.heard': 'Got it',
 };
 
-const why = {
+const roleChangeReasons = {
   'why.start': 'it started',
   'why.restart': 'it restarted',
   'why.timeout': 'its election timeout expired',
@@ -24,7 +24,7 @@ const why = {
   'why.seated': 'the scenario starts in this state',
 };
 
-const panel = {
+const panelTexts = {
   'param.heartbeatMs': 'How often the leader sends a Heartbeat to the other nodes.',
   'var.accepted':
     'The values this node has accepted in the most recent slots, with their ballots. Stored on disk.',
@@ -41,7 +41,7 @@ const panel = {
 };
 
 /** Assumptions and deviations from the paper. The README has the details. */
-const about = {
+const aboutTexts = {
   'about.assumes.1':
     'Safety requires only that data written to disk is never lost. Messages may be lost, duplicated or delayed, and nodes may crash and restart.',
   'about.assumes.2':
@@ -57,9 +57,9 @@ const about = {
 export const en: { readonly [key: string]: string } = {
   toWin: 'A node becomes the leader once a majority has promised its ballot.',
   ...sharedTexts,
-  ...words,
-  ...why,
-  ...textsOf(multiTable),
-  ...panel,
-  ...about,
+  ...labels,
+  ...roleChangeReasons,
+  ...buildCaptionTexts(multiPaxosRuleTable),
+  ...panelTexts,
+  ...aboutTexts,
 };

@@ -3,125 +3,125 @@
  * ballot. Contains only data and pure functions.
  */
 import type {
-  Face,
+  Presentation,
   Json,
-  MessageFace,
-  Ornament,
-  PartState,
+  MessageStyle,
+  Decoration,
+  LayerState,
   WorldView,
 } from '../../../../engine/protocol';
-import { at } from '../../../../lib/list';
-import { answers, withBallot } from '../single/visuals';
+import { getItem } from '../../../../lib/list';
+import { createReplyRing, createBallotMessageStyle } from '../single/visuals';
 import type { MultiParams, MultiState, NumberedSlot } from '../../protocol/types';
-import { sentencesOf } from '../../../../sdk/ruleTable';
-import { getCommonValues } from '../sentenceValues';
-import { multiTable } from './rules';
+import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
+import { getCommonSentenceValues } from '../sentenceValues';
+import { multiPaxosRuleTable } from './rules';
 import { en } from './texts';
 
-const CELLS = 6;
+const MAX_VISIBLE_SLOTS = 6;
 
-const HEARTBEAT: MessageFace = {
+const HEARTBEAT: MessageStyle = {
   word: 'word.heartbeat',
   initial: 'HB',
   shape: 'routine',
-  colour: 'quiet',
+  color: 'quiet',
 };
-const HEARD: MessageFace = {
+const HEARTBEAT_REPLY: MessageStyle = {
   word: 'word.heard',
   initial: 'HBR',
   shape: 'routine',
-  colour: 'quiet',
+  color: 'quiet',
 };
 
-const messages: Face['messages'] = {
-  Prepare: withBallot('Prepare'),
+const messages: Presentation['messages'] = {
+  Prepare: createBallotMessageStyle('Prepare'),
   Promise: (message) => {
     const { length } = message['slots'] as readonly NumberedSlot[];
-    return withBallot(length === 0 ? 'Promise' : 'Bound')(message);
+    return createBallotMessageStyle(length === 0 ? 'Promise' : 'Bound')(message);
   },
-  Accept: withBallot('Accept'),
-  Accepted: withBallot('Accepted'),
-  Nack: withBallot('Nack'),
-  Chosen: withBallot('Chosen'),
+  Accept: createBallotMessageStyle('Accept'),
+  Accepted: createBallotMessageStyle('Accepted'),
+  Nack: createBallotMessageStyle('Nack'),
+  Chosen: createBallotMessageStyle('Chosen'),
   Heartbeat: ({ b }) => ({ ...HEARTBEAT, carries: Number(b) }),
-  HeartbeatReply: ({ b }) => ({ ...HEARD, carries: Number(b) }),
+  HeartbeatReply: ({ b }) => ({ ...HEARTBEAT_REPLY, carries: Number(b) }),
 };
 
 /** Shows the ballot in which each recent slot was accepted or chosen. An empty slot is null. */
-function cells({ stable }: MultiState): Ornament | null {
+function createLogDecoration({ stable }: MultiState): Decoration | null {
   const { accepted, ledger } = stable;
   const last = Math.max(accepted.length, ledger.length);
   if (last === 0) return null;
-  const first = Math.max(1, last - CELLS + 1);
+  const first = Math.max(1, last - MAX_VISIBLE_SLOTS + 1);
   const shown: (number | null)[] = [];
   for (let slot = first; slot <= last; slot++) {
-    shown.push((at(accepted, slot - 1) ?? at(ledger, slot - 1))?.bal ?? null);
+    shown.push((getItem(accepted, slot - 1) ?? getItem(ledger, slot - 1))?.bal ?? null);
   }
   return { kind: 'log', first, cells: shown, committed: ledger.length };
 }
 
-function ornaments(state: PartState, world: WorldView): readonly Ornament[] {
+function getDecorations(state: LayerState, world: WorldView): readonly Decoration[] {
   const s = state as MultiState;
-  const shown: Ornament[] = [];
+  const shown: Decoration[] = [];
   if (s.role === 'preparing') {
-    shown.push(answers(world.candidates, s.promises, s.refusals, 'paxos.promises'));
+    shown.push(createReplyRing(world.candidates, s.promises, s.refusals, 'paxos.promises'));
   }
   const open = s.proposals[0];
   if (s.role === 'leader' && open !== undefined) {
-    shown.push(answers(world.candidates, open.from, [], 'paxos.acceptances'));
+    shown.push(createReplyRing(world.candidates, open.from, [], 'paxos.acceptances'));
   }
-  const log = cells(s);
+  const log = createLogDecoration(s);
   if (log !== null) shown.push(log);
   return shown;
 }
 
-function one(name: string, value: Json, durable = false) {
+function describeVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
 }
 
 /** Formats each recent slot as `<slot>: <command> (ballot <b>)`. */
-function told({ length, chunks }: MultiState['stable']['accepted']): readonly string[] {
+function formatRecentSlots({ length, chunks }: MultiState['stable']['accepted']): readonly string[] {
   const list = { length, chunks };
-  const first = Math.max(1, length - CELLS + 1);
+  const first = Math.max(1, length - MAX_VISIBLE_SLOTS + 1);
   return Array.from({ length: length - first + 1 }, (_, i) => {
-    const slot = at(list, first + i - 1);
+    const slot = getItem(list, first + i - 1);
     return slot === null || slot === undefined
       ? `${first + i}: empty`
       : `${first + i}: ${slot.command ?? 'no-op'} (ballot ${slot.bal})`;
   });
 }
 
-function variables(state: PartState): ReturnType<Face['variables']> {
+function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as MultiState;
   const { lastTried, maxBal, accepted, ledger } = s.stable;
   return [
-    one('lastTried', lastTried, true),
-    one('maxBal', maxBal, true),
-    one('accepted', told(accepted), true),
-    one('ledger', told(ledger), true),
-    one('role', s.role),
-    one('ballot', s.ballot),
-    one('leader', s.leader),
-    one('promises', [...s.promises]),
-    one('refusals', [...s.refusals]),
-    one('heard', s.heard),
-    one(
+    describeVariable('lastTried', lastTried, true),
+    describeVariable('maxBal', maxBal, true),
+    describeVariable('accepted', formatRecentSlots(accepted), true),
+    describeVariable('ledger', formatRecentSlots(ledger), true),
+    describeVariable('role', s.role),
+    describeVariable('ballot', s.ballot),
+    describeVariable('leader', s.leader),
+    describeVariable('promises', [...s.promises]),
+    describeVariable('refusals', [...s.refusals]),
+    describeVariable('heard', s.heard),
+    describeVariable(
       'reported',
       s.reported.map(({ slot, bal }) => `${slot} in ballot ${bal}`),
     ),
-    one(
+    describeVariable(
       'proposals',
       s.proposals.map(({ slot, from }) => `${slot}: ${from.join(' ') || 'none yet'}`),
     ),
-    one('nextSlot', s.nextSlot),
-    one(
+    describeVariable('nextSlot', s.nextSlot),
+    describeVariable(
       'beyond',
       s.beyond.map(({ slot }) => slot),
     ),
   ];
 }
 
-export const multiFace: Face = {
+export const multiPaxosPresentation: Presentation = {
   roles: {
     follower: { glyph: 'plain', word: 'role.follower' },
     preparing: { glyph: 'hand', word: 'role.preparing' },
@@ -142,9 +142,9 @@ export const multiFace: Face = {
     const { maxBal } = (state as MultiState).stable;
     return maxBal === 0 ? null : { word: 'badge.ballot', value: maxBal };
   },
-  sentences: sentencesOf(multiTable, getCommonValues),
-  variables,
-  ornaments,
+  sentences: buildCaptionFunctions(multiPaxosRuleTable, getCommonSentenceValues),
+  variables: getVariables,
+  decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: ['about.differs.1', 'about.differs.2', 'about.differs.3'],

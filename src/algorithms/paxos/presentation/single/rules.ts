@@ -3,9 +3,9 @@
  * decide which rule applies. `i` is the node itself, which is proposer, acceptor and learner. A
  * value is a node ID.
  */
-import { waitsForDisk } from '../../../../sdk/conditions';
-import { pseudocodeOf } from '../../../../sdk/ruleTable';
-import type { Rules } from '../../../../sdk/ruleTable';
+import { isWaitingForDisk } from '../../../../sdk/conditions';
+import { buildPseudocode } from '../../../../sdk/ruleTable';
+import type { TypedRuleTable } from '../../../../sdk/ruleTable';
 import type { SingleParams, SingleState } from '../../protocol/types';
 import { NACK_IS_OFF, defineCondition, defineEquality, formatNack } from '../conditions';
 import { findTimerMs } from '../sentenceValues';
@@ -14,84 +14,84 @@ const SIMPLE = 'Lamport, Paxos Made Simple, section 2.2';
 const LEARNING = 'Lamport, Paxos Made Simple, section 2.3';
 const PROGRESS = 'Lamport, Paxos Made Simple, section 2.4';
 const TLA = 'TLA+ specification of Paxos';
-const OURS = 'Conclave design choice; not specified in the paper';
+const DESIGN_CHOICE = 'Conclave design choice; not specified in the paper';
 
 const START = 'On start and restart';
-const ONE_A = 'Proposer: phase 1';
-const ONE_B = 'Acceptor: phase 1';
-const TWO_A = 'Proposer: phase 2';
-const TWO_B = 'Acceptor: phase 2';
+const PHASE_1A = 'Proposer: phase 1';
+const PHASE_1B = 'Acceptor: phase 1';
+const PHASE_2A = 'Proposer: phase 2';
+const PHASE_2B = 'Acceptor: phase 2';
 const LEARN = 'Learner';
 
 const KNOWS = 'i knows the chosen value';
 const DOES_NOT_KNOW = 'i does not know the chosen value';
 
-export const singleTable = {
+export const singleDecreeRuleTable = {
   ST1: {
     group: START,
-    source: OURS,
+    source: DESIGN_CHOICE,
     lines: ['on start, if i is a proposer: propose after proposeAt'],
     if: 'i is a proposer',
-    say: '{{node}} starts and will send its first Prepare in {{ms}} ms.',
-    tell: ({ step }) => ({ ms: findTimerMs(step, 'propose') }),
+    caption: '{{node}} starts and will send its first Prepare in {{ms}} ms.',
+    getValues: ({ step }) => ({ ms: findTimerMs(step, 'propose') }),
   },
   ST2: {
     group: START,
-    source: OURS,
+    source: DESIGN_CHOICE,
     lines: ['on start, otherwise: act only as acceptor and learner'],
     else: { of: 'ST1', if: 'i is not a proposer' },
-    say: '{{node}} starts. It is not a proposer, so it acts only as an acceptor and a learner.',
+    caption: '{{node}} starts. It is not a proposer, so it acts only as an acceptor and a learner.',
   },
   ST3: {
     group: START,
-    source: OURS,
+    source: DESIGN_CHOICE,
     lines: ['on restart, if i is a proposer: start the retry timer'],
     if: 'i is a proposer',
-    say: '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms}} ms, it will start a ballot.',
-    tell: ({ step }) => ({ ms: findTimerMs(step, 'retry') }),
+    caption: '{{node}} restarts without knowing the chosen value. Unless it learns the value within {{ms}} ms, it will start a ballot.',
+    getValues: ({ step }) => ({ ms: findTimerMs(step, 'retry') }),
   },
   ST4: {
     group: START,
-    source: OURS,
+    source: DESIGN_CHOICE,
     lines: ['on restart, otherwise: act only as acceptor and learner'],
     else: { of: 'ST3', if: 'i is not a proposer' },
-    say: '{{node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
+    caption: '{{node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
   },
   ST5: {
     group: START,
     source: 'scenario',
     lines: ['if the scenario names a leader: start with it already chosen'],
     if: 'the scenario names a leader',
-    say: {
+    caption: {
       by: 'isChosen',
       true: 'The run starts with {{node}} already chosen as the leader.',
       false:
         'At the start of the run, {{node}} already knows that {{leader}} is the chosen leader.',
     },
-    tell: ({ step, after }) => ({ isChosen: after.chosen === step.node, leader: after.chosen }),
+    getValues: ({ step, after }) => ({ isChosen: after.chosen === step.node, leader: after.chosen }),
   },
   RT1: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: PROGRESS,
     lines: ['when the propose or retry timer fires: start a ballot'],
     if: DOES_NOT_KNOW,
   },
   RT2: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: PROGRESS,
     lines: ['  if i already knows the chosen value: do nothing'],
     else: { of: 'RT1', if: KNOWS },
-    say: '{{node}} already knows that {{chosen}} was chosen. The decision is final, so there is nothing to propose.',
+    caption: '{{node}} already knows that {{chosen}} was chosen. The decision is final, so there is nothing to propose.',
   },
   BB1: {
-    group: ONE_A,
+    group: PHASE_1A,
     source: SIMPLE,
     do: [
       'to start a ballot:',
       '  b := smallest ballot owned by i above all ballots seen',
       '  persist b; start the retry timer; send Prepare(b) to all',
     ],
-    say: {
+    caption: {
       by: 'cause',
       turn: 'It is {{node}}’s turn to propose. It starts ballot {{b}} and sends Prepare to all acceptors.',
       turnWrites:
@@ -105,18 +105,18 @@ export const singleTable = {
       firstWrites:
         '{{node}} times out without a decision. It starts ballot {{b}} and writes it to disk before sending Prepare.',
     },
-    tell: ({ step, before, after }) => {
+    getValues: ({ step, before, after }) => {
       const isTurn = step.event.kind === 'start' || step.event.timer?.name === 'propose';
       const cause = isTurn ? 'turn' : before.ballot === 0 ? 'first' : 'again';
       return {
-        cause: waitsForDisk(step) ? `${cause}Writes` : cause,
+        cause: isWaitingForDisk(step) ? `${cause}Writes` : cause,
         b: after.ballot,
         old: before.ballot,
       };
     },
   },
   PP1: {
-    group: ONE_B,
+    group: PHASE_1B,
     source: SIMPLE,
     lines: [
       'on Prepare(b), if b > maxBal:',
@@ -124,7 +124,7 @@ export const singleTable = {
       '  reply Promise(b, maxVBal, maxVal)',
     ],
     if: 'b > maxBal',
-    say: {
+    caption: {
       by: 'reply',
       empty:
         '{{node}} sends Promise({{b}}) to {{from}} and will reject lower ballots. It has not accepted a value yet.',
@@ -134,49 +134,49 @@ export const singleTable = {
       valueWrites:
         '{{node}} writes ballot {{b}} to disk before sending a Promise to {{from}}. It will report that it accepted {{vVal}} in ballot {{vBal}}.',
     },
-    tell: ({ step, before }) => {
+    getValues: ({ step, before }) => {
       const { maxVBal: vBal, maxVal: vVal } = before.stable;
       const reply = vVal === null ? 'empty' : 'value';
-      return { reply: waitsForDisk(step) ? `${reply}Writes` : reply, vBal, vVal };
+      return { reply: isWaitingForDisk(step) ? `${reply}Writes` : reply, vBal, vVal };
     },
   },
   PP2: {
-    group: ONE_B,
+    group: PHASE_1B,
     source: SIMPLE,
     lines: ['on Prepare(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
-    say: '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+    caption: '{{node}} rejects Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   },
   PP3: {
-    group: ONE_B,
+    group: PHASE_1B,
     source: TLA,
     lines: ['on any other Prepare: ignore it'],
     else: { of: 'PP1', if: 'b <= maxBal' },
     if: defineCondition('b = maxBal, or nack is off', ({ b, maxBal, nack }) =>
       b === maxBal ? 'already promised' : formatNack(nack),
     ),
-    say: '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
+    caption: '{{node}} ignores Prepare({{b}}) from {{from}} because it has already promised ballot {{maxBal}}.',
   },
   PM1: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: SIMPLE,
     lines: ['on Promise(b, vBal, vVal) for the current phase 1: count it'],
     if: ['b = ballot', defineEquality('phase', 'preparing')],
-    say: '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
-    tell: ({ after }) => ({ yes: after.promises.length }),
+    caption: '{{node}} has {{yes}} of the {{needed}} promises it needs for ballot {{b}}.',
+    getValues: ({ after }) => ({ yes: after.promises.length }),
   },
   PM2: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: SIMPLE,
     lines: [
       '  if a majority has promised and no value is reported:',
       '    value := i; send Accept(b, value) to all',
     ],
     if: ['promises >= majority', 'no value is reported'],
-    say: 'A majority has promised ballot {{b}}, and no acceptor reported a value. {{node}} sends Accept with itself as the value.',
+    caption: 'A majority has promised ballot {{b}}, and no acceptor reported a value. {{node}} sends Accept with itself as the value.',
   },
   PM3: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: SIMPLE,
     lines: [
       '  if a majority has promised and a value is reported:',
@@ -184,21 +184,21 @@ export const singleTable = {
       '    send Accept(b, value) to all',
     ],
     if: ['promises >= majority', 'a value is reported'],
-    say: 'A majority has promised ballot {{b}}. The latest value reported is {{v}}, from ballot {{vBal}}, so {{node}} must propose {{v}}.',
-    tell: ({ after }) => ({
+    caption: 'A majority has promised ballot {{b}}. The latest value reported is {{v}}, from ballot {{vBal}}, so {{node}} must propose {{v}}.',
+    getValues: ({ after }) => ({
       v: after.value,
       vBal: Math.max(...after.promises.map(({ vBal }) => vBal)),
     }),
   },
   PM4: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: SIMPLE,
     lines: ['on any other Promise: ignore it'],
     if: 'the ballot is not in phase 1',
-    say: '{{node}} ignores a late Promise for ballot {{b}}.',
+    caption: '{{node}} ignores a late Promise for ballot {{b}}.',
   },
   AC1: {
-    group: TWO_B,
+    group: PHASE_2B,
     source: TLA,
     lines: [
       'on Accept(b, v), if b >= maxBal:',
@@ -206,61 +206,61 @@ export const singleTable = {
       '  send Accepted(b, v) to the proposer, or to all learners',
     ],
     if: 'b >= maxBal',
-    say: {
+    caption: {
       by: 'reply',
       distinguished: '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted to {{from}}.',
       all: '{{node}} accepts {{v}} in ballot {{b}} and sends Accepted to all learners.',
       writes:
         '{{node}} accepts {{v}} in ballot {{b}} and writes the value to disk before replying.',
     },
-    tell: ({ step, params }) => ({ reply: waitsForDisk(step) ? 'writes' : params.learners }),
+    getValues: ({ step, params }) => ({ reply: isWaitingForDisk(step) ? 'writes' : params.learners }),
   },
   AC2: {
-    group: TWO_B,
+    group: PHASE_2B,
     source: SIMPLE,
     lines: ['on Accept(b, v), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
-    say: '{{node}} rejects the value {{v}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
+    caption: '{{node}} rejects the value {{v}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
   AC3: {
-    group: TWO_B,
+    group: PHASE_2B,
     source: TLA,
     lines: ['on Accept(b, v), if b < maxBal and nack is off: ignore it'],
     else: { of: 'AC1', if: 'b < maxBal' },
     if: NACK_IS_OFF,
-    say: '{{node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
+    caption: '{{node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
   NK1: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: SIMPLE,
     lines: ['on Nack(b, maxBal) for the current ballot: count it'],
     if: ['b = ballot', 'phase = preparing or accepting'],
-    say: '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
+    caption: '{{node}} receives a Nack for ballot {{b}} from {{from}}. The acceptor has already promised ballot {{maxBal}}.',
   },
   NK2: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: SIMPLE,
     lines: [
       '  if a majority is no longer possible:',
       '    abandon the ballot; wait for the retry timer',
     ],
     if: 'acceptors that have not rejected < majority',
-    say: 'Ballot {{b}} can no longer win a majority. {{node}} abandons it and waits before retrying with a higher ballot.',
+    caption: 'Ballot {{b}} can no longer win a majority. {{node}} abandons it and waits before retrying with a higher ballot.',
   },
   NK3: {
-    group: TWO_A,
+    group: PHASE_2A,
     source: SIMPLE,
     lines: ['on any other Nack: only record maxBal'],
     if: 'i is no longer running that ballot',
-    say: '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
+    caption: '{{node}} receives a Nack from {{from}} reporting ballot {{maxBal}}, but it has already abandoned ballot {{b}}.',
   },
   AD1: {
     group: LEARN,
     source: LEARNING,
     lines: ['on Accepted(b, v), if no value is learned yet: count it for b'],
     if: DOES_NOT_KNOW,
-    say: '{{node}} has counted {{yes}} of the {{needed}} acceptances needed to choose {{v}} in ballot {{b}}.',
-    tell: ({ after, message }) => ({
+    caption: '{{node}} has counted {{yes}} of the {{needed}} acceptances needed to choose {{v}} in ballot {{b}}.',
+    getValues: ({ after, message }) => ({
       yes: after.acceptances.find(({ ballot }) => ballot === message['b'])?.from.length ?? 0,
     }),
   },
@@ -269,7 +269,7 @@ export const singleTable = {
     source: LEARNING,
     lines: ['  if a majority has accepted ballot b: v is chosen; leader := v'],
     if: 'acceptances in b >= majority',
-    say: {
+    caption: {
       by: 'outcome',
       self: 'A majority has accepted {{node}} in ballot {{b}}, so {{node}} is chosen.',
       selfAnnounced:
@@ -278,7 +278,7 @@ export const singleTable = {
       peerAnnounced:
         'A majority has accepted {{v}} in ballot {{b}}, so {{v}} is chosen. {{node}} sends Chosen to the other nodes.',
     },
-    tell: ({ step, after, params }) => {
+    getValues: ({ step, after, params }) => {
       const chosen = after.chosen === step.node ? 'self' : 'peer';
       const isAnnounced = params.learners !== 'all' && step.world.candidates.length > 1;
       return { outcome: isAnnounced ? `${chosen}Announced` : chosen };
@@ -295,23 +295,23 @@ export const singleTable = {
     source: LEARNING,
     lines: ['on Accepted, if a value is already learned: ignore it'],
     else: { of: 'AD1', if: KNOWS },
-    say: '{{node}} already knows that {{chosen}} was chosen.',
+    caption: '{{node}} already knows that {{chosen}} was chosen.',
   },
   CH2: {
     group: LEARN,
     source: LEARNING,
     lines: ['on Chosen(b, v), if no value is learned yet: leader := v'],
     if: DOES_NOT_KNOW,
-    say: '{{node}} learns from {{from}} that {{v}} was chosen in ballot {{b}}.',
+    caption: '{{node}} learns from {{from}} that {{v}} was chosen in ballot {{b}}.',
   },
   CH3: {
     group: LEARN,
     source: LEARNING,
     lines: ['on any other Chosen: ignore it'],
     else: { of: 'CH2', if: KNOWS },
-    say: '{{node}} already knows that {{chosen}} was chosen.',
+    caption: '{{node}} already knows that {{chosen}} was chosen.',
   },
-} satisfies Rules<SingleState, SingleParams>;
+} satisfies TypedRuleTable<SingleState, SingleParams>;
 
-export const singleRules = pseudocodeOf(singleTable);
-export type SingleRule = keyof typeof singleTable;
+export const singleDecreeRules = buildPseudocode(singleDecreeRuleTable);
+export type SingleRule = keyof typeof singleDecreeRuleTable;

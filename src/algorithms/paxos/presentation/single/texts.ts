@@ -1,6 +1,6 @@
 /** English UI text for single-decree Paxos. Rule captions are defined with the rules. */
-import { textsOf } from '../../../../sdk/ruleTable';
-import { singleTable } from './rules';
+import { buildCaptionTexts } from '../../../../sdk/ruleTable';
+import { singleDecreeRuleTable } from './rules';
 
 /** UI text shared by all Paxos variants. */
 export const sharedTexts: { readonly [key: string]: string } = {
@@ -37,7 +37,7 @@ export const sharedTexts: { readonly [key: string]: string } = {
   'var.heard': 'The highest ballot reported to this node in a Nack.',
 };
 
-const words = {
+const labels = {
   'role.acceptor': 'acceptor',
   'role.preparing': 'proposer (phase 1)',
   'role.accepting': 'proposer (phase 2)',
@@ -49,7 +49,7 @@ const words = {
 };
 
 /** Reasons for a role change or for having no leader. */
-const why = {
+const reasonTexts = {
   'awaits.few':
     'There is no leader. A quorum requires {{needed}} nodes, but the cluster has only {{up}} of {{total}} running.',
   'awaits.down':
@@ -73,12 +73,12 @@ const why = {
   'why.seated': 'the scenario starts in this state',
 };
 
-const learning = {
+const partitionTexts = {
   'stranded.chosen':
     'The network is partitioned, but {{leader}} remains the leader. Although {{others}} cannot reach it, the decision is final.',
 };
 
-const panel = {
+const panelTexts = {
   'param.proposeAtMs':
     'The time of each proposer’s first proposal, in node order. The last value applies to all remaining proposers.',
   'param.learners':
@@ -95,7 +95,7 @@ const panel = {
 };
 
 /** Assumptions and deviations from the paper. The README has the details. */
-const about = {
+const aboutTexts = {
   'about.assumes.1':
     'Safety requires only that data written to disk is never lost. Messages may be lost, duplicated or delayed, and nodes may crash and restart.',
   'about.assumes.2':
@@ -110,10 +110,10 @@ export const en: { readonly [key: string]: string } = {
   'mark.leader': 'leader (accepted by a majority)',
   toWin: 'A node becomes the leader once a majority has accepted it.',
   ...sharedTexts,
-  ...words,
-  ...why,
-  ...learning,
-  ...textsOf(singleTable),
-  ...panel,
-  ...about,
+  ...labels,
+  ...reasonTexts,
+  ...partitionTexts,
+  ...buildCaptionTexts(singleDecreeRuleTable),
+  ...panelTexts,
+  ...aboutTexts,
 };

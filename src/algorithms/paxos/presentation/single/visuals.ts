@@ -4,61 +4,61 @@
  */
 import type {
   AnyMessage,
-  Awaited,
-  Face,
+  LeaderlessExplanation,
+  Presentation,
   Json,
-  MessageFace,
+  MessageStyle,
   NodeId,
-  Ornament,
-  PartState,
-  Stranded,
+  Decoration,
+  LayerState,
+  StrandedNodes,
   WorldView,
 } from '../../../../engine/protocol';
-import { majority } from '../../../shared/quorum';
+import { getMajoritySize } from '../../../shared/quorum';
 import type { SingleParams, SingleState } from '../../protocol/types';
-import { sentencesOf } from '../../../../sdk/ruleTable';
-import { getCommonValues } from '../sentenceValues';
-import { singleTable } from './rules';
+import { buildCaptionFunctions } from '../../../../sdk/ruleTable';
+import { getCommonSentenceValues } from '../sentenceValues';
+import { singleDecreeRuleTable } from './rules';
 import { en } from './texts';
 
-const LOOKS: { readonly [type: string]: MessageFace } = {
-  Prepare: { word: 'word.prepare', initial: 'PRE', shape: 'request', colour: 'ask' },
-  Promise: { word: 'word.promise', initial: 'PRO', shape: 'grant', colour: 'yes' },
-  Bound: { word: 'word.promiseBound', initial: 'PRO', shape: 'grant', colour: 'yes' },
-  Accept: { word: 'word.accept', initial: 'A', shape: 'request', colour: 'ask' },
-  Accepted: { word: 'word.accepted', initial: 'AD', shape: 'grant', colour: 'yes' },
-  Nack: { word: 'word.nack', initial: 'N', shape: 'refusal', colour: 'no' },
-  Chosen: { word: 'word.chosen', initial: 'C', shape: 'announce', colour: 'lead' },
+const MESSAGE_STYLES: { readonly [type: string]: MessageStyle } = {
+  Prepare: { word: 'word.prepare', initial: 'PRE', shape: 'request', color: 'ask' },
+  Promise: { word: 'word.promise', initial: 'PRO', shape: 'grant', color: 'yes' },
+  Bound: { word: 'word.promiseBound', initial: 'PRO', shape: 'grant', color: 'yes' },
+  Accept: { word: 'word.accept', initial: 'A', shape: 'request', color: 'ask' },
+  Accepted: { word: 'word.accepted', initial: 'AD', shape: 'grant', color: 'yes' },
+  Nack: { word: 'word.nack', initial: 'N', shape: 'refusal', color: 'no' },
+  Chosen: { word: 'word.chosen', initial: 'C', shape: 'announce', color: 'lead' },
 };
 
-function looks(kind: string): MessageFace {
-  return LOOKS[kind] ?? { word: kind, initial: kind, shape: 'answer', colour: 'quiet' };
+function getMessageStyle(kind: string): MessageStyle {
+  return MESSAGE_STYLES[kind] ?? { word: kind, initial: kind, shape: 'answer', color: 'quiet' };
 }
 
 /** Returns a function that styles a message of this kind and labels it with its ballot. */
-export const withBallot =
+export const createBallotMessageStyle =
   (kind: string) =>
-  ({ b }: AnyMessage): MessageFace => ({ ...looks(kind), carries: Number(b) });
+  ({ b }: AnyMessage): MessageStyle => ({ ...getMessageStyle(kind), carries: Number(b) });
 
-const messages: Face['messages'] = {
-  Prepare: withBallot('Prepare'),
-  Promise: (message) => withBallot(message['vVal'] === null ? 'Promise' : 'Bound')(message),
-  Accept: withBallot('Accept'),
-  Accepted: withBallot('Accepted'),
-  Nack: withBallot('Nack'),
-  Chosen: withBallot('Chosen'),
+const messages: Presentation['messages'] = {
+  Prepare: createBallotMessageStyle('Prepare'),
+  Promise: (message) => createBallotMessageStyle(message['vVal'] === null ? 'Promise' : 'Bound')(message),
+  Accept: createBallotMessageStyle('Accept'),
+  Accepted: createBallotMessageStyle('Accepted'),
+  Nack: createBallotMessageStyle('Nack'),
+  Chosen: createBallotMessageStyle('Chosen'),
 };
 
 /** Creates the ring of replies around a proposer, with one segment per acceptor. */
-export function answers(
+export function createReplyRing(
   all: readonly NodeId[],
   yes: readonly NodeId[],
   no: readonly NodeId[],
   label: string,
-): Ornament {
+): Decoration {
   return {
     kind: 'voters',
-    notch: majority(all.length),
+    notch: getMajoritySize(all.length),
     voters: all.map((node) => ({
       node,
       vote: yes.includes(node) ? 'yes' : no.includes(node) ? 'no' : 'pending',
@@ -67,16 +67,16 @@ export function answers(
   };
 }
 
-function ornaments(state: PartState, world: WorldView, _node: NodeId): readonly Ornament[] {
+function getDecorations(state: LayerState, world: WorldView, _node: NodeId): readonly Decoration[] {
   const { phase, ballot, promises, refusals, acceptances, stable } = state as SingleState;
-  const shown: Ornament[] = [];
+  const shown: Decoration[] = [];
   if (phase === 'preparing') {
     const yes = promises.map(({ from }) => from);
-    shown.push(answers(world.candidates, yes, refusals, 'paxos.promises'));
+    shown.push(createReplyRing(world.candidates, yes, refusals, 'paxos.promises'));
   }
   if (phase === 'accepting') {
-    const yes = acceptances.find((one) => one.ballot === ballot)?.from ?? [];
-    shown.push(answers(world.candidates, yes, refusals, 'paxos.acceptances'));
+    const yes = acceptances.find((describeVariable) => describeVariable.ballot === ballot)?.from ?? [];
+    shown.push(createReplyRing(world.candidates, yes, refusals, 'paxos.acceptances'));
   }
   if (stable.maxVal !== null) {
     shown.push({ kind: 'token', value: stable.maxVal, label: 'paxos.accepted' });
@@ -84,34 +84,34 @@ function ornaments(state: PartState, world: WorldView, _node: NodeId): readonly 
   return shown;
 }
 
-function one(name: string, value: Json, durable = false) {
+function describeVariable(name: string, value: Json, durable = false) {
   return { name, value, durable, help: `var.${name}` };
 }
 
-function variables(state: PartState): ReturnType<Face['variables']> {
+function getVariables(state: LayerState): ReturnType<Presentation['variables']> {
   const s = state as SingleState;
   const { lastTried, maxBal, maxVBal, maxVal } = s.stable;
   return [
-    one('lastTried', lastTried, true),
-    one('maxBal', maxBal, true),
-    one('maxVBal', maxVBal, true),
-    one('maxVal', maxVal, true),
-    one('phase', s.phase),
-    one('ballot', s.ballot),
-    one('value', s.value),
-    one(
+    describeVariable('lastTried', lastTried, true),
+    describeVariable('maxBal', maxBal, true),
+    describeVariable('maxVBal', maxVBal, true),
+    describeVariable('maxVal', maxVal, true),
+    describeVariable('phase', s.phase),
+    describeVariable('ballot', s.ballot),
+    describeVariable('value', s.value),
+    describeVariable(
       'promises',
       s.promises.map(({ from, vVal, vBal }) =>
         vVal === null ? from : `${from} (${vVal} in ${vBal})`,
       ),
     ),
-    one('refusals', [...s.refusals]),
-    one('heard', s.heard),
-    one(
+    describeVariable('refusals', [...s.refusals]),
+    describeVariable('heard', s.heard),
+    describeVariable(
       'acceptances',
       s.acceptances.map(({ ballot, from }) => `${ballot}: ${from.join(' ')}`),
     ),
-    one('chosen', s.chosen),
+    describeVariable('chosen', s.chosen),
   ];
 }
 
@@ -119,12 +119,12 @@ function variables(state: PartState): ReturnType<Face['variables']> {
  * An accepted value is not yet a leader: a majority must accept it in the same ballot, and the
  * chosen node must learn the result.
  */
-function awaits({ candidates, node }: WorldView): Awaited | null {
-  const seen = candidates.map((id) => ({ id, is: node(id).state as SingleState }));
-  const asking = seen.filter(({ id, is }) => node(id).up && is.phase !== 'idle');
-  const b = Math.max(...seen.map(({ is }) => is.stable.maxVBal));
-  const newest = seen.filter(({ is }) => is.stable.maxVBal === b);
-  const needed = majority(candidates.length);
+function explainMissingLeader({ candidates, node }: WorldView): LeaderlessExplanation | null {
+  const states = candidates.map((id) => ({ id, is: node(id).state as SingleState }));
+  const proposing = states.filter(({ id, is }) => node(id).up && is.phase !== 'idle');
+  const b = Math.max(...states.map(({ is }) => is.stable.maxVBal));
+  const newest = states.filter(({ is }) => is.stable.maxVBal === b);
+  const needed = getMajoritySize(candidates.length);
   const value = newest[0]?.is.stable.maxVal ?? null;
   if (value !== null && newest.length >= needed) {
     return node(value).up
@@ -133,26 +133,26 @@ function awaits({ candidates, node }: WorldView): Awaited | null {
   }
   const up = candidates.filter((id) => node(id).up).length;
   if (up < needed) return { key: 'awaits.few', values: { up, total: candidates.length, needed } };
-  if (value === null || asking.length === 0) return null;
-  const [askers, nodes] = [asking, newest].map((all) => all.map(({ id }) => id).join(', '));
-  const values = { count: asking.length, askers: askers ?? '', nodes: nodes ?? '', needed, b };
+  if (value === null || proposing.length === 0) return null;
+  const [askers, nodes] = [proposing, newest].map((all) => all.map(({ id }) => id).join(', '));
+  const values = { count: proposing.length, askers: askers ?? '', nodes: nodes ?? '', needed, b };
   return { key: 'awaits.accepted', values };
 }
 
 /**
  * The decision is final, so nodes that are partitioned from the leader do not start another ballot.
  */
-function stranded({ candidates, node, linked }: WorldView, leader: NodeId): Stranded | null {
+function describePartitionedNodes({ candidates, node, linked }: WorldView, leader: NodeId): StrandedNodes | null {
   const live = candidates.filter((id) => node(id).up);
-  const away = live.filter((id) => id !== leader && !(linked(id, leader) && linked(leader, id)));
+  const unreachable = live.filter((id) => id !== leader && !(linked(id, leader) && linked(leader, id)));
   const isSettled = live.every((id) => node(id).timers.length === 0);
-  if (away.length === 0 || !isSettled) return null;
-  if (away.some((id) => node(id).belief.leader !== leader)) return null;
-  const values = { leader, others: away.join(', ') };
-  return { phrase: { key: 'stranded.chosen', values }, wayOn: 'heal' };
+  if (unreachable.length === 0 || !isSettled) return null;
+  if (unreachable.some((id) => node(id).belief.leader !== leader)) return null;
+  const values = { leader, others: unreachable.join(', ') };
+  return { phrase: { key: 'stranded.chosen', values }, remedy: 'heal' };
 }
 
-export const singleFace: Face = {
+export const singleDecreePresentation: Presentation = {
   roles: {
     acceptor: { glyph: 'plain', word: 'role.acceptor' },
     preparing: { glyph: 'hand', word: 'role.preparing' },
@@ -171,15 +171,15 @@ export const singleFace: Face = {
     return { routineUs: retryUsMax, detectionUs: retryUsMax };
   },
   electedBy: ({ began }) => (began ? null : 'why.chosen'),
-  awaits,
-  stranded,
+  awaits: explainMissingLeader,
+  stranded: describePartitionedNodes,
   badge: (state) => {
     const { maxBal } = (state as SingleState).stable;
     return maxBal === 0 ? null : { word: 'badge.ballot', value: maxBal };
   },
-  sentences: sentencesOf(singleTable, getCommonValues),
-  variables,
-  ornaments,
+  sentences: buildCaptionFunctions(singleDecreeRuleTable, getCommonSentenceValues),
+  variables: getVariables,
+  decorations: getDecorations,
   about: {
     assumes: ['about.assumes.1', 'about.assumes.2'],
     differs: ['about.differs.1', 'about.differs.2'],

@@ -3,33 +3,33 @@
  * checked against timers, states and messages, not against the rules that the node reports.
  */
 import type { NodeId, Step, Micros } from '../../../../engine/protocol';
-import { breach, history, remembering, stateless } from '../../../../properties/history';
-import type { Breach, Property } from '../../../../properties/types';
+import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../../properties/history';
+import type { Violation, Property } from '../../../../properties/types';
 import {
-  handled,
-  ms,
-  ofLease,
-  ownTimer,
-  paramsOf,
-  placeOf,
-  restartsOf,
-  sent,
-  stepped,
+  getHandledMessage,
+  usToMs,
+  restrictToLeaseVariant,
+  findRunningLeaseTimer,
+  getLeaseParams,
+  getProposerPosition,
+  getRestartCounter,
+  findSentMessage,
+  getLeaseTransition,
 } from './view';
-import type { Stepped } from './view';
-import { majorityOf } from '../../../../properties/steps';
+import type { LeaseTransition } from './view';
+import { getMajoritySize } from '../../../../properties/steps';
 
 /**
  * The proposer must start its lease timer, for the proposed duration, before it sends the first
  * Propose.
  */
-function proposesEarly(step: Step, { node }: Stepped): Breach | null {
+function checkTimerStartsBeforePropose(step: Step, { node }: LeaseTransition): Violation | null {
   let startedUs: Micros = 0;
   for (const effect of step.effects) {
     if (effect.do === 'setTimer' && effect.name === 'lease') startedUs = effect.us;
     if (effect.do !== 'send' || effect.message.type !== 'Propose') continue;
     if (startedUs === effect.message['forUs']) return null;
-    return breach(step, `${node} sends Propose before starting its lease timer`, [node]);
+    return createViolation(step, `${node} sends Propose before starting its lease timer`, [node]);
   }
   return null;
 }
@@ -38,7 +38,7 @@ function proposesEarly(step: Step, { node }: Stepped): Breach | null {
  * A node may acquire the lease only while its lease timer is running, and must give it up when the
  * timer fires.
  */
-function outlives(step: Step, { node, before, after }: Stepped): Breach | null {
+function checkLeaseEndsWithTimer(step: Step, { node, before, after }: LeaseTransition): Violation | null {
   if (after.held === null) return null;
   const { event, world } = step;
   const isEnd =
@@ -46,13 +46,13 @@ function outlives(step: Step, { node, before, after }: Stepped): Breach | null {
     event.timer?.name === 'lease' &&
     event.timer.key === before.held?.timer;
   if (isEnd && after.held === before.held) {
-    return breach(step, `${node} still holds the lease after its lease timer has expired`, [node]);
+    return createViolation(step, `${node} still holds the lease after its lease timer has expired`, [node]);
   }
-  if (after.held === before.held || ownTimer(world, node) !== null) return null;
-  return breach(step, `${node} acquires the lease while its lease timer is not running`, [node]);
+  if (after.held === before.held || findRunningLeaseTimer(world, node) !== null) return null;
+  return createViolation(step, `${node} acquires the lease while its lease timer is not running`, [node]);
 }
 
-export const ownTimerRules: Property = ofLease({
+export const leaseTimerProperty: Property = restrictToLeaseVariant({
   id: 'PL3',
   kind: 'MUST',
   claim:
@@ -60,15 +60,15 @@ export const ownTimerRules: Property = ofLease({
   assumes: '',
   source: 'PaxosLease, section 3, steps 3 to 5',
   start: () =>
-    stateless((step) => {
-      const seen = stepped(step);
-      return seen === null ? null : (proposesEarly(step, seen) ?? outlives(step, seen));
+    createStatelessChecker((step) => {
+      const transition = getLeaseTransition(step);
+      return transition === null ? null : (checkTimerStartsBeforePropose(step, transition) ?? checkLeaseEndsWithTimer(step, transition));
     }),
 });
 
-const ANSWERS: readonly string[] = ['PrepareReply', 'ProposeReply', 'Nack'];
+const REPLY_TYPES: readonly string[] = ['PrepareReply', 'ProposeReply', 'Nack'];
 
-export const silentAfterRestart: Property = ofLease({
+export const restartWaitProperty: Property = restrictToLeaseVariant({
   id: 'PL4',
   kind: 'MUST',
   claim: 'A restarted acceptor does not reply until the configured wait (M) has elapsed.',
@@ -76,13 +76,13 @@ export const silentAfterRestart: Property = ofLease({
   source: 'PaxosLease, section 3: acceptors wait M before they rejoin',
   start: () => {
     /** The end of each node's restart wait, on its local clock. */
-    const until = history<NodeId, Micros>();
-    return remembering([until], {
+    const until = createRewindableMap<NodeId, Micros>();
+    return createStatefulChecker([until], {
       see: (step) => {
         const { event, node, world } = step;
         if (node === null || step.after === null) return null;
         const { localUs } = world.node(node).clock;
-        const { restartWaitUs } = paramsOf(step);
+        const { restartWaitUs } = getLeaseParams(step);
         if (event.kind === 'restart' && restartWaitUs !== null) {
           until.set(node, localUs + restartWaitUs);
         }
@@ -90,10 +90,10 @@ export const silentAfterRestart: Property = ofLease({
           until.delete(node);
         }
         const dueUs = until.get(node);
-        const answer = ANSWERS.find((type) => sent(step, type) !== null);
+        const answer = REPLY_TYPES.find((type) => findSentMessage(step, type) !== null);
         if (dueUs === undefined || answer === undefined || localUs >= dueUs) return null;
-        const why = `${node} sends a ${answer} ${ms(dueUs - localUs)} ms before its restart wait ends`;
-        return breach(step, why, [node]);
+        const why = `${node} sends a ${answer} ${usToMs(dueUs - localUs)} ms before its restart wait ends`;
+        return createViolation(step, why, [node]);
       },
     });
   },
@@ -103,54 +103,54 @@ export const silentAfterRestart: Property = ofLease({
  * The promised ballot never decreases, replies respect it, and an accepted proposal is dropped only
  * when it is replaced, released or expired.
  */
-function breaksPromise(step: Step, { node, before, after }: Stepped): Breach | null {
+function checkPromiseKept(step: Step, { node, before, after }: LeaseTransition): Violation | null {
   if (step.event.kind === 'restart') return null;
   if (after.promised < before.promised) {
-    return breach(step, `${node} lowers its promised ballot`, [node]);
+    return createViolation(step, `${node} lowers its promised ballot`, [node]);
   }
-  const asked = handled(step, 'Prepare') ?? handled(step, 'Propose');
-  const answer = sent(step, 'PrepareReply') ?? sent(step, 'ProposeReply');
+  const asked = getHandledMessage(step, 'Prepare') ?? getHandledMessage(step, 'Propose');
+  const answer = findSentMessage(step, 'PrepareReply') ?? findSentMessage(step, 'ProposeReply');
   if (asked !== null && answer !== null && Number(asked['b']) < before.promised) {
-    return breach(step, `${node} agrees to a ballot lower than the one it promised`, [node]);
+    return createViolation(step, `${node} agrees to a ballot lower than the one it promised`, [node]);
   }
-  if (sent(step, 'ProposeReply') !== null && after.promised < Number(asked?.['b'])) {
-    return breach(step, `${node} accepts a ballot without promising it`, [node]);
+  if (findSentMessage(step, 'ProposeReply') !== null && after.promised < Number(asked?.['b'])) {
+    return createViolation(step, `${node} accepts a ballot without promising it`, [node]);
   }
   if (before.accepted === null || after.accepted === before.accepted) return null;
-  const isReplaced = handled(step, 'Propose') !== null;
-  const isReleased = handled(step, 'Release')?.['b'] === before.accepted.ballot;
+  const isReplaced = getHandledMessage(step, 'Propose') !== null;
+  const isReleased = getHandledMessage(step, 'Release')?.['b'] === before.accepted.ballot;
   const isOver = step.event.kind === 'timer' && step.event.timer?.name === 'accepted';
   if (isReplaced || isReleased || isOver) return null;
-  return breach(step, `${node} discards an accepted proposal before it expires`, [node]);
+  return createViolation(step, `${node} discards an accepted proposal before it expires`, [node]);
 }
 
 /** An acceptor must keep an accepted proposal for at least the proposed duration. */
-function keepsShort(step: Step, { node }: Stepped): Breach | null {
-  const proposal = handled(step, 'Propose');
-  if (proposal === null || sent(step, 'ProposeReply') === null) return null;
+function checkGrantDuration(step: Step, { node }: LeaseTransition): Violation | null {
+  const proposal = getHandledMessage(step, 'Propose');
+  if (proposal === null || findSentMessage(step, 'ProposeReply') === null) return null;
   const isKept = step.effects.some(
     (one) =>
       one.do === 'setTimer' && one.name === 'accepted' && one.us >= Number(proposal['forUs']),
   );
   return isKept
     ? null
-    : breach(step, `${node} grants the lease for less time than was proposed`, [node]);
+    : createViolation(step, `${node} grants the lease for less time than was proposed`, [node]);
 }
 
-export const acceptorRules: Property = ofLease({
+export const acceptorKeepsPromisesProperty: Property = restrictToLeaseVariant({
   id: 'PL5',
   kind: 'MUST',
   claim: 'An acceptor never breaks a promise or revokes a lease before it expires.',
   assumes: '',
   source: 'PaxosLease, sections 3 and 7',
   start: () =>
-    stateless((step) => {
-      const seen = stepped(step);
-      return seen === null ? null : (breaksPromise(step, seen) ?? keepsShort(step, seen));
+    createStatelessChecker((step) => {
+      const transition = getLeaseTransition(step);
+      return transition === null ? null : (checkPromiseKept(step, transition) ?? checkGrantDuration(step, transition));
     }),
 });
 
-export const oneProposal: Property = ofLease({
+export const uniqueBallotsProperty: Property = restrictToLeaseVariant({
   id: 'PL6',
   kind: 'MUST',
   claim: 'No ballot is ever used twice.',
@@ -159,20 +159,20 @@ export const oneProposal: Property = ofLease({
   source: 'PaxosLease, section 2: ballot numbers are globally unique',
   start: (run) => {
     /** The highest ballot sent, keyed by message type, proposer and restart counter. */
-    const highest = history<string, number>();
-    return remembering([highest], {
+    const highest = createRewindableMap<string, number>();
+    return createStatefulChecker([highest], {
       see: (step) => {
         const { node } = step;
         if (node === null) return null;
         for (const type of ['Prepare', 'Propose']) {
-          const b = sent(step, type)?.['b'];
+          const b = findSentMessage(step, type)?.['b'];
           if (typeof b !== 'number') continue;
-          if (run.candidates[placeOf(b) - 1] !== node) {
-            return breach(step, `${node} uses another proposer’s ballot`, [node]);
+          if (run.candidates[getProposerPosition(b) - 1] !== node) {
+            return createViolation(step, `${node} uses another proposer’s ballot`, [node]);
           }
-          const key = `${type} ${node} ${restartsOf(b)}`;
+          const key = `${type} ${node} ${getRestartCounter(b)}`;
           if (b <= (highest.get(key) ?? 0)) {
-            return breach(step, `${node} reuses one of its ballots`, [node]);
+            return createViolation(step, `${node} reuses one of its ballots`, [node]);
           }
           highest.set(key, b);
         }
@@ -182,7 +182,7 @@ export const oneProposal: Property = ofLease({
   },
 });
 
-export const majorities: Property = ofLease({
+export const majorityRequiredProperty: Property = restrictToLeaseVariant({
   id: 'PL7',
   kind: 'MUST',
   claim: 'No node acquires the lease without a majority.',
@@ -190,58 +190,58 @@ export const majorities: Property = ofLease({
   unless: ({ wiped }) => (wiped > 0 ? 'a disk was wiped, which erased the restart counter' : ''),
   source: 'PaxosLease, section 3, steps 3 and 5; section 6',
   start: (run) => {
-    const needed = majorityOf(run.candidates);
+    const needed = getMajoritySize(run.candidates);
     /**
      * Acceptors that replied positively, keyed by message type and ballot. Only each proposer's
      * latest ballot is kept.
      */
-    const favour = history<string, readonly NodeId[]>();
-    const current = history<NodeId, number>();
-    const count = (type: string, b: number): number => favour.get(`${type} ${b}`)?.length ?? 0;
-    const note = (type: string, step: Step): void => {
-      const message = handled(step, type);
+    const positiveReplies = createRewindableMap<string, readonly NodeId[]>();
+    const current = createRewindableMap<NodeId, number>();
+    const count = (type: string, b: number): number => positiveReplies.get(`${type} ${b}`)?.length ?? 0;
+    const recordReply = (type: string, step: Step): void => {
+      const message = getHandledMessage(step, type);
       const { from, node } = step;
       if (message === null || from === null || node === null) return;
       const { b, owner = null } = message;
       if (b !== current.get(node) || (owner !== null && owner !== node)) return;
       const key = `${type} ${String(b)}`;
-      const known = favour.get(key) ?? [];
-      if (!known.includes(from)) favour.set(key, [...known, from]);
+      const known = positiveReplies.get(key) ?? [];
+      if (!known.includes(from)) positiveReplies.set(key, [...known, from]);
     };
-    return remembering([favour, current], {
+    return createStatefulChecker([positiveReplies, current], {
       see: (step) => {
-        const seen = stepped(step);
-        if (seen === null) return null;
-        const { node, before, after } = seen;
-        note('PrepareReply', step);
-        note('ProposeReply', step);
-        const b = sent(step, 'Propose')?.['b'];
+        const transition = getLeaseTransition(step);
+        if (transition === null) return null;
+        const { node, before, after } = transition;
+        recordReply('PrepareReply', step);
+        recordReply('ProposeReply', step);
+        const b = findSentMessage(step, 'Propose')?.['b'];
         if (typeof b === 'number' && count('PrepareReply', b) < needed) {
           const why = `${node} sends Propose with only ${count('PrepareReply', b)} of the ${needed} positive replies it needs`;
-          return breach(step, why, [node]);
+          return createViolation(step, why, [node]);
         }
         const { held } = after;
-        const isSeated = step.event.kind === 'start';
-        if (held !== null && held !== before.held && !isSeated) {
+        const isInitialState = step.event.kind === 'start';
+        if (held !== null && held !== before.held && !isInitialState) {
           const accepted = count('ProposeReply', held.ballot);
           if (accepted < needed) {
             const why = `${node} acquires the lease with only ${accepted} of the ${needed} acceptances it needs`;
-            return breach(step, why, [node]);
+            return createViolation(step, why, [node]);
           }
         }
-        begin(step, node);
+        trackNewRound(step, node);
         return null;
       },
     });
 
     /** Discards the replies to a proposer's previous round when it starts a new one. */
-    function begin(step: Step, node: NodeId): void {
-      const b = sent(step, 'Prepare')?.['b'];
+    function trackNewRound(step: Step, node: NodeId): void {
+      const b = findSentMessage(step, 'Prepare')?.['b'];
       if (typeof b !== 'number') return;
       const last = current.get(node);
       if (last !== undefined) {
-        favour.delete(`PrepareReply ${last}`);
-        favour.delete(`ProposeReply ${last}`);
+        positiveReplies.delete(`PrepareReply ${last}`);
+        positiveReplies.delete(`ProposeReply ${last}`);
       }
       current.set(node, b);
     }

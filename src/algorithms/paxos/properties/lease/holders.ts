@@ -4,43 +4,43 @@
  */
 import type { LeaseParams } from '../../protocol/types';
 import type { Fact, NodeId } from '../../../../engine/protocol';
-import { breach, cell, remembering } from '../../../../properties/history';
-import type { Breach, Property } from '../../../../properties/types';
-import { ASSUMES, assumedOf, surroundings } from './surroundings';
-import { ms, ofLease, ownTimer, stepped } from './view';
+import { createViolation, createRewindableValue, createStatefulChecker } from '../../../../properties/history';
+import type { Violation, Property } from '../../../../properties/types';
+import { LEASE_ASSUMPTIONS, evaluateAssumptions, createAssumptionTracker } from './surroundings';
+import { usToMs, restrictToLeaseVariant, findRunningLeaseTimer, getLeaseTransition } from './view';
 
-export const oneLease: Property = ofLease({
+export const singleLeaseholderProperty: Property = restrictToLeaseVariant({
   id: 'PL1',
   kind: 'IF',
   claim: 'Two nodes never hold the lease at the same time.',
-  assumes: ASSUMES,
+  assumes: LEASE_ASSUMPTIONS,
   source: 'PaxosLease, section 4: the lease invariant',
   start: (run) => {
-    const around = surroundings(run.params as LeaseParams);
-    return remembering(around.memory, {
-      see: (step, facts): Breach | null => {
-        around.see(step, facts);
-        const seen = stepped(step);
+    const assumptions = createAssumptionTracker(run.params as LeaseParams);
+    return createStatefulChecker(assumptions.memory, {
+      see: (step, facts): Violation | null => {
+        assumptions.see(step, facts);
+        const transition = getLeaseTransition(step);
         // Two leases can start to overlap only in a step that changes a node's lease.
-        if (seen === null || seen.after.held === seen.before.held) return null;
-        const mine = ownTimer(step.world, seen.node);
-        if (mine === null) return null;
+        if (transition === null || transition.after.held === transition.before.held) return null;
+        const timer = findRunningLeaseTimer(step.world, transition.node);
+        if (timer === null) return null;
         for (const other of run.candidates) {
-          const theirs = other === seen.node ? null : ownTimer(step.world, other);
-          if (theirs === null) continue;
-          const leftUs = Math.min(mine.dueUs, theirs.dueUs) - step.event.us;
-          const why = `${seen.node} and ${other} both hold the lease for another ${ms(leftUs)} ms`;
-          return breach(step, why, [seen.node, other]);
+          const otherTimer = other === transition.node ? null : findRunningLeaseTimer(step.world, other);
+          if (otherTimer === null) continue;
+          const leftUs = Math.min(timer.dueUs, otherTimer.dueUs) - step.event.us;
+          const why = `${transition.node} and ${other} both hold the lease for another ${usToMs(leftUs)} ms`;
+          return createViolation(step, why, [transition.node, other]);
         }
         return null;
       },
-      assumed: (ledger) => assumedOf(around, ledger),
+      assumed: (ledger) => evaluateAssumptions(assumptions, ledger),
     });
   },
 });
 
 /** Returns the nodes that believe they hold the lease after these facts. */
-function believersAfter(now: readonly NodeId[], facts: readonly Fact[]): readonly NodeId[] {
+function updateBelievers(now: readonly NodeId[], facts: readonly Fact[]): readonly NodeId[] {
   let found = now;
   for (const fact of facts) {
     if (fact.fact !== 'belief' && fact.fact !== 'crashed') continue;
@@ -51,28 +51,28 @@ function believersAfter(now: readonly NodeId[], facts: readonly Fact[]): readonl
   return found;
 }
 
-export const oneBeliever: Property = ofLease({
+export const singleSelfBelievedHolderProperty: Property = restrictToLeaseVariant({
   id: 'PL2',
   kind: 'IF',
   claim: 'Two nodes never believe at the same time that they hold the lease.',
-  assumes: `${ASSUMES} No node pauses, and no messages or timers are held.`,
+  assumes: `${LEASE_ASSUMPTIONS} No node pauses, and no messages or timers are held.`,
   source: 'PaxosLease, section 4; M. Kleppmann, How to do distributed locking: pauses',
   start: (run) => {
-    const around = surroundings(run.params as LeaseParams);
-    const believers = cell<readonly NodeId[]>([]);
-    const holds = cell(false);
-    return remembering([...around.memory, believers, holds], {
-      see: (step, facts): Breach | null => {
-        around.see(step, facts);
+    const assumptions = createAssumptionTracker(run.params as LeaseParams);
+    const believers = createRewindableValue<readonly NodeId[]>([]);
+    const holds = createRewindableValue(false);
+    return createStatefulChecker([...assumptions.memory, believers, holds], {
+      see: (step, facts): Violation | null => {
+        assumptions.see(step, facts);
         if (step.world.holding.length > 0) holds.now = true;
         if (facts.length === 0) return null;
-        believers.now = believersAfter(believers.now, facts);
+        believers.now = updateBelievers(believers.now, facts);
         if (believers.now.length < 2) return null;
         const names = believers.now.join(' and ');
-        return breach(step, `${names} both believe that they hold the lease`, believers.now);
+        return createViolation(step, `${names} both believe that they hold the lease`, believers.now);
       },
       assumed: (ledger) => {
-        const unsafe = around.unsafe(ledger);
+        const unsafe = assumptions.unsafe(ledger);
         const why =
           unsafe ||
           (ledger.pauseUsMax > 0 ? 'a node paused' : '') ||

@@ -4,14 +4,14 @@
  */
 import type { LeaseParams, LeaseState } from '../../protocol/types';
 import type { NodeId, Micros } from '../../../../engine/protocol';
-import { cell, remembering } from '../../../../properties/history';
-import type { Breach, Ledger, Property } from '../../../../properties/types';
-import { ms, ofLease, sent } from './view';
+import { createRewindableValue, createStatefulChecker } from '../../../../properties/history';
+import type { Violation, FaultStats, Property } from '../../../../properties/types';
+import { usToMs, restrictToLeaseVariant, findSentMessage } from './view';
 
-const ASSUMES =
+const ASSUMPTIONS =
   'Only one node requests the lease, no node crashes or pauses, no link is cut, no message is lost or held, and the lease outlasts the message delays.';
 
-function disturbed(ledger: Ledger): string {
+function findDisturbance(ledger: FaultStats): string {
   if (ledger.crashes > 0) return 'a node crashed';
   if (ledger.pauseUsMax > 0) return 'a node paused';
   if (ledger.lost > 0) return 'a message was lost';
@@ -22,45 +22,45 @@ function disturbed(ledger: Ledger): string {
   return '';
 }
 
-export const soonHeld: Property = ofLease({
+export const leaseProgressProperty: Property = restrictToLeaseVariant({
   id: 'PL8',
   kind: 'IF',
   liveness: true,
   claim: 'An uncontested proposer acquires the lease within four message delays.',
-  assumes: ASSUMES,
+  assumes: ASSUMPTIONS,
   source: 'PaxosLease, section 3: two round trips',
   start: (run) => {
-    const given = run.params as LeaseParams;
-    const tried = cell<readonly NodeId[]>([]);
-    const first = cell<Micros | null>(null);
-    const held = cell(false);
-    const longest = (ledger: Ledger): Micros => Math.max(ledger.delayUsMax, run.delayUs.max);
-    return remembering([tried, first, held], {
+    const leaseParams = run.params as LeaseParams;
+    const tried = createRewindableValue<readonly NodeId[]>([]);
+    const first = createRewindableValue<Micros | null>(null);
+    const held = createRewindableValue(false);
+    const getMaxDelayUs = (ledger: FaultStats): Micros => Math.max(ledger.delayUsMax, run.delayUs.max);
+    return createStatefulChecker([tried, first, held], {
       see: (step) => {
         const { node, event } = step;
         const { held: lease = null } = (step.after as LeaseState | null) ?? {};
         if (lease !== null) held.now = true;
-        if (node === null || sent(step, 'Prepare') === null) return null;
+        if (node === null || findSentMessage(step, 'Prepare') === null) return null;
         first.now ??= event.us;
         if (!tried.now.includes(node)) tried.now = [...tried.now, node];
         return null;
       },
-      judge: (world, ledger): Breach | null => {
+      judge: (world, ledger): Violation | null => {
         const since = first.now;
-        if (held.now || since === null || world.us - since <= 4 * longest(ledger)) return null;
-        const why = `no node has acquired the lease ${ms(world.us - since)} ms after ${tried.now.join(', ')} first requested it`;
+        if (held.now || since === null || world.us - since <= 4 * getMaxDelayUs(ledger)) return null;
+        const why = `no node has acquired the lease ${usToMs(world.us - since)} ms after ${tried.now.join(', ')} first requested it`;
         return { event: world.events - 1, us: world.us, why, nodes: tried.now };
       },
       assumed: (ledger, world) => {
-        const delayUs = longest(ledger);
+        const delayUs = getMaxDelayUs(ledger);
         const why =
-          disturbed(ledger) ||
+          findDisturbance(ledger) ||
           (world.holding.length > 0 ? 'messages or timers are being held manually' : '') ||
           (tried.now.length > 1 ? `${tried.now.join(', ')} competed for the lease` : '') ||
-          (2 * delayUs >= given.retryUsMin
+          (2 * delayUs >= leaseParams.retryUsMin
             ? 'the proposer retries before any reply can arrive'
             : '') ||
-          (3 * delayUs >= given.leaseUs ? 'the lease expires before it can be acquired' : '');
+          (3 * delayUs >= leaseParams.leaseUs ? 'the lease expires before it can be acquired' : '');
         return { held: why === '', why };
       },
       remark: () => (first.now === null ? 'no node requested the lease' : ''),

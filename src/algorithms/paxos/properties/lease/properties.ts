@@ -4,22 +4,22 @@
  */
 import type { Property } from '../../../../properties/types';
 import {
-  acceptorRules,
-  majorities,
-  oneProposal,
-  ownTimerRules,
-  silentAfterRestart,
+  acceptorKeepsPromisesProperty,
+  majorityRequiredProperty,
+  uniqueBallotsProperty,
+  leaseTimerProperty,
+  restartWaitProperty,
 } from './conduct';
-import { oneBeliever, oneLease } from './holders';
-import { soonHeld } from './progress';
+import { singleSelfBelievedHolderProperty, singleLeaseholderProperty } from './holders';
+import { leaseProgressProperty } from './progress';
 
 export const leaseProperties: readonly Property[] = [
-  oneLease,
-  oneBeliever,
-  ownTimerRules,
-  silentAfterRestart,
-  acceptorRules,
-  oneProposal,
-  majorities,
-  soonHeld,
+  singleLeaseholderProperty,
+  singleSelfBelievedHolderProperty,
+  leaseTimerProperty,
+  restartWaitProperty,
+  acceptorKeepsPromisesProperty,
+  uniqueBallotsProperty,
+  majorityRequiredProperty,
+  leaseProgressProperty,
 ];

@@ -4,60 +4,60 @@
  */
 import type { LeaseParams } from '../../protocol/types';
 import type { Fact, Step } from '../../../../engine/protocol';
-import { cell } from '../../../../properties/history';
+import { createRewindableValue } from '../../../../properties/history';
 import type { Rewindable } from '../../../../properties/history';
-import type { Assumed, Ledger } from '../../../../properties/types';
-import { ms, paramsOf } from './view';
+import type { AssumptionStatus, FaultStats } from '../../../../properties/types';
+import { usToMs, getLeaseParams } from './view';
 
-export const ASSUMES =
+export const LEASE_ASSUMPTIONS =
   'Clocks run at the same rate, and a restarted acceptor waits long enough before replying.';
 
-export interface Surroundings {
+export interface AssumptionTracker {
   readonly memory: readonly Rewindable[];
   see(step: Step, facts: readonly Fact[]): void;
   /** Describes the assumption that this run broke, or returns an empty string if all held. */
-  unsafe(ledger: Ledger): string;
+  unsafe(ledger: FaultStats): string;
 }
 
 /** Acceptor timers that are unsafe to fire early. */
-const ACCEPTORS: readonly string[] = ['accepted', 'silence'];
+const ACCEPTOR_TIMERS: readonly string[] = ['accepted', 'silence'];
 
-export function surroundings(given: LeaseParams): Surroundings {
-  const hastened = cell('');
-  const returned = cell(false);
+export function createAssumptionTracker(given: LeaseParams): AssumptionTracker {
+  const earlyTimerReason = createRewindableValue('');
+  const hasRestarted = createRewindableValue(false);
   /** The largest lease duration and retry timeout so far. Both can change during a run. */
-  const leaseUs = cell(given.leaseUs);
-  const retryUs = cell(given.retryUsMax);
+  const leaseUs = createRewindableValue(given.leaseUs);
+  const retryUs = createRewindableValue(given.retryUsMax);
   return {
-    memory: [hastened, returned, leaseUs, retryUs],
+    memory: [earlyTimerReason, hasRestarted, leaseUs, retryUs],
     see: (step) => {
       const { event, node, byHand } = step;
-      if (event.kind === 'restart') returned.now = true;
+      if (event.kind === 'restart') hasRestarted.now = true;
       const name = event.timer?.name ?? '';
-      if (event.kind === 'timer' && byHand && ACCEPTORS.includes(name)) {
-        hastened.now = `an acceptor timer on ${node ?? ''} was fired manually`;
+      if (event.kind === 'timer' && byHand && ACCEPTOR_TIMERS.includes(name)) {
+        earlyTimerReason.now = `an acceptor timer on ${node ?? ''} was fired manually`;
       }
-      const params = paramsOf(step);
+      const params = getLeaseParams(step);
       leaseUs.now = Math.max(leaseUs.now, params.leaseUs);
       retryUs.now = Math.max(retryUs.now, params.retryUsMax);
     },
     unsafe: (ledger) => {
-      if (hastened.now !== '') return hastened.now;
+      if (earlyTimerReason.now !== '') return earlyTimerReason.now;
       if (ledger.wiped > 0) return 'a disk was wiped';
       // The holder and each acceptor measure T on their own clocks, so safety needs T / slowest <=
       // T / fastest.
       if (ledger.fastestPpm !== ledger.slowestPpm) return 'clocks ran at different rates';
-      if (!returned.now) return '';
+      if (!hasRestarted.now) return '';
       const { restartWaitUs } = given;
       const neededUs = leaseUs.now + retryUs.now;
       if (restartWaitUs !== null && restartWaitUs >= neededUs) return '';
-      const found = restartWaitUs === null ? 'does not wait' : `waits only ${ms(restartWaitUs)} ms`;
-      return `a restarted acceptor ${found}, but a lease plus the retry timeout can last ${ms(neededUs)} ms`;
+      const found = restartWaitUs === null ? 'does not wait' : `waits only ${usToMs(restartWaitUs)} ms`;
+      return `a restarted acceptor ${found}, but a lease plus the retry timeout can last ${usToMs(neededUs)} ms`;
     },
   };
 }
 
-export function assumedOf(around: Surroundings, ledger: Ledger): Assumed {
-  const why = around.unsafe(ledger);
+export function evaluateAssumptions(tracker: AssumptionTracker, ledger: FaultStats): AssumptionStatus {
+  const why = tracker.unsafe(ledger);
   return { held: why === '', why };
 }

@@ -13,27 +13,27 @@ import type {
 } from '../../../../engine/protocol';
 import type { Property } from '../../../../properties/types';
 import { readStep } from '../../../../properties/steps';
-import type { Stepped as SteppedNode } from '../../../../properties/steps';
+import type { NodeTransition as SteppedNode } from '../../../../properties/steps';
 import { checkOnlyIf } from '../../../../properties/inactive';
 
 /** A node's state before and after a step. */
-export type Stepped = SteppedNode<LeaseState>;
+export type LeaseTransition = SteppedNode<LeaseState>;
 
 /** Returns null if no node took part in the step. */
-export const stepped = readStep<LeaseState>;
+export const getLeaseTransition = readStep<LeaseState>;
 
-export function paramsOf(step: Step): LeaseParams {
+export function getLeaseParams(step: Step): LeaseParams {
   return step.params as LeaseParams;
 }
 
 /** Returns the message that the step handled if it has this type, and null otherwise. */
-export function handled(step: Step, type: string): AnyMessage | null {
+export function getHandledMessage(step: Step, type: string): AnyMessage | null {
   const { event, message, node } = step;
   return event.kind !== 'drop' && node !== null && message?.type === type ? message : null;
 }
 
 /** Returns the first message of this type that the step sent. A broadcast counts as one message. */
-export function sent(step: Step, type: string): AnyMessage | null {
+export function findSentMessage(step: Step, type: string): AnyMessage | null {
   for (const effect of step.effects) {
     if (effect.do === 'send' && effect.message.type === type) return effect.message;
   }
@@ -44,11 +44,11 @@ export function sent(step: Step, type: string): AnyMessage | null {
  * Returns the 1-based position of the ballot's proposer in the node list. The ballot encoding is
  * part of the message format.
  */
-export function placeOf(ballot: number): number {
+export function getProposerPosition(ballot: number): number {
   return ballot % 64;
 }
 
-export function restartsOf(ballot: number): number {
+export function getRestartCounter(ballot: number): number {
   return Math.floor(ballot / 64) % 10_000;
 }
 
@@ -56,7 +56,7 @@ export function restartsOf(ballot: number): number {
  * Returns the timer of the lease that a node holds, or null if it holds none or the timer has
  * expired.
  */
-export function ownTimer(world: WorldView, id: NodeId): TimerView | null {
+export function findRunningLeaseTimer(world: WorldView, id: NodeId): TimerView | null {
   const node = world.node(id);
   const held = node.up ? ((node.state as LeaseState | null)?.held ?? null) : null;
   if (held === null) return null;
@@ -64,11 +64,11 @@ export function ownTimer(world: WorldView, id: NodeId): TimerView | null {
   return timer !== undefined && timer.dueUs > world.us ? timer : null;
 }
 
-export function ms(us: Micros): number {
+export function usToMs(us: Micros): number {
   return us / 1000;
 }
 
 /** Wraps a property so that it is checked only in PaxosLease runs. */
-export function ofLease(property: Property): Property {
+export function restrictToLeaseVariant(property: Property): Property {
   return checkOnlyIf((run) => (run.params as LeaseParams).variant === 'lease', property);
 }

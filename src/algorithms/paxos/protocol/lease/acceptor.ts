@@ -3,8 +3,8 @@
  * and, for the lease duration T, one proposal. Neither is on disk, so a restarted acceptor waits
  * for M, until anything it accepted has expired.
  */
-import { attemptOf, runOf } from './ballot';
-import { begin, leastUs, listProposers } from './proposer';
+import { ballotToAttempt, getRunCounter } from './ballot';
+import { startRound, getMinUsableLeaseUs, listProposers } from './proposer';
 import type {
   LeaseContext,
   LeaseLearn,
@@ -19,8 +19,8 @@ import type {
  * Ensures that this node's next ballot exceeds every ballot it has seen, even during the restart
  * wait.
  */
-function hear(s: LeaseState, ballot: number): void {
-  s.run = Math.max(s.run, runOf(ballot));
+function observeBallot(s: LeaseState, ballot: number): void {
+  s.run = Math.max(s.run, getRunCounter(ballot));
 }
 
 /** Applies the rule if `b` is at least the promised ballot, and otherwise rejects `b`. */
@@ -38,7 +38,7 @@ function admitBallot(
 
 export function onPrepare(s: LeaseState, m: LeasePrepare, ctx: LeaseMessageContext): void {
   const { b } = m;
-  hear(s, b);
+  observeBallot(s, b);
   if (ctx.when('LAC7', s.silent)) return;
   if (!admitBallot('LAC1', s, b, ctx)) return;
   s.promised = b;
@@ -48,7 +48,7 @@ export function onPrepare(s: LeaseState, m: LeasePrepare, ctx: LeaseMessageConte
 
 export function onPropose(s: LeaseState, m: LeasePropose, ctx: LeaseMessageContext): void {
   const { b, owner, forUs } = m;
-  hear(s, b);
+  observeBallot(s, b);
   if (ctx.when('LAC7', s.silent)) return;
   if (!admitBallot('LAC3', s, b, ctx)) return;
   s.promised = b;
@@ -58,12 +58,12 @@ export function onPropose(s: LeaseState, m: LeasePropose, ctx: LeaseMessageConte
 }
 
 /** LAC4: drops the expired proposal but keeps the promise. */
-export function onAcceptedEnd(s: LeaseState, ctx: LeaseContext): void {
+export function onAcceptedProposalExpired(s: LeaseState, ctx: LeaseContext): void {
   if (ctx.when('LAC4', s.accepted !== null, { owner: s.accepted?.owner ?? null }))
     s.accepted = null;
 }
 
-export function onSilenceEnd(s: LeaseState, ctx: LeaseContext): void {
+export function onRestartWaitExpired(s: LeaseState, ctx: LeaseContext): void {
   if (ctx.when('LAC8', s.silent)) s.silent = false;
 }
 
@@ -80,7 +80,7 @@ export function onRelease(s: LeaseState, { b }: LeaseRelease, ctx: LeaseMessageC
   const owner = s.hint?.owner ?? null;
   if (!ctx.when('LLN4', owner === ctx.from, { owner })) return;
   ctx.cancelTimer('hint');
-  forget(s, 'released', ctx);
+  clearHint(s, 'released', ctx);
 }
 
 /**
@@ -88,33 +88,33 @@ export function onRelease(s: LeaseState, { b }: LeaseRelease, ctx: LeaseMessageC
  * tries to acquire it.
  */
 export function onLearn(s: LeaseState, m: LeaseLearn, ctx: LeaseMessageContext): void {
-  hear(s, m.b);
-  const hintUs = m.forUs - leastUs(ctx.params.leaseUs);
+  observeBallot(s, m.b);
+  const hintUs = m.forUs - getMinUsableLeaseUs(ctx.params.leaseUs);
   const isBusy = s.held !== null || s.phase === 'propose';
   const isOld = s.hint !== null && m.b < s.hint.ballot;
   const values = { holder: s.held !== null, phase: s.phase, leftUs: m.forUs };
   if (ctx.when('LLN2', isBusy || isOld || hintUs <= 0, values)) return;
   ctx.rule('LLN1');
-  const isNews = s.hint?.owner !== ctx.from;
-  const stoodBy = s.phase === 'none';
+  const isNewHolder = s.hint?.owner !== ctx.from;
+  const wasIdle = s.phase === 'none';
   s.hint = { owner: ctx.from, ballot: m.b };
   s.phase = 'none';
   ctx.cancelTimer('retry');
   ctx.setTimer('hint', hintUs);
-  if (isNews || !stoodBy) ctx.becomes('follower', 'told');
-  if (isNews) ctx.believes(ctx.from, attemptOf(m.first));
+  if (isNewHolder || !wasIdle) ctx.becomes('follower', 'told');
+  if (isNewHolder) ctx.believes(ctx.from, ballotToAttempt(m.first));
 }
 
-export function onHintEnd(s: LeaseState, ctx: LeaseContext): void {
+export function onHintExpired(s: LeaseState, ctx: LeaseContext): void {
   if (!ctx.when('LLN3', s.hint !== null, { owner: s.hint?.owner ?? null })) return;
-  forget(s, 'hintEnded', ctx);
+  clearHint(s, 'hintEnded', ctx);
 }
 
 /** Forgets the known leaseholder. A proposer immediately starts a new round. */
-function forget(s: LeaseState, why: string, ctx: LeaseContext): void {
+function clearHint(s: LeaseState, why: string, ctx: LeaseContext): void {
   s.hint = null;
   ctx.believes(null, null);
   const proposers = listProposers(ctx);
-  if (ctx.given('LPR1', proposers.includes(ctx.self), { proposers })) begin(s, why, ctx);
+  if (ctx.given('LPR1', proposers.includes(ctx.self), { proposers })) startRound(s, why, ctx);
   else ctx.becomes('waiting', why);
 }

@@ -3,7 +3,7 @@
  * node has. PaxosLease cannot fence two holders, so the one with the higher ballot is shown.
  */
 import type { NodeId, WorldView } from '../../../../engine/protocol';
-import { attemptOf } from './ballot';
+import { ballotToAttempt } from './ballot';
 import type { LeaseState } from './types';
 
 /**
@@ -23,14 +23,14 @@ export function holdsLease(world: WorldView, id: NodeId): boolean {
  * Returns the leaseholder. If there are several, returns the one that acquired the lease with the
  * highest ballot.
  */
-export function authority(
+export function findLeaseAuthority(
   world: WorldView,
 ): { readonly leader: NodeId; readonly token: number } | null {
   let best: { readonly leader: NodeId; readonly token: number } | null = null;
   for (const id of world.candidates) {
     if (!holdsLease(world, id)) continue;
     const { held } = world.node(id).state as LeaseState;
-    const token = attemptOf(held?.first ?? 0);
+    const token = ballotToAttempt(held?.first ?? 0);
     if (best === null || token > best.token) best = { leader: id, token };
   }
   return best;

@@ -2,39 +2,39 @@
  * The PaxosLease protocol layer, which maps each message and timer to its handler. Start here, then
  * read the proposer.
  */
-import type { Part } from '../../../../engine/protocol';
+import type { ProtocolLayer } from '../../../../engine/protocol';
 import {
-  onAcceptedEnd,
-  onHintEnd,
+  onAcceptedProposalExpired,
+  onHintExpired,
   onLearn,
   onPrepare,
   onPropose,
   onRelease,
-  onSilenceEnd,
+  onRestartWaitExpired,
 } from './acceptor';
 import {
   onExtend,
-  onLeaseEnd,
+  onLeaseExpired,
   onNack,
   onPrepareReply,
   onProposeReply,
   onRetry,
-  release,
+  releaseLease,
 } from './proposer';
-import { onRestart, onSeat, onStart } from './starting';
-import { LEASE } from './messages';
+import { onRestart, onInitialState, onStart } from './starting';
+import { LEASE_MESSAGE_SCHEMAS } from './messages';
 import { copyState, init } from './state';
 import type { LeaseMessages, LeaseParams, LeaseState, LeaseTimer } from './types';
 
-export const leasePart: Part<LeaseState, LeaseMessages, LeaseTimer, LeaseParams> = {
-  messages: LEASE,
+export const leaseLayer: ProtocolLayer<LeaseState, LeaseMessages, LeaseTimer, LeaseParams> = {
+  messages: LEASE_MESSAGE_SCHEMAS,
   timers: ['retry', 'extend', 'lease', 'accepted', 'silence', 'hint'],
   suspect: 'retry',
   init,
   copyState,
   onStart,
   onRestart,
-  onSeat,
+  onInitialState,
   on: {
     Prepare: onPrepare,
     PrepareReply: onPrepareReply,
@@ -47,10 +47,10 @@ export const leasePart: Part<LeaseState, LeaseMessages, LeaseTimer, LeaseParams>
   timeouts: {
     retry: onRetry,
     extend: onExtend,
-    lease: onLeaseEnd,
-    accepted: onAcceptedEnd,
-    silence: onSilenceEnd,
-    hint: onHintEnd,
+    lease: onLeaseExpired,
+    accepted: onAcceptedProposalExpired,
+    silence: onRestartWaitExpired,
+    hint: onHintExpired,
   },
-  actions: { release: (s, _args, ctx) => release(s, ctx) },
+  actions: { release: (s, _args, ctx) => releaseLease(s, ctx) },
 };

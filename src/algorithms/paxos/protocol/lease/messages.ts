@@ -5,7 +5,7 @@
 import type { AnyMessage, ElectionMessages } from '../../../../engine/protocol';
 import { idOrNull, intOrNull } from '../../../../lib/orNull';
 
-export const LEASE = {
+export const LEASE_MESSAGE_SCHEMAS = {
   Prepare: { b: 'int', extends: 'bool' },
   /**
    * `accepted` and `owner` are the ballot and owner of the accepted proposal, or null if there is
@@ -28,7 +28,7 @@ export const LEASE = {
 const isAcquiring = (message: AnyMessage): boolean => message['extends'] === false;
 
 /** Extending a lease uses the same messages as acquiring it, and is not counted. */
-export const ELECTION_MESSAGES: ElectionMessages<keyof typeof LEASE> = {
+export const ELECTION_MESSAGES: ElectionMessages<keyof typeof LEASE_MESSAGE_SCHEMAS> = {
   Prepare: isAcquiring,
   PrepareReply: isAcquiring,
   Propose: isAcquiring,

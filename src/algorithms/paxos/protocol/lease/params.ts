@@ -1,7 +1,7 @@
 /** PaxosLease parameter definitions and their conversion to the values that handlers read. */
 import type { ParamSpec } from '../../../../engine/protocol';
-import { commonOf, nack, proposeAt, proposeAtUsOf, proposers, retry, time } from '../params';
-import type { Given } from '../params';
+import { resolveCommonParams, defineNackParam, defineProposeAtParam, resolveProposeAtUs, defineProposersParam, defineRetryParam, defineDurationParam } from '../params';
+import type { RawParams } from '../params';
 import type { LeaseParams } from './types';
 
 const LEASE_MS = 7000;
@@ -11,16 +11,16 @@ const RESTART_WAIT_MS = 10_000;
 
 export const leaseParams: readonly ParamSpec[] = [
   // `one` is not offered: if the highest-priority node were down, no node would request the lease.
-  { ...proposers(), choices: ['all'] },
-  proposeAt(),
-  retry(
+  { ...defineProposersParam(), choices: ['all'] },
+  defineProposeAtParam(),
+  defineRetryParam(
     RETRY_MS,
     'Keyspace: 2000 ms; PaxosLease, section 5: randomized to break up dueling proposers',
   ),
-  nack(),
-  time('leaseMs', LEASE_MS, 'Keyspace uses a 7000 ms lease'),
+  defineNackParam(),
+  defineDurationParam('leaseMs', LEASE_MS, 'Keyspace uses a 7000 ms lease'),
   {
-    ...time('restartWaitMs', RESTART_WAIT_MS, 'PaxosLease, section 3: M > T; here M > T + retry'),
+    ...defineDurationParam('restartWaitMs', RESTART_WAIT_MS, 'PaxosLease, section 3: M > T; here M > T + retry'),
     shape: 'numberOrNull',
     live: false,
     typical: RESTART_WAIT_MS,
@@ -28,17 +28,17 @@ export const leaseParams: readonly ParamSpec[] = [
 ];
 
 /** Converts validated parameters from milliseconds to the microseconds that handlers use. */
-export function resolveLease(given: Given): LeaseParams {
-  const us = (ms: number): number => Math.round(ms * 1000);
+export function resolveLeaseParams(given: RawParams): LeaseParams {
+  const toUs = (ms: number): number => Math.round(ms * 1000);
   const { leaseMs, restartWaitMs } = given;
   return {
     variant: 'lease',
-    ...commonOf(given, RETRY_MS),
-    proposeAtUs: proposeAtUsOf(given),
-    leaseUs: us(typeof leaseMs === 'number' ? leaseMs : LEASE_MS),
+    ...resolveCommonParams(given, RETRY_MS),
+    proposeAtUs: resolveProposeAtUs(given),
+    leaseUs: toUs(typeof leaseMs === 'number' ? leaseMs : LEASE_MS),
     restartWaitUs:
       restartWaitMs === null
         ? null
-        : us(typeof restartWaitMs === 'number' ? restartWaitMs : RESTART_WAIT_MS),
+        : toUs(typeof restartWaitMs === 'number' ? restartWaitMs : RESTART_WAIT_MS),
   };
 }

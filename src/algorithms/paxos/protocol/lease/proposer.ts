@@ -4,10 +4,10 @@
  * See M. Trencseni, A. Gazso, H. Reinhardt, "PaxosLease", 2012, sections 3, 6 and 7. The extension
  * timing and the minimum usable lease come from Keyspace.
  */
-import type { Env, Micros, NodeId } from '../../../../engine/protocol';
-import { majority } from '../../../shared/quorum';
-import { proposersOf } from '../ballots';
-import { attemptOf, pack, runOf } from './ballot';
+import type { NodeEnv, Micros, NodeId } from '../../../../engine/protocol';
+import { getMajoritySize } from '../../../shared/quorum';
+import { selectProposers } from '../ballots';
+import { ballotToAttempt, encodeBallot, getRunCounter } from './ballot';
 import type {
   LeaseContext,
   LeaseMessageContext,
@@ -22,22 +22,22 @@ import type {
  * As in Keyspace, a 7000 ms lease is not claimed with less than 500 ms left, and hints expire 500
  * ms early.
  */
-export function leastUs(leaseUs: Micros): Micros {
+export function getMinUsableLeaseUs(leaseUs: Micros): Micros {
   return Math.max(1, Math.floor(leaseUs / 14));
 }
 
 /** As in Keyspace, the holder extends its lease after one seventh of the remaining time. */
-export function extendAfterUs(remainingUs: Micros): Micros {
+export function getExtensionDelayUs(remainingUs: Micros): Micros {
   return Math.floor(remainingUs / 7);
 }
 
 /** The nodes that compete for the lease. */
-export function listProposers({ all, rank, params }: Env<LeaseParams>): readonly NodeId[] {
-  return proposersOf(params, all, rank);
+export function listProposers({ all, rank, params }: NodeEnv<LeaseParams>): readonly NodeId[] {
+  return selectProposers(params, all, rank);
 }
 
 /** Starts the retry timer with a new random timeout, and returns that timeout. */
-export function waitToRetry(ctx: LeaseContext): Micros {
+export function startRetryTimer(ctx: LeaseContext): Micros {
   const { retryUsMin, retryUsMax } = ctx.params;
   const waitUs = ctx.random.between(retryUsMin, retryUsMax);
   ctx.setTimer('retry', waitUs);
@@ -48,19 +48,19 @@ export function waitToRetry(ctx: LeaseContext): Micros {
  * LPR1: starts a round with a ballot above all ballots seen. `why` is the reason shown for the role
  * change.
  */
-export function begin(s: LeaseState, why: string, ctx: LeaseContext): void {
+export function startRound(s: LeaseState, why: string, ctx: LeaseContext): void {
   ctx.rule('LPR1');
   dropProposal(s, ctx);
   const isHolder = s.held !== null;
   s.run += 1;
-  s.ballot = pack({ run: s.run, restarts: s.stable.restarts, proposer: ctx.self }, ctx.all);
+  s.ballot = encodeBallot({ run: s.run, restarts: s.stable.restarts, proposer: ctx.self }, ctx.all);
   s.phase = 'prepare';
   s.open = [];
   s.against = [];
   s.accepts = [];
-  s.roundUntilUs = ctx.now + waitToRetry(ctx);
+  s.roundUntilUs = ctx.now + startRetryTimer(ctx);
   if (!isHolder) {
-    ctx.attempt(attemptOf(s.ballot));
+    ctx.attempt(ballotToAttempt(s.ballot));
     ctx.becomes('preparing', why);
   }
   for (const to of ctx.all) ctx.send(to, { type: 'Prepare', b: s.ballot, extends: isHolder });
@@ -73,7 +73,7 @@ export function dropProposal(s: LeaseState, ctx: LeaseContext): void {
 }
 
 /** Stops competing for the lease until the next retry. Any hint about the holder is kept. */
-function rest(s: LeaseState, why: string, ctx: LeaseContext): void {
+function abandonRound(s: LeaseState, why: string, ctx: LeaseContext): void {
   dropProposal(s, ctx);
   if (s.held === null) ctx.becomes(s.hint === null ? 'waiting' : 'follower', why);
 }
@@ -82,8 +82,8 @@ function rest(s: LeaseState, why: string, ctx: LeaseContext): void {
 function countRejection(s: LeaseState, why: string, ctx: LeaseMessageContext): void {
   s.against = [...s.against, ctx.from];
   const acceptors = ctx.all.length - s.against.length;
-  const needed = majority(ctx.all.length);
-  if (ctx.when('LPR5', acceptors < needed, { acceptors, needed })) rest(s, why, ctx);
+  const needed = getMajoritySize(ctx.all.length);
+  if (ctx.when('LPR5', acceptors < needed, { acceptors, needed })) abandonRound(s, why, ctx);
 }
 
 export function onPrepareReply(
@@ -104,7 +104,7 @@ export function onPrepareReply(
     return;
   }
   s.open = [...s.open, from];
-  const needed = majority(all.length);
+  const needed = getMajoritySize(all.length);
   if (ctx.when('LPR3', s.open.length >= needed, { open: s.open.length, needed })) propose(s, ctx);
 }
 
@@ -133,19 +133,19 @@ export function onProposeReply(
   const remainingUs = s.untilUs - now;
   const { phase } = s;
   const isCurrent = phase === 'propose' && b === s.ballot;
-  const counts = isCurrent && !s.accepts.includes(from) && remainingUs >= leastUs(params.leaseUs);
+  const counts = isCurrent && !s.accepts.includes(from) && remainingUs >= getMinUsableLeaseUs(params.leaseUs);
   if (!ctx.when('LPP1', counts, { b, phase, leftUs: remainingUs })) {
     ctx.rule('LPP3');
     return;
   }
   s.accepts = [...s.accepts, from];
   const accepts = s.accepts.length;
-  const needed = majority(all.length);
-  if (ctx.when('LPP2', accepts >= needed, { accepts, needed })) hold(s, remainingUs, ctx);
+  const needed = getMajoritySize(all.length);
+  if (ctx.when('LPP2', accepts >= needed, { accepts, needed })) acquireLease(s, remainingUs, ctx);
 }
 
 /** LPP2: holds the lease until the timer that was started before Propose expires. */
-function hold(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): void {
+function acquireLease(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): void {
   const { held } = s;
   if (held !== null) ctx.cancelTimer('lease', held.timer);
   const first = held?.first ?? s.ballot;
@@ -154,19 +154,19 @@ function hold(s: LeaseState, remainingUs: Micros, ctx: LeaseContext): void {
   s.hint = null;
   ctx.cancelTimer('hint');
   ctx.cancelTimer('retry');
-  ctx.setTimer('extend', extendAfterUs(remainingUs));
+  ctx.setTimer('extend', getExtensionDelayUs(remainingUs));
   if (held === null) {
     ctx.becomes('leader', 'accepted');
-    ctx.believes(ctx.self, attemptOf(first));
+    ctx.believes(ctx.self, ballotToAttempt(first));
   }
   ctx.broadcast({ type: 'Learn', b: s.ballot, first, forUs: remainingUs });
 }
 
 /** LNK1: an acceptor has promised a higher ballot, so this node's next ballot must exceed it. */
 export function onNack(s: LeaseState, { b, maxBal }: LeaseNack, ctx: LeaseMessageContext): void {
-  s.run = Math.max(s.run, runOf(maxBal));
-  const isAsked = s.phase !== 'none' && b === s.ballot;
-  if (ctx.when('LNK1', isAsked && !s.against.includes(ctx.from))) countRejection(s, 'outbid', ctx);
+  s.run = Math.max(s.run, getRunCounter(maxBal));
+  const isCurrentRound = s.phase !== 'none' && b === s.ballot;
+  if (ctx.when('LNK1', isCurrentRound && !s.against.includes(ctx.from))) countRejection(s, 'outbid', ctx);
   else ctx.rule('LNK2');
 }
 
@@ -175,25 +175,25 @@ export function onNack(s: LeaseState, { b, maxBal }: LeaseNack, ctx: LeaseMessag
  */
 export function onRetry(s: LeaseState, ctx: LeaseContext): void {
   const proposers = listProposers(ctx);
-  if (ctx.when('LRT1', proposers.includes(ctx.self), { proposers })) begin(s, 'tries', ctx);
+  if (ctx.when('LRT1', proposers.includes(ctx.self), { proposers })) startRound(s, 'tries', ctx);
 }
 
 export function onExtend(s: LeaseState, ctx: LeaseContext): void {
-  if (ctx.when('LEX1', s.held !== null)) begin(s, 'tries', ctx);
+  if (ctx.when('LEX1', s.held !== null)) startRound(s, 'tries', ctx);
 }
 
 /** Handles the expiry of the lease, or of a proposal that a majority did not accept in time. */
-export function onLeaseEnd(s: LeaseState, ctx: LeaseContext, key: string): void {
+export function onLeaseExpired(s: LeaseState, ctx: LeaseContext, key: string): void {
   const isLease = s.held?.timer === key;
   const isProposal = s.phase === 'propose' && s.timer === key;
   // A manually fired timer may belong to neither the lease nor a pending proposal.
   if (!ctx.when('LLE1', isLease || isProposal, { holder: isLease, phase: s.phase })) return;
-  if (isLease) letGo(s, 'ended', ctx);
-  else rest(s, 'tooLate', ctx);
+  if (isLease) giveUpLease(s, 'ended', ctx);
+  else abandonRound(s, 'tooLate', ctx);
 }
 
 /** Stops holding the lease. A round in progress continues. */
-function letGo(s: LeaseState, why: string, ctx: LeaseContext): void {
+function giveUpLease(s: LeaseState, why: string, ctx: LeaseContext): void {
   s.held = null;
   ctx.cancelTimer('extend');
   const { phase } = s;
@@ -202,11 +202,11 @@ function letGo(s: LeaseState, why: string, ctx: LeaseContext): void {
     why,
   );
   ctx.believes(null, null);
-  if (phase === 'none') waitToRetry(ctx);
+  if (phase === 'none') startRetryTimer(ctx);
 }
 
 /** LRE1: the holder steps down before it sends Release. */
-export function release(s: LeaseState, ctx: LeaseContext): void {
+export function releaseLease(s: LeaseState, ctx: LeaseContext): void {
   const { held } = s;
   if (!ctx.when('LRE1', held !== null) || held === null) {
     ctx.rule('LRE2');
@@ -217,6 +217,6 @@ export function release(s: LeaseState, ctx: LeaseContext): void {
   // Acceptors may already have accepted a pending extension, so release that ballot too.
   const ballots = s.phase === 'propose' ? [held.ballot, s.ballot] : [held.ballot];
   dropProposal(s, ctx);
-  letGo(s, 'released', ctx);
+  giveUpLease(s, 'released', ctx);
   for (const b of ballots) for (const to of ctx.all) ctx.send(to, { type: 'Release', b });
 }

@@ -10,18 +10,18 @@ import type {
   NodeId,
 } from '../../../../engine/protocol';
 import type { LeaseRule } from '../../presentation/lease/rules';
-import type { LEASE } from './messages';
+import type { LEASE_MESSAGE_SCHEMAS } from './messages';
 
 /** The proposer's phase: idle, collecting replies to Prepare, or collecting acceptances. */
 export type LeasePhase = 'none' | 'prepare' | 'propose';
 
 /** A proposal that an acceptor has accepted. It is dropped when the `accepted` timer fires. */
-export interface LeaseAccepted {
+export interface AcceptedLeaseProposal {
   readonly ballot: number;
   readonly owner: NodeId;
 }
 
-export interface LeaseHeld {
+export interface HeldLease {
   /** The ballot that last extended the lease. */
   readonly ballot: number;
   /** The ballot that first acquired the lease. */
@@ -68,7 +68,7 @@ export interface LeaseState {
   against: readonly NodeId[];
   /** Acceptors that accepted this node's proposal. */
   accepts: readonly NodeId[];
-  held: LeaseHeld | null;
+  held: HeldLease | null;
   /**
    * Acceptor: true from a restart until the `silence` timer fires. The acceptor does not reply
    * during this time.
@@ -76,12 +76,12 @@ export interface LeaseState {
   silent: boolean;
   /** The highest ballot promised, or 0 if none. */
   promised: number;
-  accepted: LeaseAccepted | null;
+  accepted: AcceptedLeaseProposal | null;
   /** Learner: the reported leaseholder, kept until the `hint` timer fires. */
   hint: LeaseHint | null;
 }
 
-export type LeaseMessages = MessagesOf<typeof LEASE>;
+export type LeaseMessages = MessagesOf<typeof LEASE_MESSAGE_SCHEMAS>;
 export type LeasePrepare = LeaseMessages['Prepare'];
 export type LeasePrepareReply = LeaseMessages['PrepareReply'];
 export type LeasePropose = LeaseMessages['Propose'];

@@ -4,20 +4,20 @@
  * (2001), section 3.
  */
 import type { NodeId } from '../../../../engine/protocol';
-import { ownerOf, proposersOf } from '../ballots';
+import { getBallotOwner, selectProposers } from '../ballots';
 import type { Ballot, MultiContext, MultiState } from '../types';
 
 export function isProposer({ self, all, rank, params }: MultiContext): boolean {
-  return proposersOf(params, all, rank).includes(self);
+  return selectProposers(params, all, rank).includes(self);
 }
 
 /** Restarts the randomized election timeout. Does nothing on a node that is not a proposer. */
-export function waitForLeader(ctx: MultiContext): void {
+export function resetElectionTimer(ctx: MultiContext): void {
   if (!isProposer(ctx)) return;
   ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
 }
 
-export function believe(
+export function setKnownLeader(
   s: MultiState,
   leader: NodeId | null,
   ballot: Ballot,
@@ -30,31 +30,31 @@ export function believe(
 }
 
 /** Turns a leader or proposer into a follower. `why` is the reason shown for the role change. */
-export function standDown(s: MultiState, why: string, ctx: MultiContext): void {
+export function stepDown(s: MultiState, why: string, ctx: MultiContext): void {
   if (s.role === 'follower') return;
-  const led = s.role === 'leader';
+  const wasLeader = s.role === 'leader';
   s.role = 'follower';
   s.promises = [];
   s.refusals = [];
   s.reported = [];
   s.proposals = [];
   ctx.becomes('follower', why);
-  if (!led) return;
+  if (!wasLeader) return;
   ctx.cancelTimer('heartbeat');
-  if (s.leader === ctx.self) believe(s, null, 0, ctx);
-  waitForLeader(ctx);
+  if (s.leader === ctx.self) setKnownLeader(s, null, 0, ctx);
+  resetElectionTimer(ctx);
 }
 
 /** True if the ballot is at least as high as the promised ballot and the known leader's ballot. */
-export function isCurrent(s: MultiState, ballot: Ballot): boolean {
+export function isCurrentBallot(s: MultiState, ballot: Ballot): boolean {
   return ballot >= s.stable.maxBal && ballot >= s.leaderBallot;
 }
 
 /** Follows the owner of this ballot and restarts the election timeout. */
-export function follow(s: MultiState, ballot: Ballot, ctx: MultiContext): void {
-  const leader = ownerOf(ballot, ctx.all);
+export function followLeader(s: MultiState, ballot: Ballot, ctx: MultiContext): void {
+  const leader = getBallotOwner(ballot, ctx.all);
   if (leader === ctx.self) return;
-  if (ballot > s.ballot) standDown(s, 'deposed', ctx);
-  believe(s, leader, ballot, ctx);
-  waitForLeader(ctx);
+  if (ballot > s.ballot) stepDown(s, 'deposed', ctx);
+  setKnownLeader(s, leader, ballot, ctx);
+  resetElectionTimer(ctx);
 }

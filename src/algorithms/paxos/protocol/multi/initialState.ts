@@ -2,15 +2,15 @@
  * Applies the scenario's initial logs and optional leader. Log numbers are treated as ballots and
  * all entries as no-ops, so that the logs cannot conflict.
  */
-import type { Seating } from '../../../../engine/protocol';
+import type { InitialState } from '../../../../engine/protocol';
 import { getOwn } from '../../../../lib/getOwn';
-import { append, empty } from '../../../../lib/list';
-import { nextBallot } from '../ballots';
+import { append, emptyList } from '../../../../lib/list';
+import { getNextBallot } from '../ballots';
 import type { MultiContext, MultiState, Slot } from '../types';
-import { believe, waitForLeader } from './following';
-import { propose, sendHeartbeat } from './leader';
+import { setKnownLeader, resetElectionTimer } from './following';
+import { proposeCommand, sendHeartbeat } from './leader';
 
-export function onSeat(s: MultiState, { leader, logs }: Seating, ctx: MultiContext): void {
+export function onInitialState(s: MultiState, { leader, logs }: InitialState, ctx: MultiContext): void {
   ctx.rule('MST3');
   let highest = 0;
   let longest = 0;
@@ -20,23 +20,23 @@ export function onSeat(s: MultiState, { leader, logs }: Seating, ctx: MultiConte
     longest = Math.max(longest, ballots.length);
   }
   const own = (getOwn(logs, ctx.self) ?? []).map((bal): Slot => ({ bal, command: null }));
-  const ballot = leader === null ? highest : nextBallot(highest, leader, ctx.all);
-  s.stable.accepted = append(empty<Slot | null>(), ...own);
+  const ballot = leader === null ? highest : getNextBallot(highest, leader, ctx.all);
+  s.stable.accepted = append(emptyList<Slot | null>(), ...own);
   s.stable.maxBal = ballot;
   // Treat the initial ballots as used, so that no node starts one of them again.
   s.stable.lastTried = ballot;
   if (leader !== ctx.self) {
     ctx.becomes('follower', 'seated');
-    waitForLeader(ctx);
-    if (leader !== null) believe(s, leader, ballot, ctx);
+    resetElectionTimer(ctx);
+    if (leader !== null) setKnownLeader(s, leader, ballot, ctx);
     ctx.persist();
     return;
   }
   s.role = 'leader';
   s.ballot = ballot;
   ctx.becomes('leader', 'seated');
-  believe(s, leader, ballot, ctx);
+  setKnownLeader(s, leader, ballot, ctx);
   ctx.persist();
   sendHeartbeat(s, ctx);
-  for (let slot = 1; slot <= longest; slot++) propose(s, null, ctx);
+  for (let slot = 1; slot <= longest; slot++) proposeCommand(s, null, ctx);
 }

@@ -3,9 +3,9 @@
  * sends heartbeats. See L. Lamport, "Paxos Made Simple" (2001), section 3. Heartbeats and
  * retransmission are Conclave's additions.
  */
-import type { NodeId, Op } from '../../../../engine/protocol';
+import type { NodeId, ClientOperation } from '../../../../engine/protocol';
 import { slice } from '../../../../lib/list';
-import { majority } from '../../../shared/quorum';
+import { getMajoritySize } from '../../../shared/quorum';
 import type {
   HeartbeatReply,
   MultiAccepted,
@@ -15,36 +15,36 @@ import type {
   MultiState,
   Proposal,
 } from '../types';
-import { learn } from './learner';
+import { recordChosenValue } from './learner';
 
 /** Maximum number of slots retransmitted, or sent to a lagging follower, at a time. */
-const AT_ONCE = 32;
+const MAX_RESEND_BATCH = 32;
 
 type AcceptMessage = { readonly type: 'Accept' } & MultiMessages['Accept'];
 
-function acceptFor(s: MultiState, { slot, command }: Proposal): AcceptMessage {
+function createAccept(s: MultiState, { slot, command }: Proposal): AcceptMessage {
   return { type: 'Accept', b: s.ballot, slot, command };
 }
 
 /** Sends Accept to all acceptors for the next free slot. */
-export function propose(s: MultiState, command: string | null, ctx: MultiContext): void {
+export function proposeCommand(s: MultiState, command: string | null, ctx: MultiContext): void {
   const proposal: Proposal = { slot: s.nextSlot, command, from: [] };
   s.nextSlot += 1;
   s.proposals = [...s.proposals, proposal];
-  const accept = acceptFor(s, proposal);
+  const accept = createAccept(s, proposal);
   ctx.broadcast(accept);
   ctx.send(ctx.self, accept);
 }
 
 /** Handles a client request. Only the leader can assign it a slot. */
-export function onRequest(s: MultiState, op: Op, ctx: MultiContext): void {
+export function onRequest(s: MultiState, op: ClientOperation, ctx: MultiContext): void {
   if (!ctx.when('MCR1', s.role === 'leader', { role: s.role })) {
     ctx.rule('MCR2');
     ctx.note(s.leader === null ? 'refused: no leader known' : `refused: ask ${s.leader}`);
     ctx.refuse('notLeader');
     return;
   }
-  propose(s, JSON.stringify(op), ctx);
+  proposeCommand(s, JSON.stringify(op), ctx);
 }
 
 export function onAccepted(s: MultiState, m: MultiAccepted, ctx: MultiMessageContext): void {
@@ -57,19 +57,19 @@ export function onAccepted(s: MultiState, m: MultiAccepted, ctx: MultiMessageCon
     ctx.rule('MAD3');
     return;
   }
-  const from = withOne(proposal.from, ctx.from);
-  const needed = majority(ctx.all.length);
+  const from = addUnique(proposal.from, ctx.from);
+  const needed = getMajoritySize(ctx.all.length);
   if (!ctx.when('MAD2', from.length >= needed, { acceptances: from.length, needed })) {
     s.proposals = s.proposals.map((one) => (one === proposal ? { ...one, from } : one));
     return;
   }
   s.proposals = s.proposals.filter((one) => one !== proposal);
   const { slot, command } = proposal;
-  learn(s, { slot, bal: s.ballot, command });
+  recordChosenValue(s, { slot, bal: s.ballot, command });
   ctx.broadcast({ type: 'Chosen', b: s.ballot, slot, command });
 }
 
-function withOne(nodes: readonly NodeId[], node: NodeId): readonly NodeId[] {
+function addUnique(nodes: readonly NodeId[], node: NodeId): readonly NodeId[] {
   return nodes.includes(node) ? nodes : [...nodes, node];
 }
 
@@ -82,9 +82,9 @@ export function onHeartbeatDue(s: MultiState, ctx: MultiContext): void {
   const overdue = s.proposals.filter(({ slot }) => slot <= s.beatSlot);
   sendHeartbeat(s, ctx);
   if (!ctx.when('MHB2', overdue.length > 0, { overdue: overdue.length })) return;
-  for (const proposal of overdue.slice(0, AT_ONCE)) {
+  for (const proposal of overdue.slice(0, MAX_RESEND_BATCH)) {
     for (const node of ctx.all) {
-      if (!proposal.from.includes(node)) ctx.send(node, acceptFor(s, proposal));
+      if (!proposal.from.includes(node)) ctx.send(node, createAccept(s, proposal));
     }
   }
 }
@@ -102,7 +102,7 @@ export function onHeartbeatReply(s: MultiState, m: HeartbeatReply, ctx: MultiMes
   if (ctx.when('MHR3', role !== 'leader' || m.b !== ballot, { role, b: m.b, ballot })) return;
   if (ctx.when('MHR1', m.chosen >= beatLedger, { chosen: m.chosen, beatLedger })) return;
   ctx.rule('MHR2');
-  const upTo = Math.min(m.chosen + AT_ONCE, beatLedger);
+  const upTo = Math.min(m.chosen + MAX_RESEND_BATCH, beatLedger);
   slice(s.stable.ledger, m.chosen, upTo).forEach(({ bal, command }, i) => {
     ctx.reply({ type: 'Chosen', b: bal, slot: m.chosen + 1 + i, command });
   });

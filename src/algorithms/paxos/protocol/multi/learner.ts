@@ -10,10 +10,10 @@ import type {
   MultiState,
   NumberedSlot,
 } from '../types';
-import { refuse } from './acceptor';
-import { follow, isCurrent } from './following';
+import { rejectBallot } from './acceptor';
+import { followLeader, isCurrentBallot } from './following';
 
-export function isLearned(s: MultiState, slot: number): boolean {
+export function isSlotLearned(s: MultiState, slot: number): boolean {
   return slot <= s.stable.ledger.length || s.beyond.some((one) => one.slot === slot);
 }
 
@@ -21,8 +21,8 @@ export function isLearned(s: MultiState, slot: number): boolean {
  * Records a chosen value. It is persisted only with the next promise or acceptance, because it can
  * be learned again.
  */
-export function learn(s: MultiState, chosen: NumberedSlot): void {
-  if (isLearned(s, chosen.slot)) return;
+export function recordChosenValue(s: MultiState, chosen: NumberedSlot): void {
+  if (isSlotLearned(s, chosen.slot)) return;
   let beyond = [...s.beyond, chosen].sort((a, b) => a.slot - b.slot);
   let { ledger } = s.stable;
   for (let next = beyond[0]; next?.slot === ledger.length + 1; next = beyond[0]) {
@@ -34,19 +34,19 @@ export function learn(s: MultiState, chosen: NumberedSlot): void {
 }
 
 export function onChosen(s: MultiState, m: MultiChosen, ctx: MultiMessageContext): void {
-  if (!ctx.when('MCH1', !isLearned(s, m.slot), { slot: m.slot, ledger: s.stable.ledger.length })) {
+  if (!ctx.when('MCH1', !isSlotLearned(s, m.slot), { slot: m.slot, ledger: s.stable.ledger.length })) {
     ctx.rule('MCH2');
     return;
   }
-  learn(s, { slot: m.slot, bal: m.b, command: m.command });
+  recordChosenValue(s, { slot: m.slot, bal: m.b, command: m.command });
 }
 
 export function onHeartbeat(s: MultiState, m: Heartbeat, ctx: MultiMessageContext): void {
   const { maxBal } = s.stable;
-  if (!ctx.when('MHB3', isCurrent(s, m.b), { b: m.b, maxBal, leaderBallot: s.leaderBallot })) {
-    refuse(s, m.b, 'MHB4', 'MHB5', ctx);
+  if (!ctx.when('MHB3', isCurrentBallot(s, m.b), { b: m.b, maxBal, leaderBallot: s.leaderBallot })) {
+    rejectBallot(s, m.b, 'MHB4', 'MHB5', ctx);
     return;
   }
-  follow(s, m.b, ctx);
+  followLeader(s, m.b, ctx);
   ctx.reply({ type: 'HeartbeatReply', b: m.b, chosen: s.stable.ledger.length });
 }

@@ -3,9 +3,9 @@
  * re-proposes the reported values and fills gaps with no-ops. See L. Lamport, "Paxos Made Simple"
  * (2001), section 3.
  */
-import { majority } from '../../../shared/quorum';
+import { getMajoritySize } from '../../../shared/quorum';
 import type { MultiRule } from '../../presentation/multi/rules';
-import { nextBallot } from '../ballots';
+import { getNextBallot } from '../ballots';
 import type {
   Ballot,
   MultiContext,
@@ -15,9 +15,9 @@ import type {
   MultiState,
   Nack,
 } from '../types';
-import { believe, standDown, waitForLeader } from './following';
-import { propose, sendHeartbeat } from './leader';
-import { highestOf } from './slots';
+import { setKnownLeader, stepDown, resetElectionTimer } from './following';
+import { proposeCommand, sendHeartbeat } from './leader';
+import { mergeByHighestBallot } from './slots';
 
 /** Starts a ballot when the node has not heard from a leader or its previous ballot timed out. */
 export function onRetry(s: MultiState, ctx: MultiContext): void {
@@ -26,7 +26,7 @@ export function onRetry(s: MultiState, ctx: MultiContext): void {
     return;
   }
   const { lastTried, maxBal, ledger } = s.stable;
-  const ballot = nextBallot(Math.max(lastTried, maxBal, s.heard), ctx.self, ctx.all);
+  const ballot = getNextBallot(Math.max(lastTried, maxBal, s.heard), ctx.self, ctx.all);
   s.stable.lastTried = ballot;
   s.role = 'preparing';
   s.ballot = ballot;
@@ -34,7 +34,7 @@ export function onRetry(s: MultiState, ctx: MultiContext): void {
   s.promises = [];
   s.refusals = [];
   s.reported = [];
-  believe(s, null, 0, ctx);
+  setKnownLeader(s, null, 0, ctx);
   ctx.becomes('preparing', 'timeout');
   ctx.attempt(ballot);
   // Persist first, so that the ballot is never reused, even after a crash.
@@ -65,14 +65,14 @@ export function onPromise(s: MultiState, m: MultiPromise, ctx: MultiMessageConte
   const isCurrent = whenPreparing('MPM1', s, m.b, ctx);
   if (ctx.when('MPM5', !isCurrent, { b: m.b, ballot: s.ballot, role: s.role })) return;
   if (!s.promises.includes(ctx.from)) s.promises = [...s.promises, ctx.from];
-  s.reported = highestOf(s.reported, m.slots);
+  s.reported = mergeByHighestBallot(s.reported, m.slots);
   const promises = s.promises.length;
-  const needed = majority(ctx.all.length);
-  if (ctx.when('MPM2', promises >= needed, { promises, needed })) lead(s, ctx);
+  const needed = getMajoritySize(ctx.all.length);
+  if (ctx.when('MPM2', promises >= needed, { promises, needed })) becomeLeader(s, ctx);
 }
 
 /** Completes phase 1. Every later command needs only phase 2. */
-function lead(s: MultiState, ctx: MultiContext): void {
+function becomeLeader(s: MultiState, ctx: MultiContext): void {
   const { reported, firstSlot } = s;
   s.role = 'leader';
   s.promises = [];
@@ -82,13 +82,13 @@ function lead(s: MultiState, ctx: MultiContext): void {
   s.proposals = [];
   s.beatSlot = 0;
   ctx.becomes('leader', 'promised');
-  believe(s, ctx.self, s.ballot, ctx);
+  setKnownLeader(s, ctx.self, s.ballot, ctx);
   ctx.cancelTimer('retry');
   sendHeartbeat(s, ctx);
   if (!ctx.when('MPM3', reported.length > 0, { reported: reported.length })) return;
   const last = reported.at(-1)?.slot ?? 0;
   const bySlot = new Map(reported.map((one) => [one.slot, one.command]));
-  for (let slot = firstSlot; slot <= last; slot++) propose(s, bySlot.get(slot) ?? null, ctx);
+  for (let slot = firstSlot; slot <= last; slot++) proposeCommand(s, bySlot.get(slot) ?? null, ctx);
 }
 
 /** A Nack means that an acceptor has promised a higher ballot. */
@@ -99,24 +99,24 @@ export function onNack(s: MultiState, m: Nack, ctx: MultiMessageContext): void {
     ctx.given('MNK4', role === 'leader', { role }) &&
     ctx.when('MNK4', m.b === ballot, { b: m.b, ballot })
   ) {
-    standDown(s, 'refused', ctx);
+    stepDown(s, 'refused', ctx);
     return;
   }
   const isCurrent = whenPreparing('MNK1', s, m.b, ctx);
   if (ctx.when('MNK3', !isCurrent, { b: m.b, ballot, role })) return;
   if (!s.refusals.includes(ctx.from)) s.refusals = [...s.refusals, ctx.from];
   const acceptors = ctx.all.length - s.refusals.length;
-  const needed = majority(ctx.all.length);
-  if (ctx.when('MNK2', acceptors < needed, { acceptors, needed })) standDown(s, 'refused', ctx);
+  const needed = getMajoritySize(ctx.all.length);
+  if (ctx.when('MNK2', acceptors < needed, { acceptors, needed })) stepDown(s, 'refused', ctx);
 }
 
 /**
  * Creates the handler for a first start or a restart. In both cases the node becomes a follower.
  */
-export function startsBy(rule: MultiRule, why: string): (s: MultiState, ctx: MultiContext) => void {
+export function createStartHandler(rule: MultiRule, why: string): (s: MultiState, ctx: MultiContext) => void {
   return (_s, ctx) => {
     ctx.rule(rule);
     ctx.becomes('follower', why);
-    waitForLeader(ctx);
+    resetElectionTimer(ctx);
   };
 }

@@ -1,12 +1,12 @@
 /** Creates and copies the state of a Multi-Paxos node. */
-import type { Env } from '../../../../engine/protocol';
-import { empty } from '../../../../lib/list';
+import type { NodeEnv } from '../../../../engine/protocol';
+import { emptyList } from '../../../../lib/list';
 import type { MultiParams, MultiState } from '../types';
 
 /** Creates the state of a node that has not promised, accepted or learned anything. */
-export function init(_env: Env<MultiParams>): MultiState {
+export function init(_env: NodeEnv<MultiParams>): MultiState {
   return {
-    stable: { lastTried: 0, maxBal: 0, accepted: empty(), ledger: empty() },
+    stable: { lastTried: 0, maxBal: 0, accepted: emptyList(), ledger: emptyList() },
     role: 'follower',
     ballot: 0,
     firstSlot: 1,

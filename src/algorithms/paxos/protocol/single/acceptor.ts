@@ -9,7 +9,7 @@ import type { Accept, Ballot, Prepare, SingleMessageContext, SingleState } from 
 export function onPrepare(s: SingleState, m: Prepare, ctx: SingleMessageContext): void {
   const { maxBal } = s.stable;
   if (!ctx.when('PP1', m.b > maxBal, { b: m.b, maxBal })) {
-    refuse(s, m.b, 'PP2', 'PP3', ctx);
+    rejectBallot(s, m.b, 'PP2', 'PP3', ctx);
     return;
   }
   s.stable.maxBal = m.b;
@@ -20,7 +20,7 @@ export function onPrepare(s: SingleState, m: Prepare, ctx: SingleMessageContext)
 export function onAccept(s: SingleState, m: Accept, ctx: SingleMessageContext): void {
   const { maxBal } = s.stable;
   if (!ctx.when('AC1', m.b >= maxBal, { b: m.b, maxBal })) {
-    refuse(s, m.b, 'AC2', 'AC3', ctx);
+    rejectBallot(s, m.b, 'AC2', 'AC3', ctx);
     return;
   }
   s.stable.maxBal = m.b;
@@ -40,16 +40,16 @@ export function onAccept(s: SingleState, m: Accept, ctx: SingleMessageContext): 
  * Sends a Nack for a ballot below the promised one, if Nacks are on. A duplicate Prepare gets no
  * reply.
  */
-function refuse(
+function rejectBallot(
   s: SingleState,
   b: Ballot,
-  saysNo: SingleRule,
-  isSilent: SingleRule,
+  nackRule: SingleRule,
+  ignoreRule: SingleRule,
   ctx: SingleMessageContext,
 ): void {
   const { maxBal } = s.stable;
   const { nack } = ctx.params;
-  const sendsNack = ctx.given(saysNo, b < maxBal, { b, maxBal }) && ctx.when(saysNo, nack);
-  if (ctx.when(isSilent, !sendsNack, { b, maxBal, nack })) return;
+  const sendsNack = ctx.given(nackRule, b < maxBal, { b, maxBal }) && ctx.when(nackRule, nack);
+  if (ctx.when(ignoreRule, !sendsNack, { b, maxBal, nack })) return;
   ctx.reply({ type: 'Nack', b, maxBal });
 }

@@ -2,24 +2,24 @@
  * The single-decree Paxos protocol layer, which maps each message and timer to its handler. Start
  * reading here.
  */
-import type { Part } from '../../../../engine/protocol';
+import type { ProtocolLayer } from '../../../../engine/protocol';
 import type { SingleMessages, SingleParams, SingleState, SingleTimer } from '../types';
 import { onAccept, onPrepare } from './acceptor';
 import { onAccepted, onChosen } from './learner';
-import { onNack, onPromise, onTurn } from './proposer';
-import { onRestart, onSeat, onStart } from './starting';
-import { SINGLE } from '../messages';
+import { onNack, onPromise, createProposeTimerHandler } from './proposer';
+import { onRestart, onInitialState, onStart } from './starting';
+import { SINGLE_DECREE_MESSAGE_SCHEMAS } from '../messages';
 import { copyState, init } from './state';
 
-export const singlePart: Part<SingleState, SingleMessages, SingleTimer, SingleParams> = {
-  messages: SINGLE,
+export const singleDecreeLayer: ProtocolLayer<SingleState, SingleMessages, SingleTimer, SingleParams> = {
+  messages: SINGLE_DECREE_MESSAGE_SCHEMAS,
   timers: ['propose', 'retry'],
   suspect: 'retry',
   init,
   copyState,
   onStart,
   onRestart,
-  onSeat,
+  onInitialState,
   on: {
     Prepare: onPrepare,
     Promise: onPromise,
@@ -28,5 +28,5 @@ export const singlePart: Part<SingleState, SingleMessages, SingleTimer, SinglePa
     Nack: onNack,
     Chosen: onChosen,
   },
-  timeouts: { propose: onTurn('turn'), retry: onTurn('timeout') },
+  timeouts: { propose: createProposeTimerHandler('turn'), retry: createProposeTimerHandler('timeout') },
 };

@@ -4,10 +4,10 @@
  * Simple" (2001), section 2.3.
  */
 import type { NodeId } from '../../../../engine/protocol';
-import { majority } from '../../../shared/quorum';
+import { getMajoritySize } from '../../../shared/quorum';
 import type {
   Accepted,
-  Acceptances,
+  BallotAcceptances,
   Ballot,
   Chosen,
   SingleContext,
@@ -16,34 +16,34 @@ import type {
 } from '../types';
 
 /** The learner keeps acceptances only for this many of the highest ballots. */
-const KEPT = 32;
+const MAX_TRACKED_BALLOTS = 32;
 
 export function onAccepted(s: SingleState, m: Accepted, ctx: SingleMessageContext): void {
   if (!ctx.when('AD1', s.chosen === null, { chosen: s.chosen })) {
     ctx.rule('AD3');
     return;
   }
-  s.acceptances = withOne(s.acceptances, m.b, ctx.from);
+  s.acceptances = addAcceptance(s.acceptances, m.b, ctx.from);
   const votes = s.acceptances.find(({ ballot }) => ballot === m.b)?.from.length ?? 0;
-  const needed = majority(ctx.all.length);
+  const needed = getMajoritySize(ctx.all.length);
   if (!ctx.when('AD2', votes >= needed, { votes, needed })) return;
-  learn(s, m.b, m.v, 'majority', ctx);
+  recordChosenValue(s, m.b, m.v, 'majority', ctx);
   const { learners } = ctx.params;
   if (!ctx.when('CH1', learners !== 'all', { learners })) return;
   ctx.broadcast({ type: 'Chosen', b: m.b, v: m.v });
 }
 
 /** Returns the list with the acceptance added, sorted by ascending ballot. */
-function withOne(
-  kept: readonly Acceptances[],
+function addAcceptance(
+  kept: readonly BallotAcceptances[],
   ballot: Ballot,
   from: NodeId,
-): readonly Acceptances[] {
+): readonly BallotAcceptances[] {
   const known = kept.find((one) => one.ballot === ballot);
   if (known?.from.includes(from) === true) return kept;
   const others = kept.filter((one) => one.ballot !== ballot);
   const all = [...others, { ballot, from: [...(known?.from ?? []), from] }];
-  return all.sort((a, b) => a.ballot - b.ballot).slice(-KEPT);
+  return all.sort((a, b) => a.ballot - b.ballot).slice(-MAX_TRACKED_BALLOTS);
 }
 
 export function onChosen(s: SingleState, m: Chosen, ctx: SingleMessageContext): void {
@@ -51,11 +51,11 @@ export function onChosen(s: SingleState, m: Chosen, ctx: SingleMessageContext): 
     ctx.rule('CH3');
     return;
   }
-  learn(s, m.b, m.v, 'told', ctx);
+  recordChosenValue(s, m.b, m.v, 'told', ctx);
 }
 
 /** Records the chosen leader and stops proposing. The decision is final. */
-export function learn(
+export function recordChosenValue(
   s: SingleState,
   ballot: Ballot,
   value: NodeId,

@@ -4,11 +4,11 @@
  * Lamport, "Paxos Made Simple" (2001), section 2.2.
  */
 import type { NodeId } from '../../../../engine/protocol';
-import { majority } from '../../../shared/quorum';
-import { nextBallot } from '../ballots';
+import { getMajoritySize } from '../../../shared/quorum';
+import { getNextBallot } from '../ballots';
 import type {
   Nack,
-  Promised,
+  ReceivedPromise,
   PromiseMessage,
   SingleContext,
   SingleMessageContext,
@@ -19,13 +19,13 @@ import type {
 type Message = { [K in keyof SingleMessages]: { readonly type: K } & SingleMessages[K] };
 
 /** Sends to the other nodes and then to the proposer itself, which is also an acceptor. */
-export function toAll(message: Message[keyof Message], ctx: SingleContext): void {
+export function sendToAllAcceptors(message: Message[keyof Message], ctx: SingleContext): void {
   ctx.broadcast(message);
   ctx.send(ctx.self, message);
 }
 
 /** Starts the randomized timeout after which the proposer tries a new ballot. */
-export function waitToRetry(ctx: SingleContext): void {
+export function startRetryTimer(ctx: SingleContext): void {
   ctx.setTimer('retry', ctx.random.between(ctx.params.retryUsMin, ctx.params.retryUsMax));
 }
 
@@ -36,7 +36,7 @@ export function waitToRetry(ctx: SingleContext): void {
 export function beginBallot(s: SingleState, why: string, ctx: SingleContext): void {
   ctx.rule('BB1');
   const { lastTried, maxBal } = s.stable;
-  const ballot = nextBallot(Math.max(lastTried, maxBal, s.heard), ctx.self, ctx.all);
+  const ballot = getNextBallot(Math.max(lastTried, maxBal, s.heard), ctx.self, ctx.all);
   s.stable.lastTried = ballot;
   s.phase = 'preparing';
   s.ballot = ballot;
@@ -47,15 +47,15 @@ export function beginBallot(s: SingleState, why: string, ctx: SingleContext): vo
   ctx.attempt(ballot);
   // Persist first, so that the ballot is never reused, even after a crash.
   ctx.persist();
-  waitToRetry(ctx);
-  toAll({ type: 'Prepare', b: ballot }, ctx);
+  startRetryTimer(ctx);
+  sendToAllAcceptors({ type: 'Prepare', b: ballot }, ctx);
 }
 
 /**
  * Creates the handler that starts a ballot when the first proposal is due or the previous ballot
  * times out.
  */
-export function onTurn(why: 'turn' | 'timeout'): (s: SingleState, ctx: SingleContext) => void {
+export function createProposeTimerHandler(why: 'turn' | 'timeout'): (s: SingleState, ctx: SingleContext) => void {
   return (s, ctx) => {
     if (ctx.when('RT1', s.chosen === null, { chosen: s.chosen })) beginBallot(s, why, ctx);
     else ctx.rule('RT2');
@@ -66,7 +66,7 @@ export function onTurn(why: 'turn' | 'timeout'): (s: SingleState, ctx: SingleCon
  * Returns the value of the highest ballot reported in the promises, or null if no acceptor reported
  * one.
  */
-export function reportedValue(promises: readonly Promised[]): NodeId | null {
+export function findHighestAcceptedValue(promises: readonly ReceivedPromise[]): NodeId | null {
   let highest = 0;
   let value: NodeId | null = null;
   for (const { vBal, vVal } of promises) {
@@ -86,9 +86,9 @@ export function onPromise(s: SingleState, m: PromiseMessage, ctx: SingleMessageC
   const isNew = s.promises.every(({ from }) => from !== ctx.from);
   if (isNew) s.promises = [...s.promises, { from: ctx.from, vBal: m.vBal, vVal: m.vVal }];
 
-  const count = { promises: s.promises.length, needed: majority(ctx.all.length) };
+  const count = { promises: s.promises.length, needed: getMajoritySize(ctx.all.length) };
   const hasMajority = count.promises >= count.needed;
-  const reported = hasMajority ? reportedValue(s.promises) : null;
+  const reported = hasMajority ? findHighestAcceptedValue(s.promises) : null;
   const isFree =
     ctx.given('PM2', hasMajority, count) && ctx.when('PM2', reported === null, { reported });
   const isBound =
@@ -98,7 +98,7 @@ export function onPromise(s: SingleState, m: PromiseMessage, ctx: SingleMessageC
   s.value = reported ?? ctx.self;
   s.refusals = [];
   ctx.becomes('accepting', isFree ? 'free' : 'bound');
-  toAll({ type: 'Accept', b: s.ballot, v: s.value }, ctx);
+  sendToAllAcceptors({ type: 'Accept', b: s.ballot, v: s.value }, ctx);
 }
 
 /**
@@ -114,7 +114,7 @@ export function onNack(s: SingleState, m: Nack, ctx: SingleMessageContext): void
   if (ctx.when('NK3', !isCurrent, { b: m.b, ballot, phase })) return;
   if (!s.refusals.includes(ctx.from)) s.refusals = [...s.refusals, ctx.from];
   const acceptors = ctx.all.length - s.refusals.length;
-  const needed = majority(ctx.all.length);
+  const needed = getMajoritySize(ctx.all.length);
   if (!ctx.when('NK2', acceptors < needed, { acceptors, needed })) return;
   s.phase = 'idle';
   ctx.becomes('acceptor', 'refused');

@@ -2,26 +2,26 @@
  * Starts a single-decree Paxos node: on first start, after a crash, or with a leader that the
  * scenario declares as chosen.
  */
-import type { Seating, Micros } from '../../../../engine/protocol';
-import { nextBallot, proposersOf } from '../ballots';
+import type { InitialState, Micros } from '../../../../engine/protocol';
+import { getNextBallot, selectProposers } from '../ballots';
 import type { SingleContext, SingleState } from '../types';
-import { learn } from './learner';
-import { beginBallot, waitToRetry } from './proposer';
+import { recordChosenValue } from './learner';
+import { beginBallot, startRetryTimer } from './proposer';
 
 /** Applies the rule if this node is a proposer. */
 function whenProposer(rule: 'ST1' | 'ST3', ctx: SingleContext): boolean {
   const { self, all, rank, params } = ctx;
-  const proposers = proposersOf(params, all, rank);
+  const proposers = selectProposers(params, all, rank);
   return ctx.when(rule, proposers.includes(self), {
     proposers: proposers.length === all.length ? 'all nodes' : proposers,
   });
 }
 
 /** Returns the delay between this proposer's start and its first proposal. */
-function firstProposalUs({ self, all, rank, params }: SingleContext): Micros {
+function getFirstProposalDelayUs({ self, all, rank, params }: SingleContext): Micros {
   const { proposeAtUs } = params;
-  const place = proposersOf(params, all, rank).indexOf(self);
-  return proposeAtUs[Math.min(place, proposeAtUs.length - 1)] ?? 0;
+  const position = selectProposers(params, all, rank).indexOf(self);
+  return proposeAtUs[Math.min(position, proposeAtUs.length - 1)] ?? 0;
 }
 
 export function onStart(s: SingleState, ctx: SingleContext): void {
@@ -30,7 +30,7 @@ export function onStart(s: SingleState, ctx: SingleContext): void {
     ctx.rule('ST2');
     return;
   }
-  const waitUs = firstProposalUs(ctx);
+  const waitUs = getFirstProposalDelayUs(ctx);
   if (waitUs > 0) ctx.setTimer('propose', waitUs);
   else beginBallot(s, 'turn', ctx);
 }
@@ -41,23 +41,23 @@ export function onStart(s: SingleState, ctx: SingleContext): void {
  */
 export function onRestart(_s: SingleState, ctx: SingleContext): void {
   ctx.becomes('acceptor', 'restart');
-  if (whenProposer('ST3', ctx)) waitToRetry(ctx);
+  if (whenProposer('ST3', ctx)) startRetryTimer(ctx);
   else ctx.rule('ST4');
 }
 
 /** Starts as if all nodes had accepted and learned the initial leader in its first ballot. */
-export function onSeat(s: SingleState, { leader }: Seating, ctx: SingleContext): void {
+export function onInitialState(s: SingleState, { leader }: InitialState, ctx: SingleContext): void {
   if (!ctx.when('ST5', leader !== null) || leader === null) {
     onStart(s, ctx);
     return;
   }
-  const ballot = nextBallot(0, leader, ctx.all);
+  const ballot = getNextBallot(0, leader, ctx.all);
   s.stable = {
     lastTried: leader === ctx.self ? ballot : 0,
     maxBal: ballot,
     maxVBal: ballot,
     maxVal: leader,
   };
-  learn(s, ballot, leader, 'seated', ctx);
+  recordChosenValue(s, ballot, leader, 'seated', ctx);
   ctx.persist();
 }

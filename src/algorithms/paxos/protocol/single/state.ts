@@ -1,9 +1,9 @@
 /** Creates and copies the state of a single-decree Paxos node. */
-import type { Env } from '../../../../engine/protocol';
+import type { NodeEnv } from '../../../../engine/protocol';
 import type { SingleParams, SingleState } from '../types';
 
 /** Creates the state of a node that has not promised, accepted or learned anything. */
-export function init(_env: Env<SingleParams>): SingleState {
+export function init(_env: NodeEnv<SingleParams>): SingleState {
   return {
     stable: { lastTried: 0, maxBal: 0, maxVBal: 0, maxVal: null },
     phase: 'idle',

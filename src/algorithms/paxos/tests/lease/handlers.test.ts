@@ -3,33 +3,33 @@
  * event times are exact.
  */
 import { describe, expect, it } from 'vitest';
-import { attemptOf, named, pack, runOf } from '../../protocol/lease/ballot';
-import { extendAfterUs, leastUs } from '../../protocol/lease/proposer';
-import { leaseOf } from './runs';
+import { ballotToAttempt, formatLeaseBallot, encodeBallot, getRunCounter } from '../../protocol/lease/ballot';
+import { getExtensionDelayUs, getMinUsableLeaseUs } from '../../protocol/lease/proposer';
+import { createLeaseRun } from './runs';
 
 const ALL = ['n1', 'n2', 'n3'];
 
 describe('ballots', () => {
   it('compare by run counter, then restart counter, then proposer', () => {
-    const of = (run: number, restarts: number, proposer: string): number =>
-      pack({ run, restarts, proposer }, ALL);
-    const rising = [of(1, 0, 'n1'), of(1, 0, 'n3'), of(1, 1, 'n1'), of(1, 2, 'n1'), of(2, 0, 'n1')];
+    const encode = (run: number, restarts: number, proposer: string): number =>
+      encodeBallot({ run, restarts, proposer }, ALL);
+    const rising = [encode(1, 0, 'n1'), encode(1, 0, 'n3'), encode(1, 1, 'n1'), encode(1, 2, 'n1'), encode(2, 0, 'n1')];
     expect([...rising].sort((a, b) => a - b)).toEqual(rising);
-    expect(rising.map((one) => named(one, ALL))).toEqual([
+    expect(rising.map((one) => formatLeaseBallot(one, ALL))).toEqual([
       '1.n1',
       '1.n3',
       '1.1.n1',
       '1.2.n1',
       '2.n1',
     ]);
-    expect(runOf(of(7, 3, 'n2'))).toBe(7);
-    expect(attemptOf(of(1, 1, 'n1'))).toBe(attemptOf(of(1, 0, 'n1')));
+    expect(getRunCounter(encode(7, 3, 'n2'))).toBe(7);
+    expect(ballotToAttempt(encode(1, 1, 'n1'))).toBe(ballotToAttempt(encode(1, 0, 'n1')));
   });
 });
 
 describe('the proposer', () => {
   it("LPR4, LPR5: waits for the next retry when acceptors report another owner", () => {
-    const run = leaseOf({ leader: 'n1', commands: [{ atMs: 100, do: 'timeout', node: 'n2' }] });
+    const run = createLeaseRun({ leader: 'n1', commands: [{ atMs: 100, do: 'timeout', node: 'n2' }] });
     run.to(130);
     expect(run.rulesAt('n2')).toEqual([
       'LST6',
@@ -50,17 +50,17 @@ describe('the proposer', () => {
       { atMs: 30, do: 'timeout', node: 'n1' },
     ] as const;
     const params = { proposers: ['n1', 'n2'], proposeAtMs: [5000, 0] };
-    const run = leaseOf({ params, commands }).to(100);
+    const run = createLeaseRun({ params, commands }).to(100);
     // n2 prepares ballot 1.n2 at time 0. n1's first ballot, 1.n1, is lower and loses. Its second is
     // higher.
     expect(run.rulesAt('n1')).toContain('LNK1');
     expect(run.rulesAt('n1')).toContain('LPR5');
-    expect(named(run.state('n1').ballot, ALL)).toBe('2.n1');
+    expect(formatLeaseBallot(run.state('n1').ballot, ALL)).toBe('2.n1');
   });
 
   it("gives up the lease when its timer expires, even while partitioned", () => {
     const commands = [{ atMs: 500, do: 'partition', groups: [['n1'], ['rest']] }] as const;
-    const run = leaseOf({ params: { proposers: ['n1'] }, commands }).to(20_000);
+    const run = createLeaseRun({ params: { proposers: ['n1'] }, commands }).to(20_000);
     // The 7000 ms lease timer starts with Propose at 20 ms.
     expect(run.holdings()).toEqual([['n1', 40, 7020]]);
   });
@@ -68,10 +68,10 @@ describe('the proposer', () => {
   it("LPR6: ignores a reply that arrives when the next retry is due", () => {
     const network = { links: { 'n2>n1': { delayMs: 190 }, 'n3>n1': { delayMs: 190 } } };
     const params = { proposers: ['n1'], retryMs: 200 };
-    const run = leaseOf({ network, params }).to(999);
+    const run = createLeaseRun({ network, params }).to(999);
     expect(run.rulesAt('n1')).not.toContain('LPR3');
     expect(
-      leaseOf({ network, params: { ...params, retryMs: 201 } })
+      createLeaseRun({ network, params: { ...params, retryMs: 201 } })
         .to(999)
         .rulesAt('n1'),
     ).toContain('LPR3');
@@ -82,7 +82,7 @@ describe('the proposer', () => {
     const commands = [
       { atMs: 1025, do: 'act', node: 'n1', action: 'release', args: null },
     ] as const;
-    const run = leaseOf({ leader: 'n1', params: { proposers: ['n1'] }, commands }).to(1100);
+    const run = createLeaseRun({ leader: 'n1', params: { proposers: ['n1'] }, commands }).to(1100);
     expect(run.paxos.counts()['Release']).toBe(4);
     for (const id of ALL) expect(run.state(id).accepted, id).toBeNull();
   });
@@ -94,7 +94,7 @@ describe('the acceptor', () => {
       { atMs: 1000, do: 'crash', node: 'n2' },
       { atMs: 1500, do: 'restart', node: 'n2' },
     ] as const;
-    const run = leaseOf({ leader: 'n1', params: { proposers: ['n1'] }, commands }).to(11_499);
+    const run = createLeaseRun({ leader: 'n1', params: { proposers: ['n1'] }, commands }).to(11_499);
     expect(run.state('n2')).toMatchObject({ silent: true, promised: 0, accepted: null });
     run.to(12_600);
     expect(run.state('n2')).toMatchObject({ silent: false, accepted: { owner: 'n1' } });
@@ -104,7 +104,7 @@ describe('the acceptor', () => {
   it("LAC3: promises the ballot that it accepts", () => {
     // n3 never receives n1's Prepare.
     const commands = [{ atMs: 0, do: 'block', types: ['Prepare'], to: 'n3' }] as const;
-    const run = leaseOf({ params: { proposers: ['n1'] }, commands }).to(50);
+    const run = createLeaseRun({ params: { proposers: ['n1'] }, commands }).to(50);
     expect(run.state('n3').promised).toBe(run.state('n1').ballot);
   });
 });
@@ -112,7 +112,7 @@ describe('the acceptor', () => {
 describe('hints', () => {
   it("LLN3: expire before the lease does, which makes proposers start a round", () => {
     const commands = [{ atMs: 500, do: 'crash', node: 'n1' }] as const;
-    const run = leaseOf({ leader: 'n1', commands }).to(6499);
+    const run = createLeaseRun({ leader: 'n1', commands }).to(6499);
     expect(run.rulesAt('n2')).not.toContain('LLN3');
     run.to(6500);
     expect(run.rulesAt('n2')).toContain('LLN3');
@@ -126,9 +126,9 @@ describe('hints', () => {
 
 describe("O-P13: Keyspace constants", () => {
   it("extends a 7000 ms lease after a seventh of the time left and needs 500 ms left to claim it", () => {
-    expect(extendAfterUs(7_000_000)).toBe(1_000_000);
-    expect(leastUs(7_000_000)).toBe(500_000);
-    const run = leaseOf({ params: { proposers: ['n1'] } }).to(1100);
+    expect(getExtensionDelayUs(7_000_000)).toBe(1_000_000);
+    expect(getMinUsableLeaseUs(7_000_000)).toBe(500_000);
+    const run = createLeaseRun({ params: { proposers: ['n1'] } }).to(1100);
     // Proposed at 20 ms and acquired at 40 ms with 6980 ms left, so the extension starts 6980 / 7
     // ms later.
     const asked = run.paxos.steps.find(({ event }) => event.timer?.name === 'extend');
@@ -137,7 +137,7 @@ describe("O-P13: Keyspace constants", () => {
 
   it("retries every 2000 ms", () => {
     const commands = [{ atMs: 0, do: 'partition', groups: [['n1'], ['rest']] }] as const;
-    const run = leaseOf({ params: { proposers: ['n1'] }, commands }).to(9000);
+    const run = createLeaseRun({ params: { proposers: ['n1'] }, commands }).to(9000);
     const tries = run.paxos.steps.filter(({ effects }) =>
       effects.some((one) => one.do === 'rule' && one.id === 'LPR1'),
     );

@@ -3,12 +3,12 @@
  * It has no prepare phase, and an acceptor that has accepted one proposer rejects all others until
  * its timer expires.
  */
-import type { Algorithm, Part } from '../../../../engine/protocol';
+import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import { algorithm } from '../../index';
-import { pack } from '../../protocol/lease/ballot';
+import { encodeBallot } from '../../protocol/lease/ballot';
 import { leaseVariant } from '../../variants/lease';
-import { leasePart } from '../../protocol/lease/layer';
-import { waitToRetry } from '../../protocol/lease/proposer';
+import { leaseLayer } from '../../protocol/lease/layer';
+import { startRetryTimer } from '../../protocol/lease/proposer';
 import type {
   LeaseContext,
   LeaseMessages,
@@ -17,25 +17,25 @@ import type {
   LeaseTimer,
 } from '../../protocol/lease/types';
 
-function grab(s: LeaseState, ctx: LeaseContext): void {
+function proposeWithoutPrepare(s: LeaseState, ctx: LeaseContext): void {
   if (s.held !== null) return;
   const { leaseUs } = ctx.params;
   s.run += 1;
-  s.ballot = pack({ run: s.run, restarts: 0, proposer: ctx.self }, ctx.all);
+  s.ballot = encodeBallot({ run: s.run, restarts: 0, proposer: ctx.self }, ctx.all);
   s.phase = 'propose';
   s.accepts = [];
   s.untilUs = ctx.now + leaseUs;
   ctx.setTimer('lease', leaseUs, s.timer);
-  waitToRetry(ctx);
+  startRetryTimer(ctx);
   const proposal = { b: s.ballot, owner: ctx.self, forUs: leaseUs, extends: false };
   for (const to of ctx.all) ctx.send(to, { type: 'Propose', ...proposal });
 }
 
-const naivePart: Part<LeaseState, LeaseMessages, LeaseTimer, LeaseParams> = {
-  ...leasePart,
-  onStart: grab,
+const naiveLayer: ProtocolLayer<LeaseState, LeaseMessages, LeaseTimer, LeaseParams> = {
+  ...leaseLayer,
+  onStart: proposeWithoutPrepare,
   on: {
-    ...leasePart.on,
+    ...leaseLayer.on,
     Propose: (s, m, ctx) => {
       if (s.accepted !== null && s.accepted.owner !== m.owner) {
         ctx.reply({ type: 'Nack', b: m.b, maxBal: s.accepted.ballot });
@@ -49,17 +49,17 @@ const naivePart: Part<LeaseState, LeaseMessages, LeaseTimer, LeaseParams> = {
     // others.
     Nack: () => undefined,
   },
-  timeouts: { ...leasePart.timeouts, retry: grab },
+  timeouts: { ...leaseLayer.timeouts, retry: proposeWithoutPrepare },
 };
 
 /** Paxos with the naive lease in place of PaxosLease. */
-export const naive: Algorithm = {
+export const naiveLeaseAlgorithm: Algorithm = {
   ...algorithm,
   variants: {
     ...algorithm.variants,
     lease: {
       ...leaseVariant,
-      kinds: { replica: { parts: { paxos: naivePart }, order: ['paxos'] } },
+      kinds: { replica: { parts: { paxos: naiveLayer }, order: ['paxos'] } },
     },
   },
 };

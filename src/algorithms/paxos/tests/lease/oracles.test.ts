@@ -3,20 +3,20 @@
  * constant, so the results are exact.
  */
 import { describe, expect, it } from 'vitest';
-import { withPart } from '../../../../fuzz/mutation/wrap';
-import { timerFromAcceptance } from '../../fuzz/mutantsLease';
+import { withMutatedLayer } from '../../../../fuzz/mutation/wrap';
+import { startLeaseTimerOnAcceptance } from '../../fuzz/mutantsLease';
 import { Kernel } from '../../../../engine/kernel';
 import type { Algorithm, NodeId } from '../../../../engine/protocol';
-import { assemble } from '../../../../scenario/assemble';
+import { buildRunSpec } from '../../../../scenario/assemble';
 import type { Scenario } from '../../../../scenario/types';
 import { algorithm } from '../../index';
 import { leaseVariant } from '../../variants/lease';
-import { naive } from './naive';
-import { leaseOf, leasePreset } from './runs';
+import { naiveLeaseAlgorithm } from './naive';
+import { createLeaseRun, runLeasePreset } from './runs';
 
 /** Runs the given algorithm and returns the nodes that believe they hold the lease at `atMs`. */
-function holdersAt(scenario: Scenario, played: Algorithm, atMs: number): readonly NodeId[] {
-  const kernel = new Kernel(assemble(scenario, played));
+function getHoldersAt(scenario: Scenario, played: Algorithm, atMs: number): readonly NodeId[] {
+  const kernel = new Kernel(buildRunSpec(scenario, played));
   for (let next = kernel.nextUs(); next !== null && next <= atMs * 1000; next = kernel.nextUs()) {
     kernel.step();
   }
@@ -27,7 +27,7 @@ function holdersAt(scenario: Scenario, played: Algorithm, atMs: number): readonl
 describe('O-P8: acquisition with a constant delay d', () => {
   it.each([1, 10, 50, 200])("holds the lease from 4d to 2d + T with d = %i ms", (d) => {
     const T = 7000;
-    const run = leaseOf({
+    const run = createLeaseRun({
       network: { delayMs: d },
       params: { proposers: ['n1'], leaseMs: T },
       // The partition prevents any extension.
@@ -39,12 +39,12 @@ describe('O-P8: acquisition with a constant delay d', () => {
   });
 
   it("expires the lease on the other acceptors d later than on the holder", () => {
-    const run = leaseOf({
+    const run = createLeaseRun({
       params: { proposers: ['n1'] },
       commands: [{ atMs: 50, do: 'partition', groups: [['n1'], ['rest']] }],
     }).to(9000);
-    const over = run.paxos.steps.filter(({ event }) => event.timer?.name === 'accepted');
-    expect(over.map(({ node, event }) => [node, event.us / 1000])).toEqual([
+    const expiries = run.paxos.steps.filter(({ event }) => event.timer?.name === 'accepted');
+    expect(expiries.map(({ node, event }) => [node, event.us / 1000])).toEqual([
       ['n1', 7020],
       ['n2', 7030],
       ['n3', 7030],
@@ -53,7 +53,7 @@ describe('O-P8: acquisition with a constant delay d', () => {
 
   it("sends 5(n - 1) messages, including Learn", () => {
     for (const nodes of [3, 5, 9]) {
-      const run = leaseOf({ nodes, params: { proposers: ['n1'] } }).to(900);
+      const run = createLeaseRun({ nodes, params: { proposers: ['n1'] } }).to(900);
       const each = nodes - 1;
       expect(run.paxos.counts()).toEqual({
         Prepare: each,
@@ -88,19 +88,19 @@ describe('O-P11: the timer is started on acceptance instead of before Propose', 
       { atMs: 700, do: 'partition', groups: [['n1'], ['rest']] },
     ],
   };
-  const variant = withPart({ ...algorithm, ...leaseVariant }, timerFromAcceptance);
-  const mistaken: Algorithm = {
+  const variant = withMutatedLayer({ ...algorithm, ...leaseVariant }, startLeaseTimerOnAcceptance);
+  const mutated: Algorithm = {
     ...algorithm,
     variants: { ...algorithm.variants, lease: { ...leaseVariant, kinds: variant.kinds } },
   };
 
   it("allows two holders even though all clocks run at the same rate", () => {
-    expect(holdersAt(scenario, mistaken, 2400)).toEqual(['n1', 'n2']);
+    expect(getHoldersAt(scenario, mutated, 2400)).toEqual(['n1', 'n2']);
   });
 
   it("expires the lease in time when the timer starts before Propose", () => {
-    expect(holdersAt(scenario, algorithm, 2300)).toEqual(['n1']);
-    expect(holdersAt(scenario, algorithm, 2400)).toEqual(['n2']);
+    expect(getHoldersAt(scenario, algorithm, 2300)).toEqual(['n1']);
+    expect(getHoldersAt(scenario, algorithm, 2400)).toEqual(['n2']);
   });
 });
 
@@ -118,24 +118,24 @@ describe('O-P12: the naive majority lease', () => {
 
   it("blocks until T expires, then blocks again", () => {
     for (const atMs of [100, 1000, 1999, 2600, 4400, 5100, 6900, 8900]) {
-      expect(holdersAt(scenario, naive, atMs), `${atMs} ms`).toEqual([]);
+      expect(getHoldersAt(scenario, naiveLeaseAlgorithm, atMs), `${atMs} ms`).toEqual([]);
     }
   });
 
   it("does not affect PaxosLease, which has a holder after four delays", () => {
-    expect(holdersAt(scenario, algorithm, 40)).toEqual(['n3']);
+    expect(getHoldersAt(scenario, algorithm, 40)).toEqual(['n3']);
   });
 });
 
 describe('C6: an acceptor restarts', () => {
   it("allows two holders without the restart wait M", () => {
-    const run = leasePreset('lease-amnesia').to(12_000);
+    const run = runLeasePreset('lease-amnesia').to(12_000);
     expect(run.overlapped()).toBe(true);
   });
 
   it("never allows two holders with the restart wait, across 100 seeds", () => {
     for (let seed = 1; seed <= 100; seed++) {
-      const run = leaseOf({
+      const run = createLeaseRun({
         seed: String(seed),
         leader: 'n1',
         network: { delayMs: [1, 60] },
@@ -160,7 +160,7 @@ describe("O-L1: safety requires equal clock rates", () => {
     // The extension starts at 1000 ms, is proposed at 1020 and accepted at 1030. n1's clock is 1%
     // slow, and the others are 1% fast.
     const clocks = { n1: { ppm: -10_000 }, n2: { ppm: 10_000 }, n3: { ppm: 10_000 } };
-    const run = leaseOf({ leader: 'n1', clocks, commands: cutOff }).to(20_000);
+    const run = createLeaseRun({ leader: 'n1', clocks, commands: cutOff }).to(20_000);
     const [[, , endsMs] = ['', 0, 0]] = run.holdings();
     const expired = run.paxos.steps.find(
       ({ node, event }) => node === 'n2' && event.timer?.name === 'accepted',
@@ -177,7 +177,7 @@ describe("O-L1: safety requires equal clock rates", () => {
 
   it("expires the lease one delay later on the acceptors when rates are equal, regardless of offsets", () => {
     const clocks = { n1: { offsetMs: -4000 }, n2: { offsetMs: 9000 }, n3: { offsetMs: 1 } };
-    const run = leaseOf({ leader: 'n1', clocks, commands: cutOff }).to(20_000);
+    const run = createLeaseRun({ leader: 'n1', clocks, commands: cutOff }).to(20_000);
     const [[, , endsMs] = ['', 0, 0]] = run.holdings();
     const expired = run.paxos.steps.find(
       ({ node, event }) => node === 'n2' && event.timer?.name === 'accepted',

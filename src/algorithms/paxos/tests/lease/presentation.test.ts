@@ -1,31 +1,31 @@
 /** Tests the PaxosLease presentation: lease timers, the restart wait and replies to a proposer. */
 import { describe, expect, it } from 'vitest';
-import type { Ornament } from '../../../../engine/protocol';
-import { leaseFace } from '../../presentation/lease/visuals';
-import { leaseOf, leasePreset } from './runs';
-import type { Played } from './runs';
+import type { Decoration } from '../../../../engine/protocol';
+import { leasePresentation } from '../../presentation/lease/visuals';
+import { createLeaseRun, runLeasePreset } from './runs';
+import type { LeaseTestRun } from './runs';
 
-function worn(run: Played, node: string): readonly Ornament[] {
+function getDecorations(run: LeaseTestRun, node: string): readonly Decoration[] {
   const { view } = run.paxos.kernel;
-  return leaseFace.ornaments(run.state(node), view, node);
+  return leasePresentation.decorations(run.state(node), view, node);
 }
 
 describe("decorations", () => {
   it("shows a proposer’s Prepare replies, then its acceptances", () => {
-    const run = leaseOf({ params: { proposers: ['n1'] } }).to(5);
+    const run = createLeaseRun({ params: { proposers: ['n1'] } }).to(5);
     const vote = (of: string) => ({
       kind: 'voters',
       notch: 2,
       voters: [{ node: 'n1', vote: 'yes' }, { vote: 'pending' }, { vote: 'pending' }],
       label: of,
     });
-    expect(worn(run, 'n1')).toMatchObject([vote('lease.open')]);
-    expect(worn(run.to(25), 'n1')).toMatchObject([vote('lease.accepts')]);
+    expect(getDecorations(run, 'n1')).toMatchObject([vote('lease.open')]);
+    expect(getDecorations(run.to(25), 'n1')).toMatchObject([vote('lease.accepts')]);
   });
 
   it("shows the holder’s timer on the inner ring and the acceptors’ on the outer ring", () => {
-    const run = leaseOf({ params: { proposers: ['n1'] } }).to(45);
-    expect(worn(run, 'n1')).toEqual([
+    const run = createLeaseRun({ params: { proposers: ['n1'] } }).to(45);
+    expect(getDecorations(run, 'n1')).toEqual([
       {
         kind: 'lease',
         wholeUs: 7_000_000,
@@ -42,20 +42,20 @@ describe("decorations", () => {
   });
 
   it("omits the outer ring when the acceptors have forgotten the lease", () => {
-    const run = leasePreset('lease-amnesia').to(2300);
-    expect(worn(run, 'n1')).toMatchObject([{ kind: 'lease', service: null }]);
+    const run = runLeasePreset('lease-amnesia').to(2300);
+    expect(getDecorations(run, 'n1')).toMatchObject([{ kind: 'lease', service: null }]);
   });
 
   it("shows the restart wait on a restarted acceptor", () => {
-    const run = leasePreset('lease-worst').to(2500);
-    expect(worn(run, 'n2')).toEqual([{ kind: 'window', timer: 'silence', label: 'lease.silence' }]);
+    const run = runLeasePreset('lease-worst').to(2500);
+    expect(getDecorations(run, 'n2')).toEqual([{ kind: 'window', timer: 'silence', label: 'lease.silence' }]);
   });
 
   it("shows the remaining lease time on acceptors after the holder crashes", () => {
     const commands = [{ atMs: 500, do: 'crash', node: 'n1' }] as const;
-    const run = leaseOf({ leader: 'n1', commands }).to(400);
-    expect(worn(run, 'n2')).toEqual([]);
-    expect(worn(run.to(600), 'n2')).toMatchObject([
+    const run = createLeaseRun({ leader: 'n1', commands }).to(400);
+    expect(getDecorations(run, 'n2')).toEqual([]);
+    expect(getDecorations(run.to(600), 'n2')).toMatchObject([
       { kind: 'arc', until: { timer: 'accepted', of: 'n2' }, label: 'lease.left' },
     ]);
   });
@@ -63,14 +63,14 @@ describe("decorations", () => {
 
 describe("message styles", () => {
   it("treats extension messages as routine, but not acquisition messages", () => {
-    expect(leaseFace.routine({ type: 'Prepare', b: 640_001, extends: true })).toBe(true);
-    expect(leaseFace.routine({ type: 'Prepare', b: 640_001, extends: false })).toBe(false);
-    expect(leaseFace.routine({ type: 'Learn', b: 640_001, first: 640_001 })).toBe(false);
-    expect(leaseFace.routine({ type: 'Learn', b: 1_280_001, first: 640_001 })).toBe(true);
+    expect(leasePresentation.routine({ type: 'Prepare', b: 640_001, extends: true })).toBe(true);
+    expect(leasePresentation.routine({ type: 'Prepare', b: 640_001, extends: false })).toBe(false);
+    expect(leasePresentation.routine({ type: 'Learn', b: 640_001, first: 640_001 })).toBe(false);
+    expect(leasePresentation.routine({ type: 'Learn', b: 1_280_001, first: 640_001 })).toBe(true);
   });
 
   it("labels a ballot with its run counter and proposer position", () => {
-    const look = leaseFace.messages['Prepare']?.({ type: 'Prepare', b: 640_002, extends: false });
-    expect(look?.carries).toBe('1.2');
+    const style = leasePresentation.messages['Prepare']?.({ type: 'Prepare', b: 640_002, extends: false });
+    expect(style?.carries).toBe('1.2');
   });
 });

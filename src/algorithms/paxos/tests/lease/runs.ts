@@ -4,12 +4,12 @@
  */
 import type { Json, NodeId } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
-import { playDocument, playPreset } from '../runs';
-import type { Played as PlayedPaxos } from '../runs';
+import { runScenarioDocument, runPreset } from '../runs';
+import type { PaxosTestRun as PlayedPaxos } from '../runs';
 import type { LeaseState } from '../../protocol/lease/types';
 
 /** Options for a test run. Message delays default to 10 ms. */
-export interface Given {
+export interface LeaseRunOptions {
   readonly nodes?: number;
   readonly params?: { readonly [name: string]: Json };
   readonly network?: Scenario['network'];
@@ -20,27 +20,27 @@ export interface Given {
 }
 
 /** A period in which a node believed it held the lease. `toMs` is null if it still does. */
-export type Holding = readonly [node: NodeId, fromMs: number, toMs: number | null];
+export type LeasePeriod = readonly [node: NodeId, fromMs: number, toMs: number | null];
 
-export interface Played {
+export interface LeaseTestRun {
   readonly paxos: PlayedPaxos;
   /** Advances the run to `ms`, including the events at that time. */
-  to(ms: number): Played;
+  to(ms: number): LeaseTestRun;
   state(node: NodeId): LeaseState;
   /** Live nodes that believe that they hold the lease. */
   holders(): readonly NodeId[];
-  holdings(): readonly Holding[];
+  holdings(): readonly LeasePeriod[];
   /** Returns the rules that a node has applied so far, in order. */
   rulesAt(node: NodeId): readonly string[];
   /** True if two nodes ever believed at the same time that they held the lease. */
   overlapped(): boolean;
 }
 
-export function wrapped(paxos: PlayedPaxos): Played {
+export function toLeaseTestRun(paxos: PlayedPaxos): LeaseTestRun {
   const { kernel, steps, facts } = paxos;
   const { view } = kernel;
-  const holdings = (): readonly Holding[] => {
-    const found: Holding[] = [];
+  const holdings = (): readonly LeasePeriod[] => {
+    const found: LeasePeriod[] = [];
     const since = new Map<NodeId, number>();
     for (const fact of facts) {
       if (fact.fact !== 'belief' && fact.fact !== 'crashed') continue;
@@ -51,13 +51,13 @@ export function wrapped(paxos: PlayedPaxos): Played {
       since.delete(fact.node);
       found.push([fact.node, from, fact.us / 1000]);
     }
-    return [...found, ...[...since].map(([node, from]): Holding => [node, from, null])];
+    return [...found, ...[...since].map(([node, from]): LeasePeriod => [node, from, null])];
   };
-  const played: Played = {
+  const run: LeaseTestRun = {
     paxos,
     to: (ms) => {
       paxos.to(ms);
-      return played;
+      return run;
     },
     state: (node) => view.node(node).state as LeaseState,
     holders: () =>
@@ -78,16 +78,16 @@ export function wrapped(paxos: PlayedPaxos): Played {
       );
     },
   };
-  return played;
+  return run;
 }
 
-export function leasePreset(id: string): Played {
-  return wrapped(playPreset(id));
+export function runLeasePreset(id: string): LeaseTestRun {
+  return toLeaseTestRun(runPreset(id));
 }
 
 /** Creates a PaxosLease run. The retry timeout defaults to 2000 ms, as in Keyspace. */
-export function leaseOf(given: Given): Played {
-  const { nodes = 3, params, network, clocks, seed = '7', leader, commands } = given;
+export function createLeaseRun(options: LeaseRunOptions): LeaseTestRun {
+  const { nodes = 3, params, network, clocks, seed = '7', leader, commands } = options;
   const document = {
     v: 2,
     algorithm: 'paxos',
@@ -100,5 +100,5 @@ export function leaseOf(given: Given): Played {
     ...(commands !== undefined && { commands }),
     untilMs: 120_000,
   };
-  return wrapped(playDocument(document));
+  return toLeaseTestRun(runScenarioDocument(document));
 }

@@ -1,11 +1,11 @@
 /** Checks that each PaxosLease preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { authority } from '../../protocol/lease/authority';
-import { leasePreset } from './runs';
+import { findLeaseAuthority } from '../../protocol/lease/authority';
+import { runLeasePreset } from './runs';
 
 describe('presets of PaxosLease', () => {
   it("typical: has no new holder until the lease expires on the acceptors", () => {
-    const run = leasePreset('lease-typical').to(26_000);
+    const run = runLeasePreset('lease-typical').to(26_000);
     const [[first, , crashedMs] = ['', 0, 0], [second, againMs] = ['', 0, 0]] = run.holdings();
     expect(first).toBe('n5');
     expect(crashedMs).toBe(3000);
@@ -20,12 +20,12 @@ describe('presets of PaxosLease', () => {
   });
 
   it("best: acquires the lease in two round trips and keeps it", () => {
-    const run = leasePreset('lease-best').to(8000);
+    const run = runLeasePreset('lease-best').to(8000);
     expect(run.holdings()).toEqual([['n1', 40, null]]);
   });
 
   it("worst: has no new holder during the restart wait and never two holders", () => {
-    const run = leasePreset('lease-worst').to(20_000);
+    const run = runLeasePreset('lease-worst').to(20_000);
     const [[, , endsMs] = ['', 0, 0], [next, fromMs] = ['', 0]] = run.holdings();
     expect(endsMs).toBeLessThan(1500 + 7000);
     expect(fromMs).toBeGreaterThan(2200 + 10_000);
@@ -34,7 +34,7 @@ describe('presets of PaxosLease', () => {
   });
 
   it("too-short: never acquires the lease", () => {
-    const run = leasePreset('lease-too-short').to(1000);
+    const run = runLeasePreset('lease-too-short').to(1000);
     expect(run.holdings()).toEqual([]);
     expect(run.rulesAt('n1')).toContain('LPR3');
     expect(run.rulesAt('n1')).toContain('LLE1');
@@ -42,7 +42,7 @@ describe('presets of PaxosLease', () => {
   });
 
   it("release: has a new holder five delays later and ignores a second release", () => {
-    const run = leasePreset('lease-release').to(3570);
+    const run = runLeasePreset('lease-release').to(3570);
     expect(run.holdings()).toEqual([
       ['n1', 0, 2500],
       ['n3', 2550, null],
@@ -54,7 +54,7 @@ describe('presets of PaxosLease', () => {
   });
 
   it("amnesia: has two holders whose timers are both running", () => {
-    const run = leasePreset('lease-amnesia').to(12_000);
+    const run = runLeasePreset('lease-amnesia').to(12_000);
     expect(run.overlapped()).toBe(true);
     const [[old, , endsMs] = ['', 0, 0], [other, fromMs] = ['', 0]] = run.holdings();
     expect([old, other]).toEqual(['n1', 'n3']);
@@ -63,23 +63,23 @@ describe('presets of PaxosLease', () => {
   });
 
   it("drift: has two holders because their clocks measure the lease differently", () => {
-    const run = leasePreset('lease-drift').to(14_000);
+    const run = runLeasePreset('lease-drift').to(14_000);
     expect(run.overlapped()).toBe(true);
     expect(run.holdings().map(([node]) => node)).toContain('n1');
   });
 
   it("pause: leaves the old holder believing it leads, without authority", () => {
-    const run = leasePreset('lease-pause').to(12_000);
+    const run = runLeasePreset('lease-pause').to(12_000);
     expect(run.holders()).toHaveLength(2);
     expect(run.holders()).toContain('n1');
-    expect(authority(run.paxos.kernel.view)?.leader).not.toBe('n1');
+    expect(findLeaseAuthority(run.paxos.kernel.view)?.leader).not.toBe('n1');
     const now = run.to(18_000).holders();
     expect(now).toHaveLength(1);
     expect(now).not.toContain('n1');
   });
 
   it("late-answer: has two holders even though M exceeds the lease duration", () => {
-    const run = leasePreset('lease-late-answer').to(1500);
+    const run = runLeasePreset('lease-late-answer').to(1500);
     expect(run.overlapped()).toBe(true);
     expect(run.holdings()).toEqual([
       ['n1', 1140, 1270],

@@ -3,28 +3,28 @@
  * reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { goldenTrace } from '../../../../engine/testing/golden';
-import { leaseOf, leasePreset } from './runs';
-import type { Played } from './runs';
+import { formatGoldenTrace } from '../../../../engine/testing/golden';
+import { createLeaseRun, runLeasePreset } from './runs';
+import type { LeaseTestRun } from './runs';
 
-const TRACES: readonly (readonly [string, Played, number])[] = [
-  ['first-lease', leaseOf({}), 70],
+const TRACES: readonly (readonly [string, LeaseTestRun, number])[] = [
+  ['first-lease', createLeaseRun({}), 70],
   [
     'extended-and-lost',
-    leaseOf({
+    createLeaseRun({
       params: { proposers: ['n1'], leaseMs: 700, retryMs: 300 },
       commands: [{ atMs: 200, do: 'partition', groups: [['n1'], ['rest']] }],
     }),
     1200,
   ],
-  ['released', leasePreset('lease-release'), 3700],
-  ['two-holders', leasePreset('lease-amnesia'), 4400],
+  ['released', runLeasePreset('lease-release'), 3700],
+  ['two-holders', runLeasePreset('lease-amnesia'), 4400],
 ];
 
 describe('golden traces', () => {
   it.each(TRACES)('%s', async (name, run, untilMs) => {
     const { steps, facts } = run.to(untilMs).paxos;
 
-    await expect(goldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
+    await expect(formatGoldenTrace(steps, facts)).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });

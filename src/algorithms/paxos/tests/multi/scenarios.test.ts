@@ -1,16 +1,16 @@
 /** Checks that each Multi-Paxos preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { toArray } from '../../../../lib/list';
-import type { Played } from '../runs';
-import { playPreset } from '../runs';
+import type { PaxosTestRun } from '../runs';
+import { runPreset } from '../runs';
 
-function ledger(run: Played, node: string): readonly (string | null)[] {
+function getLedger(run: PaxosTestRun, node: string): readonly (string | null)[] {
   return toArray(run.multi(node).stable.ledger).map(({ command }) => command);
 }
 
-const X = (value: string): string => JSON.stringify({ put: ['x', value] });
+const encodePut = (value: string): string => JSON.stringify({ put: ['x', value] });
 
-function appliedAt(run: Played, rule: string): readonly (string | null)[] {
+function findNodesApplyingRule(run: PaxosTestRun, rule: string): readonly (string | null)[] {
   return run.steps
     .filter(({ effects }) => effects.some((effect) => effect.do === 'rule' && effect.id === rule))
     .map(({ node }) => node);
@@ -18,39 +18,39 @@ function appliedAt(run: Played, rule: string): readonly (string | null)[] {
 
 describe('presets of Multi-Paxos', () => {
   it("typical: keeps all three requests in one log across a failover", () => {
-    const run = playPreset('multi-typical').to(2500);
+    const run = runPreset('multi-typical').to(2500);
     const live = run.kernel.view.candidates.filter((id) => run.kernel.view.node(id).up);
     expect(live).toHaveLength(4);
-    for (const id of live) expect(ledger(run, id)).toEqual([X('1'), X('2'), X('3')]);
+    for (const id of live) expect(getLedger(run, id)).toEqual([encodePut('1'), encodePut('2'), encodePut('3')]);
     expect(new Set(run.beliefs()).size).toBe(1);
   });
 
   it("stable: uses 4 Accept, 4 Accepted and 4 Chosen messages per request and no phase 1", () => {
-    const { Accept, Accepted, Chosen, Prepare } = playPreset('multi-stable').to(700).counts();
+    const { Accept, Accepted, Chosen, Prepare } = runPreset('multi-stable').to(700).counts();
     expect([Accept, Accepted, Chosen, Prepare]).toEqual([12, 12, 12, undefined]);
   });
 
   it('gap: slot 2 is proposed again, slot 1 becomes a no-op', () => {
-    const run = playPreset('multi-gap').to(210);
+    const run = runPreset('multi-gap').to(210);
     expect(toArray(run.multi('n2').stable.accepted).map((slot) => slot?.command)).toEqual([
       undefined,
-      X('kept'),
+      encodePut('kept'),
     ]);
     run.to(500);
-    expect(appliedAt(run, 'MPM3')).toEqual(['n2']);
-    for (const id of ['n2', 'n3', 'n4', 'n5']) expect(ledger(run, id)).toEqual([null, X('kept')]);
+    expect(findNodesApplyingRule(run, 'MPM3')).toEqual(['n2']);
+    for (const id of ['n2', 'n3', 'n4', 'n5']) expect(getLedger(run, id)).toEqual([null, encodePut('kept')]);
   });
 
   it("impatient: replaces the leader repeatedly without any crash", () => {
-    const run = playPreset('multi-impatient').to(10_000);
-    expect(appliedAt(run, 'MPM2').length).toBeGreaterThan(100);
-    expect(appliedAt(run, 'MHB1').length).toBeLessThanOrEqual(appliedAt(run, 'MPM2').length);
+    const run = runPreset('multi-impatient').to(10_000);
+    expect(findNodesApplyingRule(run, 'MPM2').length).toBeGreaterThan(100);
+    expect(findNodesApplyingRule(run, 'MHB1').length).toBeLessThanOrEqual(findNodesApplyingRule(run, 'MPM2').length);
     expect(run.facts.filter(({ fact }) => fact === 'crashed')).toEqual([]);
   });
 
   it("silent: ignores the stale leader without Nacks until it steps down", () => {
-    const run = playPreset('multi-silent').to(1011);
-    expect(appliedAt(run, 'MAC3')).toEqual(['n3', 'n4', 'n5']);
+    const run = runPreset('multi-silent').to(1011);
+    expect(findNodesApplyingRule(run, 'MAC3')).toEqual(['n3', 'n4', 'n5']);
     expect(run.counts()['Nack']).toBeUndefined();
     run.to(1300);
     expect(run.multi('n1').role).toBe('follower');
@@ -58,12 +58,12 @@ describe('presets of Multi-Paxos', () => {
   });
 
   it("cut-off: loses the partitioned leader’s request, and the logs converge", () => {
-    const run = playPreset('multi-cut-off').to(1990);
+    const run = runPreset('multi-cut-off').to(1990);
     expect(run.multi('n1').role).toBe('leader');
-    expect(ledger(run, 'n1')).toEqual([]);
+    expect(getLedger(run, 'n1')).toEqual([]);
     run.to(3000);
-    for (const id of run.kernel.view.candidates) expect(ledger(run, id)).toEqual([X('kept')]);
-    expect(appliedAt(run, 'MNK2')).toEqual(['n2']);
+    for (const id of run.kernel.view.candidates) expect(getLedger(run, id)).toEqual([encodePut('kept')]);
+    expect(findNodesApplyingRule(run, 'MNK2')).toEqual(['n2']);
     expect(run.multi('n1').role).toBe('follower');
   });
 });

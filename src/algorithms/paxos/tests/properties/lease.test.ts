@@ -4,28 +4,28 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import { acceptsUnpromised, timerFromAcceptance } from '../../fuzz/mutantsLease';
-import { changedVariants } from '../../../../fuzz/mutation/wrap';
+import { acceptWithoutPromising, startLeaseTimerOnAcceptance } from '../../fuzz/mutantsLease';
+import { mutateVariants } from '../../../../fuzz/mutation/wrap';
 import type { Algorithm, Json } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
-import { loadProperties, propertiesOf } from '../../../../properties/registry';
-import type { Finding } from '../../../../properties/types';
-import { examplesOf } from '../../../../scenario/examples';
+import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
+import type { PropertyResult } from '../../../../properties/types';
+import { getAlgorithmPresets } from '../../../../scenario/examples';
 
 beforeAll(() => loadProperties('paxos'));
 
-function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
-  const findings = runToEnd(scenario, played, propertiesOf).findings();
-  return new Map(findings.map((one) => [one.id, one]));
+function checkProperties(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+  const results = runToEnd(scenario, played, getLoadedProperties).findings();
+  return new Map(results.map((one) => [one.id, one]));
 }
 
-function preset(id: string): Scenario {
-  const { scenario } = examplesOf(algorithm).find((one) => one.id === id) ?? {};
+function getPresetScenario(id: string): Scenario {
+  const { scenario } = getAlgorithmPresets(algorithm).find((one) => one.id === id) ?? {};
   return scenario as unknown as Scenario;
 }
 
-function undisturbed(seed: string, params: { readonly [name: string]: Json } = {}): Scenario {
+function createFaultFreeScenario(seed: string, params: { readonly [name: string]: Json } = {}): Scenario {
   return {
     v: 2,
     algorithm: 'paxos',
@@ -42,20 +42,20 @@ const ALL = ['PL1', 'PL2', 'PL3', 'PL4', 'PL5', 'PL6', 'PL7'];
 describe("a fault-free run", () => {
   it("violates no property and meets the safety assumptions", () => {
     for (const seed of ['1', '2', '3']) {
-      const findings = found(undisturbed(seed));
+      const results = checkProperties(createFaultFreeScenario(seed));
       for (const id of ALL) {
-        const wanted = { breach: null, assumed: true, verdict: 'holds' };
-        expect(findings.get(id), `${id}, seed ${seed}`).toMatchObject(wanted);
+        const expected = { breach: null, assumed: true, verdict: 'holds' };
+        expect(results.get(id), `${id}, seed ${seed}`).toMatchObject(expected);
       }
-      expect(findings.get('PL8')).toMatchObject({ breach: null, assumed: false });
+      expect(results.get('PL8')).toMatchObject({ breach: null, assumed: false });
     }
-    const alone = found(undisturbed('1', { proposers: ['n2'] })).get('PL8');
+    const alone = checkProperties(createFaultFreeScenario('1', { proposers: ['n2'] })).get('PL8');
     expect(alone).toMatchObject({ breach: null, assumed: true, verdict: 'holds' });
   });
 
   it("skips the lease properties for another variant", () => {
-    const findings = found({ ...undisturbed('1'), params: { variant: 'single' } });
-    expect([...findings.keys()].filter((id) => id.startsWith('PL'))).toEqual([]);
+    const results = checkProperties({ ...createFaultFreeScenario('1'), params: { variant: 'single' } });
+    expect([...results.keys()].filter((id) => id.startsWith('PL'))).toEqual([]);
   });
 });
 
@@ -65,24 +65,24 @@ describe("failure modes", () => {
     ['lease-drift', 'clocks ran at different rates'],
     ['lease-late-answer', 'waits only 1100 ms'],
   ])("%s: reports overlapping leases and the assumption that failed", (id, why) => {
-    const findings = found(preset(id));
-    expect(findings.get('PL1')).toMatchObject({ verdict: 'lesson', assumed: false });
-    expect(findings.get('PL1')?.why).toContain(why);
+    const results = checkProperties(getPresetScenario(id));
+    expect(results.get('PL1')).toMatchObject({ verdict: 'lesson', assumed: false });
+    expect(results.get('PL1')?.why).toContain(why);
     for (const must of ['PL3', 'PL4', 'PL5', 'PL6', 'PL7']) {
-      expect(findings.get(must)?.verdict, must).toBe('holds');
+      expect(results.get(must)?.verdict, must).toBe('holds');
     }
   });
 
   it("lease-pause: reports two self-believed holders but no overlapping leases", () => {
-    const findings = found(preset('lease-pause'));
-    expect(findings.get('PL1')).toMatchObject({ verdict: 'holds', assumed: true });
-    expect(findings.get('PL2')).toMatchObject({ verdict: 'lesson', assumed: false });
-    expect(findings.get('PL2')?.why).toContain('a node paused');
+    const results = checkProperties(getPresetScenario('lease-pause'));
+    expect(results.get('PL1')).toMatchObject({ verdict: 'holds', assumed: true });
+    expect(results.get('PL2')).toMatchObject({ verdict: 'lesson', assumed: false });
+    expect(results.get('PL2')?.why).toContain('a node paused');
   });
 
   it("lease-worst: stays safe because of the restart wait", () => {
-    const findings = found(preset('lease-worst'));
-    for (const id of ALL) expect(findings.get(id)?.verdict, id).toBe('holds');
+    const results = checkProperties(getPresetScenario('lease-worst'));
+    for (const id of ALL) expect(results.get(id)?.verdict, id).toBe('holds');
   });
 });
 
@@ -110,10 +110,10 @@ describe('O-P11: the timer is started on acceptance', () => {
   };
 
   it("violates PL1, PL2 and PL3, unlike the correct implementation", () => {
-    const exhibit = changedVariants(['lease'], timerFromAcceptance);
-    const wrong = exhibit(algorithm, (mistaken) => found(scenario, mistaken));
+    const exhibit = mutateVariants(['lease'], startLeaseTimerOnAcceptance);
+    const wrong = exhibit(algorithm, (mutated) => checkProperties(scenario, mutated));
     for (const id of ['PL1', 'PL2', 'PL3']) expect(wrong.get(id)?.verdict, id).toBe('bug');
-    const right = found(scenario);
+    const right = checkProperties(scenario);
     for (const id of ['PL1', 'PL2', 'PL3']) expect(right.get(id)?.verdict, id).toBe('holds');
   });
 });
@@ -146,9 +146,9 @@ describe('an acceptor that accepts a ballot without promising it', () => {
   };
 
   it("lets an old message overwrite a newer acceptance, so two leases overlap", () => {
-    const exhibit = changedVariants(['lease'], acceptsUnpromised);
-    const wrong = exhibit(algorithm, (mistaken) => found(scenario, mistaken));
+    const exhibit = mutateVariants(['lease'], acceptWithoutPromising);
+    const wrong = exhibit(algorithm, (mutated) => checkProperties(scenario, mutated));
     expect(wrong.get('PL1')).toMatchObject({ verdict: 'bug', assumed: true });
-    expect(found(scenario).get('PL1')).toMatchObject({ verdict: 'holds', assumed: true });
+    expect(checkProperties(scenario).get('PL1')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 });

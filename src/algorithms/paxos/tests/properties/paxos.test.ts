@@ -7,14 +7,14 @@ import { algorithm } from '../../index';
 import { mutants } from '../../fuzz/mutants';
 import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
-import { loadProperties, propertiesOf } from '../../../../properties/registry';
-import type { Finding } from '../../../../properties/types';
+import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
+import type { PropertyResult } from '../../../../properties/types';
 
 beforeAll(() => loadProperties('paxos'));
 
-type Given = Omit<Partial<Scenario>, 'params'> & { readonly params?: Scenario['params'] };
+type ScenarioOverrides = Omit<Partial<Scenario>, 'params'> & { readonly params?: Scenario['params'] };
 
-function paxos({ params, ...rest }: Given): Scenario {
+function createScenario({ params, ...rest }: ScenarioOverrides): Scenario {
   return {
     v: 2,
     algorithm: 'paxos',
@@ -28,18 +28,18 @@ function paxos({ params, ...rest }: Given): Scenario {
 }
 
 /** Runs a scenario, optionally with a mutant, and returns the results by property ID. */
-function found(scenario: Scenario, mutant?: string): ReadonlyMap<string, Finding> {
-  const findings = (played: typeof algorithm): readonly Finding[] =>
-    runToEnd(scenario, played, propertiesOf).findings();
-  const mistake = mutants.find(({ id }) => id === `paxos-${mutant}`);
-  if (mutant !== undefined && mistake === undefined) throw new Error(`there is no ${mutant}`);
-  const all = mistake === undefined ? findings(algorithm) : mistake.exhibit(algorithm, findings);
+function checkProperties(scenario: Scenario, mutant?: string): ReadonlyMap<string, PropertyResult> {
+  const findings = (played: typeof algorithm): readonly PropertyResult[] =>
+    runToEnd(scenario, played, getLoadedProperties).findings();
+  const selectedMutant = mutants.find(({ id }) => id === `paxos-${mutant}`);
+  if (mutant !== undefined && selectedMutant === undefined) throw new Error(`there is no ${mutant}`);
+  const all = selectedMutant === undefined ? findings(algorithm) : selectedMutant.exhibit(algorithm, findings);
   return new Map(all.map((one) => [one.id, one]));
 }
 
 const SAFETY = ['P1', 'P2', 'P3', 'P4', 'P5', 'P6'];
 
-const LOG: Given = {
+const MULTI_PAXOS_FAILOVER: ScenarioOverrides = {
   nodes: 5,
   params: { variant: 'multi' },
   commands: [
@@ -51,41 +51,41 @@ const LOG: Given = {
 };
 
 /** n3 collects promises while n2's Accept is in flight. */
-const OVERLAP: Given = { params: { proposers: ['n2', 'n3'], proposeAtMs: [0, 15] } };
+const OVERLAP: ScenarioOverrides = { params: { proposers: ['n2', 'n3'], proposeAtMs: [0, 15] } };
 
 /** n3 proposes after the acceptors have accepted n1 but before any node has learned it. */
-const UNHEARD: Given = {
+const ACCEPTED_BUT_NOT_LEARNED: ScenarioOverrides = {
   params: { proposers: ['n1', 'n3'], proposeAtMs: [0, 100] },
   commands: [{ atMs: 0, do: 'block', types: ['Accepted'] }],
 };
 
 describe("the correct implementation", () => {
-  it.each<[string, Given]>([
+  it.each<[string, ScenarioOverrides]>([
     ['five proposers at once', { nodes: 5 }],
     ['one proposer', { params: { proposers: 'one' } }],
     ['a duel without end', { params: { ...OVERLAP.params, retryMs: 30 } }],
     ['every node learns by itself', { nodes: 4, params: { learners: 'all' } }],
     ['slow disks', { nodes: 5, disk: { writeMs: [1, 20] } }],
     ['loss and copies', { nodes: 5, network: { delayMs: [1, 40], loss: 0.2, duplicate: 0.2 } }],
-    ['a log, its leader crashes', LOG],
+    ['a log, its leader crashes', MULTI_PAXOS_FAILOVER],
   ])("violates no property: %s", (_, given) => {
     for (const seed of ['1', '2', '3']) {
-      const findings = found(paxos({ ...given, seed }));
+      const findings = checkProperties(createScenario({ ...given, seed }));
       for (const id of SAFETY) expect(findings.get(id), id).toMatchObject({ breach: null });
       expect(findings.get('P7')).toMatchObject({ breach: null });
     }
   });
 
   it("P7: applies to a lone proposer, but not when the retry timeout is too short", () => {
-    expect(found(paxos({ params: { proposers: ['n1'] } })).get('P7')?.assumed).toBe(true);
+    expect(checkProperties(createScenario({ params: { proposers: ['n1'] } })).get('P7')?.assumed).toBe(true);
     const short = { params: { ...OVERLAP.params, retryMs: 30 } };
-    expect(found(paxos(short)).get('P7')?.assumed).toBe(false);
-    expect(found(paxos({ ...LOG, params: { variant: 'multi' } })).get('P7')?.assumed).toBe(true);
+    expect(checkProperties(createScenario(short)).get('P7')?.assumed).toBe(false);
+    expect(checkProperties(createScenario({ ...MULTI_PAXOS_FAILOVER, params: { variant: 'multi' } })).get('P7')?.assumed).toBe(true);
   });
 
   it("reports broken agreement after a disk wipe as an expected violation", () => {
-    const findings = found(
-      paxos({
+    const findings = checkProperties(
+      createScenario({
         params: { proposers: ['n1', 'n3'], proposeAtMs: [0, 400] },
         commands: [
           { atMs: 0, do: 'partition', groups: [['n1', 'n2'], ['n3']] },
@@ -104,7 +104,7 @@ describe("the correct implementation", () => {
 });
 
 describe("mutant detection", () => {
-  it.each<[string, string, Given]>([
+  it.each<[string, string, ScenarioOverrides]>([
     // The two classic Paxos bugs. Both allow two values to be chosen.
     ['forgets-promise', 'P1', OVERLAP],
     [
@@ -131,8 +131,8 @@ describe("mutant detection", () => {
     ['accepts-all', 'P4', OVERLAP],
     ['promises-all', 'P4', { network: { delayMs: [1, 40] } }],
     ['same-numbers', 'P5', { params: { proposers: ['n1', 'n2'], proposeAtMs: [1, 5] } }],
-    ['two-values', 'P5', UNHEARD],
-    ['own-value', 'P6', UNHEARD],
+    ['two-values', 'P5', ACCEPTED_BUT_NOT_LEARNED],
+    ['own-value', 'P6', ACCEPTED_BUT_NOT_LEARNED],
     [
       'gives-up',
       'P7',
@@ -159,14 +159,14 @@ describe("mutant detection", () => {
       },
     ],
   ])("detects %s with %s", (mutant, id, given) => {
-    expect(found(paxos(given)).get(id)?.breach).toBeNull();
-    const finding = found(paxos(given), mutant).get(id);
+    expect(checkProperties(createScenario(given)).get(id)?.breach).toBeNull();
+    const finding = checkProperties(createScenario(given), mutant).get(id);
     expect(finding?.breach, `${mutant} is not seen by ${id}`).not.toBeNull();
     expect(['bug', 'stalled']).toContain(finding?.verdict);
   });
 
   it("P7: detects a Multi-Paxos cluster that never elects a leader", () => {
-    const never = found(paxos({ ...LOG, untilMs: 30_000 }), 'gives-up').get('P7');
+    const never = checkProperties(createScenario({ ...MULTI_PAXOS_FAILOVER, untilMs: 30_000 }), 'gives-up').get('P7');
     expect(never).toMatchObject({ verdict: 'stalled' });
     expect(never?.breach?.why).toMatch(
       /^There has been no leader for [\d.]+ ms, even though a majority is running and connected$/,

@@ -2,226 +2,226 @@
  * Test checks for Raft's captions about membership changes and snapshots, and helpers that read the
  * current voters from a node's log.
  */
-import type { Configuration, Entry, RaftState } from '../../protocol/types';
-import type { Claim, Court } from '../../../../narration/testing/claim';
-import { believes, lists, sentTo } from '../../../../narration/testing/claim';
+import type { ClusterConfiguration, LogEntry, RaftState } from '../../protocol/types';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
+import { believesItIsLeader, listMatchesNodes, getRecipients } from '../../../../narration/testing/claim';
 
 const N = String.raw`(n\d+)`;
-const rx = (source: string): RegExp => new RegExp(source, 'g');
+const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const after = ({ step }: Court): RaftState => step?.after as RaftState;
-const before = ({ step }: Court): RaftState => step?.before as RaftState;
-const self = ({ step }: Court): string => step?.node ?? '';
+const after = ({ step }: ClaimContext): RaftState => step?.after as RaftState;
+const before = ({ step }: ClaimContext): RaftState => step?.before as RaftState;
+const self = ({ step }: ClaimContext): string => step?.node ?? '';
 
-const half = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
+const majoritySize = (group: readonly string[]): number => Math.floor(group.length / 2) + 1;
 
 /**
  * Returns the latest configuration in a node's log or snapshot. If there is none, the voters are
  * all nodes, or the first `members` of them.
  */
-export function configurationIn(
+export function getLatestConfiguration(
   { stable: { log, snapshot } }: RaftState,
-  court: Court,
-): Configuration {
-  const entries = log.chunks.flat() as readonly (Entry | null)[];
+  context: ClaimContext,
+): ClusterConfiguration {
+  const entries = log.chunks.flat() as readonly (LogEntry | null)[];
   const last = entries.findLast((entry) => entry?.command?.startsWith('{"members"') === true);
   if (last !== undefined && last !== null) {
-    return (JSON.parse(last.command ?? '') as { members: Configuration }).members;
+    return (JSON.parse(last.command ?? '') as { members: ClusterConfiguration }).members;
   }
   if (snapshot !== null) return snapshot.members;
-  const params = court.step?.params as { members?: number | null } | undefined;
+  const params = context.step?.params as { members?: number | null } | undefined;
   return {
-    voters: court.ids.slice(0, params?.members ?? court.ids.length),
+    voters: context.ids.slice(0, params?.members ?? context.ids.length),
     old: null,
     learners: [],
   };
 }
 
 /** Returns the voters before the step. For a joint configuration, these are the new voters. */
-export const votersOf = (court: Court): readonly string[] =>
-  configurationIn(before(court), court).voters;
+export const getVotersBeforeStep = (context: ClaimContext): readonly string[] =>
+  getLatestConfiguration(before(context), context).voters;
 
 /** Returns the nodes, other than the stepping node, that are asked for a vote. */
-export function asked(court: Court): readonly string[] {
-  const { voters, old } = configurationIn(after(court), court);
-  return [...new Set([...voters, ...(old ?? [])])].filter((id) => id !== self(court));
+export function getOtherVoters(context: ClaimContext): readonly string[] {
+  const { voters, old } = getLatestConfiguration(after(context), context);
+  return [...new Set([...voters, ...(old ?? [])])].filter((id) => id !== self(context));
 }
 
-export const majorityOf = (court: Court): number => half(votersOf(court));
+export const getVoterMajoritySize = (context: ClaimContext): number => majoritySize(getVotersBeforeStep(context));
 
-const isLeader = (court: Court): boolean => after(court).role === 'leader';
+const isLeader = (context: ClaimContext): boolean => after(context).role === 'leader';
 
 /** Returns a server's membership status after the step, according to the leader. */
-function became(court: Court, who = ''): string {
-  const { voters, learners } = configurationIn(after(court), court);
+function getMemberStatus(context: ClaimContext, who = ''): string {
+  const { voters, learners } = getLatestConfiguration(after(context), context);
   return voters.includes(who) ? 'voter' : learners.includes(who) ? 'learner' : 'outside';
 }
 
-export const membersClaims: readonly Claim[] = [
+export const membershipClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`${N} is not the leader, so it cannot change the cluster membership`),
-    holds: (court, node = '') => self(court) === node && !isLeader(court),
+    words: globalRegex(`${N} is not the leader, so it cannot change the cluster membership`),
+    holds: (context, node = '') => self(context) === node && !isLeader(context),
   },
   {
-    words: rx(
+    words: globalRegex(
       'membership change because (?:the configuration would stay|it would leave the cluster with no)',
     ),
-    holds: (court) =>
-      isLeader(court) && after(court).members === before(court).members && !sends(court),
+    holds: (context) =>
+      isLeader(context) && after(context).members === before(context).members && !sendsAnyRequest(context),
   },
   {
-    words: rx('because the previous one is not committed yet'),
-    holds: (court) => {
-      const { members, commitIndex, wanted } = before(court);
+    words: globalRegex('because the previous one is not committed yet'),
+    holds: (context) => {
+      const { members, commitIndex, wanted } = before(context);
       return members.index > commitIndex || members.old !== null || wanted !== null;
     },
   },
   {
-    words: rx(`refuses to promote ${N}, which has not caught up`),
-    holds: (court, who = '') =>
-      configurationIn(before(court), court).learners.includes(who) &&
-      (before(court).matchIndex[who] ?? 0) < before(court).commitIndex,
+    words: globalRegex(`refuses to promote ${N}, which has not caught up`),
+    holds: (context, who = '') =>
+      getLatestConfiguration(before(context), context).learners.includes(who) &&
+      (before(context).matchIndex[who] ?? 0) < before(context).commitIndex,
   },
   {
-    words: rx(`${N} must commit an entry from its current term \\((\\d+)\\)`),
-    holds: (court, node = '', term) => {
-      const { stable, commitIndex } = before(court);
+    words: globalRegex(`${N} must commit an entry from its current term \\((\\d+)\\)`),
+    holds: (context, node = '', term) => {
+      const { stable, commitIndex } = before(context);
       const committed = stable.log.chunks.flat()[commitIndex - 1]?.term ?? 0;
-      return believes(court.now, node, term) && committed < Number(term);
+      return believesItIsLeader(context.now, node, term) && committed < Number(term);
     },
   },
   {
-    words: rx(`adds ${N} as a (?:(learner)|voter)`),
-    holds: (court, who, learner) =>
-      became(court, who) === (learner === '' ? 'voter' : 'learner') &&
-      !votersOf(court).includes(who ?? ''),
+    words: globalRegex(`adds ${N} as a (?:(learner)|voter)`),
+    holds: (context, who, learner) =>
+      getMemberStatus(context, who) === (learner === '' ? 'voter' : 'learner') &&
+      !getVotersBeforeStep(context).includes(who ?? ''),
   },
   {
-    words: rx(`promotes ${N} to voter`),
-    holds: (court, who = '') =>
-      became(court, who) === 'voter' &&
-      configurationIn(before(court), court).learners.includes(who),
+    words: globalRegex(`promotes ${N} to voter`),
+    holds: (context, who = '') =>
+      getMemberStatus(context, who) === 'voter' &&
+      getLatestConfiguration(before(context), context).learners.includes(who),
   },
   {
-    words: rx(`demotes ${N} to learner`),
-    holds: (court, who = '') => became(court, who) === 'learner' && votersOf(court).includes(who),
+    words: globalRegex(`demotes ${N} to learner`),
+    holds: (context, who = '') => getMemberStatus(context, who) === 'learner' && getVotersBeforeStep(context).includes(who),
   },
   {
-    words: rx(`removes (?:the learner )?${N} from the cluster`),
-    holds: (court, who) => became(court, who) === 'outside',
+    words: globalRegex(`removes (?:the learner )?${N} from the cluster`),
+    holds: (context, who) => getMemberStatus(context, who) === 'outside',
   },
   {
-    words: rx('A majority is now (\\d+) of (\\d+) voters'),
-    holds: (court, majority, count) => {
-      const { voters, old } = configurationIn(after(court), court);
-      return old === null && voters.length === Number(count) && half(voters) === Number(majority);
+    words: globalRegex('A majority is now (\\d+) of (\\d+) voters'),
+    holds: (context, majority, count) => {
+      const { voters, old } = getLatestConfiguration(after(context), context);
+      return old === null && voters.length === Number(count) && majoritySize(voters) === Number(majority);
     },
   },
   {
-    words: rx(`leaving ${N} as the only voter`),
-    holds: (court, who = '') => configurationIn(after(court), court).voters.join() === who,
+    words: globalRegex(`leaving ${N} as the only voter`),
+    holds: (context, who = '') => getLatestConfiguration(after(context), context).voters.join() === who,
   },
   {
-    words: rx('(\\d+) of the (\\d+) old voters and (\\d+) of the (\\d+) new voters \\((.*)\\)'),
-    holds: (court, oldNeeded, oldAll, needed, all, names = '') => {
-      const { voters, old } = configurationIn(after(court), court);
+    words: globalRegex('(\\d+) of the (\\d+) old voters and (\\d+) of the (\\d+) new voters \\((.*)\\)'),
+    holds: (context, oldNeeded, oldAll, needed, all, names = '') => {
+      const { voters, old } = getLatestConfiguration(after(context), context);
       return (
-        half(old ?? []) === Number(oldNeeded) &&
+        majoritySize(old ?? []) === Number(oldNeeded) &&
         (old ?? []).length === Number(oldAll) &&
-        half(voters) === Number(needed) &&
+        majoritySize(voters) === Number(needed) &&
         voters.length === Number(all) &&
-        lists(names, voters)
+        listMatchesNodes(names, voters)
       );
     },
   },
   {
-    words: rx('switches to the new configuration \\((.*)\\)'),
-    holds: (court, names = '') => {
-      const { voters, old } = configurationIn(after(court), court);
-      return old === null && lists(names, voters);
+    words: globalRegex('switches to the new configuration \\((.*)\\)'),
+    holds: (context, names = '') => {
+      const { voters, old } = getLatestConfiguration(after(context), context);
+      return old === null && listMatchesNodes(names, voters);
     },
   },
   {
-    words: rx('The voters are now (.*), and a majority is (\\d+)'),
-    holds: (court, names = '', needed) => {
-      const { voters } = configurationIn(after(court), court);
-      return half(voters) === Number(needed) && lists(names, voters);
+    words: globalRegex('The voters are now (.*), and a majority is (\\d+)'),
+    holds: (context, names = '', needed) => {
+      const { voters } = getLatestConfiguration(after(context), context);
+      return majoritySize(voters) === Number(needed) && listMatchesNodes(names, voters);
     },
   },
   {
-    words: rx(`is committed and ${N} is no longer a voter, so it steps down`),
-    holds: (court, node = '') =>
-      !votersOf(court).includes(node) && believes(court.was, node) && !believes(court.now, node),
+    words: globalRegex(`is committed and ${N} is no longer a voter, so it steps down`),
+    holds: (context, node = '') =>
+      !getVotersBeforeStep(context).includes(node) && believesItIsLeader(context.was, node) && !believesItIsLeader(context.now, node),
   },
   {
-    words: rx(`^${N} .* Its list of voters is now (.*)\\.`),
-    holds: (court, node, names = '') =>
-      self(court) === node && lists(names, configurationIn(after(court), court).voters),
+    words: globalRegex(`^${N} .* Its list of voters is now (.*)\\.`),
+    holds: (context, node, names = '') =>
+      self(context) === node && listMatchesNodes(names, getLatestConfiguration(after(context), context).voters),
   },
   {
-    words: rx(`${N} stores a joint configuration`),
-    holds: (court, node) =>
-      self(court) === node && configurationIn(after(court), court).old !== null,
+    words: globalRegex(`${N} stores a joint configuration`),
+    holds: (context, node) =>
+      self(context) === node && getLatestConfiguration(after(context), context).old !== null,
   },
   {
-    words: rx(`${N} is not a voter, so it does not start an election`),
-    holds: (court, node = '') =>
-      self(court) === node && !votersOf(court).includes(node) && !sends(court),
+    words: globalRegex(`${N} is not a voter, so it does not start an election`),
+    holds: (context, node = '') =>
+      self(context) === node && !getVotersBeforeStep(context).includes(node) && !sendsAnyRequest(context),
   },
   {
-    words: rx('has votes from (\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new voters'),
-    holds: (court, oldYes, oldAll, yes, all) =>
-      isCounted(court, 'RequestVote', [oldYes, oldAll, yes, all]),
+    words: globalRegex('has votes from (\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new voters'),
+    holds: (context, oldYes, oldAll, yes, all) =>
+      matchesJointTally(context, 'RequestVote', [oldYes, oldAll, yes, all]),
   },
   {
-    words: rx('has pre-votes from (\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new voters'),
-    holds: (court, oldYes, oldAll, yes, all) =>
-      isCounted(court, 'PreVote', [oldYes, oldAll, yes, all]),
+    words: globalRegex('has pre-votes from (\\d+) of (\\d+) old voters and (\\d+) of (\\d+) new voters'),
+    holds: (context, oldYes, oldAll, yes, all) =>
+      matchesJointTally(context, 'PreVote', [oldYes, oldAll, yes, all]),
   },
   {
-    words: rx('(?<!requires )[Mm]ajorities of both the old and the new voters|both majorities'),
-    holds: (court) => configurationIn(before(court), court).old !== null,
+    words: globalRegex('(?<!requires )[Mm]ajorities of both the old and the new voters|both majorities'),
+    holds: (context) => getLatestConfiguration(before(context), context).old !== null,
   },
 ];
 
 /** Claims about log snapshots. */
-export const snapshotClaims: readonly Claim[] = [
+export const snapshotClaims: readonly CaptionClaim[] = [
   {
-    words: rx(
+    words: globalRegex(
       `${N} needs entries that ${N} has already compacted, .* snapshot up to index (\\d+) instead`,
     ),
-    holds: (court, whom, node, first) =>
-      self(court) === node &&
-      sentTo(court, 'InstallSnapshot', (m) => m['lastIndex'] === Number(first)).join() === whom,
+    holds: (context, whom, node, first) =>
+      self(context) === node &&
+      getRecipients(context, 'InstallSnapshot', (m) => m['lastIndex'] === Number(first)).join() === whom,
   },
   {
-    words: rx(`installs ${N}'s snapshot, which covers the log up to index (\\d+)`),
-    holds: (court, from, first) =>
-      court.step?.from === from &&
-      after(court).stable.snapshot?.index === Number(first) &&
-      before(court).commitIndex < Number(first),
+    words: globalRegex(`installs ${N}'s snapshot, which covers the log up to index (\\d+)`),
+    holds: (context, from, first) =>
+      context.step?.from === from &&
+      after(context).stable.snapshot?.index === Number(first) &&
+      before(context).commitIndex < Number(first),
   },
   {
-    words: rx('recovers term (\\d+), a snapshot up to index (\\d+)'),
-    holds: (court, term, first) =>
-      after(court).stable.currentTerm === Number(term) &&
-      after(court).stable.snapshot?.index === Number(first),
+    words: globalRegex('recovers term (\\d+), a snapshot up to index (\\d+)'),
+    holds: (context, term, first) =>
+      after(context).stable.currentTerm === Number(term) &&
+      after(context).stable.snapshot?.index === Number(first),
   },
 ];
 
-const sends = (court: Court): boolean =>
-  ['RequestVote', 'PreVote', 'AppendEntries'].some((type) => sentTo(court, type).length > 0);
+const sendsAnyRequest = (context: ClaimContext): boolean =>
+  ['RequestVote', 'PreVote', 'AppendEntries'].some((type) => getRecipients(context, type).length > 0);
 
 /**
  * Returns true if the stated counts match the granted votes among the old and the new voters,
  * including the reply just received.
  */
-function isCounted(court: Court, type: string, told: readonly (string | undefined)[]): boolean {
-  const { voters, old } = configurationIn(before(court), court);
-  const { step } = court;
+function matchesJointTally(context: ClaimContext, type: string, stated: readonly (string | undefined)[]): boolean {
+  const { voters, old } = getLatestConfiguration(before(context), context);
+  const { step } = context;
   const answer = step?.message as { readonly granted?: boolean; readonly type?: string } | null;
-  const votes = { [step?.from ?? '']: answer?.granted, ...before(court).votes };
+  const votes = { [step?.from ?? '']: answer?.granted, ...before(context).votes };
   const yes = (group: readonly string[]) => group.filter((id) => votes[id] === true).length;
   const counted = [yes(old ?? []), (old ?? []).length, yes(voters), voters.length];
-  return answer?.type === `${type}Reply` && counted.join() === told.join();
+  return answer?.type === `${type}Reply` && counted.join() === stated.join();
 }

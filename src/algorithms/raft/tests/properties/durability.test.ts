@@ -4,69 +4,69 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import { disksExamples } from '../../scenarios/disks';
-import { changing } from '../members';
-import { runFacts } from '../runs';
+import { diskFaultScenarios } from '../../scenarios/disks';
+import { createMembershipTestScenario } from '../members';
+import { createRunFacts } from '../runs';
 import { Kernel } from '../../../../engine/kernel';
 import type { Algorithm, Fact } from '../../../../engine/protocol';
 import { Trace } from '../../../../engine/trace';
-import { assemble } from '../../../../scenario/assemble';
+import { buildRunSpec } from '../../../../scenario/assemble';
 import type { Command, Scenario } from '../../../../scenario/types';
-import { Monitor } from '../../../../properties/monitor';
+import { PropertyMonitor } from '../../../../properties/monitor';
 import { properties } from '../../properties/index';
-import type { Finding } from '../../../../properties/types';
-import { forgetful, hup, put, staged, withMessages } from './mutants';
-import { raft as part } from '../../protocol/layer';
+import type { PropertyResult } from '../../../../properties/types';
+import { withoutPersistence, createElectionTimeoutCommand, createPutCommand, createScriptedScenario, withMessageHandlers } from './mutants';
+import { raftLayer as part } from '../../protocol/layer';
 
-function findings(scenario: Scenario, algorithm: Algorithm = raft, ms = 3000): readonly Finding[] {
-  const spec = assemble(scenario, algorithm);
+function checkProperties(scenario: Scenario, algorithm: Algorithm = raft, ms = 3000): readonly PropertyResult[] {
+  const spec = buildRunSpec(scenario, algorithm);
   const kernel = new Kernel(spec);
   const trace = new Trace(spec.actors.map(({ id }) => id));
   const facts: Fact[] = [];
-  const monitor = new Monitor(runFacts(spec), [], properties, trace);
+  const monitor = new PropertyMonitor(createRunFacts(spec), [], properties, trace);
   kernel.observe({ trace, facts, onStep: (step) => monitor.see(step, facts) });
   while ((kernel.nextUs() ?? Infinity) <= ms * 1000) kernel.step();
   return monitor.findings(kernel.view, ms * 1000, kernel.oldestFlightUs());
 }
 
-const broken = (all: readonly Finding[]) => all.filter(({ breach }) => breach !== null);
+const filterViolated = (all: readonly PropertyResult[]) => all.filter(({ breach }) => breach !== null);
 
 /**
  * n3 votes for n1 and restarts, then n2 requests its vote in the same term. After a wipe, n3 votes
  * again.
  */
-function votesTwice(loss: Command['do'] & ('crash' | 'wipe')): Scenario {
-  return staged(3, [
+function createDoubleVoteScenario(loss: Command['do'] & ('crash' | 'wipe')): Scenario {
+  return createScriptedScenario(3, [
     { atMs: 1, do: 'cut', from: 'n1', to: 'n2' },
-    hup(10, 'n1'),
+    createElectionTimeoutCommand(10, 'n1'),
     { atMs: 13, do: loss, node: 'n3' },
     { atMs: 14, do: 'restart', node: 'n3' },
-    hup(20, 'n2'),
+    createElectionTimeoutCommand(20, 'n2'),
   ]);
 }
 
 /** n1 and n2 commit an entry. n2 loses it in a wipe and then elects n3, which never had it. */
-const FORGETS_ENTRY = staged(
+const LOST_ENTRY_SCENARIO = createScriptedScenario(
   3,
   [
     { atMs: 1, do: 'partition', groups: [['n1', 'n2'], ['n3']] },
-    put(10, 'n1', 'a'),
+    createPutCommand(10, 'n1', 'a'),
     { atMs: 30, do: 'crash', node: 'n1' },
     { atMs: 31, do: 'wipe', node: 'n2' },
     { atMs: 32, do: 'restart', node: 'n2' },
     { atMs: 33, do: 'heal' },
-    hup(40, 'n3'),
-    put(60, 'n3', 'b'),
+    createElectionTimeoutCommand(40, 'n3'),
+    createPutCommand(60, 'n3', 'b'),
     { atMs: 70, do: 'restart', node: 'n1' },
-    hup(90, 'n3'),
+    createElectionTimeoutCommand(90, 'n3'),
   ],
   { initial: { leader: 'n1' } },
 );
 
 describe("a wiped disk", () => {
   it("allows two leaders in one term, reported as an expected violation with its reason", () => {
-    expect(broken(findings(votesTwice('crash')))).toEqual([]);
-    const found = broken(findings(votesTwice('wipe')));
+    expect(filterViolated(checkProperties(createDoubleVoteScenario('crash')))).toEqual([]);
+    const found = filterViolated(checkProperties(createDoubleVoteScenario('wipe')));
     expect(found.map(({ id }) => id)).toEqual(expect.arrayContaining(['R1', 'R6']));
     for (const { verdict, assumed, why } of found) {
       expect(verdict).toBe('lesson');
@@ -76,14 +76,14 @@ describe("a wiped disk", () => {
   });
 
   it("can lose a committed entry, reported as an expected violation", () => {
-    const found = broken(findings(FORGETS_ENTRY));
+    const found = filterViolated(checkProperties(LOST_ENTRY_SCENARIO));
     expect(found.map(({ id }) => id)).toEqual(expect.arrayContaining(['R4', 'R5']));
     expect(found.filter(({ verdict }) => verdict !== 'lesson')).toEqual([]);
   });
 
   it("blames the leader that lacks the entry, not a leader from before the terms were lost", () => {
-    const { scenario } = disksExamples['forgotten-terms'] ?? {};
-    const r4 = findings({ v: 2, ...scenario } as Scenario).find(({ id }) => id === 'R4');
+    const { scenario } = diskFaultScenarios['forgotten-terms'] ?? {};
+    const r4 = checkProperties({ v: 2, ...scenario } as Scenario).find(({ id }) => id === 'R4');
     expect(r4?.breach?.why).toBe(
       'n2 became the leader of term 2 without entry 4 from term 1, which was committed in term 1',
     );
@@ -91,60 +91,60 @@ describe("a wiped disk", () => {
 
   it("detects an entry lost by a later leader with a lower term", () => {
     const all = ['n1', 'n2', 'n3'];
-    const scenario = staged(
+    const scenario = createScriptedScenario(
       3,
       [
-        put(10, 'n1', 'a'),
+        createPutCommand(10, 'n1', 'a'),
         { atMs: 30, do: 'wipe', node: all },
         { atMs: 31, do: 'restart', node: all },
-        hup(40, 'n2'),
+        createElectionTimeoutCommand(40, 'n2'),
       ],
       { initial: { leader: 'n1', logs: { n1: [3], n2: [3], n3: [3] } } },
     );
-    expect(findings(scenario).find(({ id }) => id === 'R4')?.breach?.why).toBe(
+    expect(checkProperties(scenario).find(({ id }) => id === 'R4')?.breach?.why).toBe(
       'n2 became the leader of term 1 without entry 2 from term 3, which was committed in term 3',
     );
   });
 
   it('does not expect a leader to commit what it accepted in the same term before the wipe', () => {
     const all = ['n1', 'n2', 'n3'];
-    const scenario = changing(3, 3, [
+    const scenario = createMembershipTestScenario(3, 3, [
       { atMs: 21, do: 'wipe', node: all },
       { atMs: 100, do: 'restart', node: all },
-      hup(110, 'n1'),
+      createElectionTimeoutCommand(110, 'n1'),
     ]);
-    expect(findings(scenario).find(({ id }) => id === 'R11')?.verdict).toBe('holds');
+    expect(checkProperties(scenario).find(({ id }) => id === 'R11')?.verdict).toBe('holds');
   });
 
   it('explains why nothing commits when a wiped voter was not removed and added again', () => {
-    const scenario = changing(3, 3, [
+    const scenario = createMembershipTestScenario(3, 3, [
       { atMs: 200, do: 'wipe', node: 'n3' },
       { atMs: 210, do: 'restart', node: 'n3' },
       { atMs: 400, do: 'crash', node: 'n2' },
-      put(500, 'n1', 'b'),
+      createPutCommand(500, 'n1', 'b'),
     ]);
-    expect(findings(scenario).find(({ id }) => id === 'R11')).toMatchObject({
+    expect(checkProperties(scenario).find(({ id }) => id === 'R11')).toMatchObject({
       verdict: 'lesson',
       unmet: 'n3 lost entries that it had acknowledged, and was not removed and added again',
     });
   });
 
   it("does not excuse a violation that happened before the wipe", () => {
-    const careless = withMessages({
-      RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, forgetful(ctx)),
+    const skipsPersist = withMessageHandlers({
+      RequestVote: (s, m, ctx) => part.on.RequestVote(s, m, withoutPersistence(ctx)),
     });
-    const late = { ...votesTwice('crash') };
+    const late = { ...createDoubleVoteScenario('crash') };
     const wiped = { ...late, commands: [...(late.commands ?? []), WIPE_LATER] };
-    const found = findings(wiped, careless).find(({ id }) => id === 'R6');
+    const found = checkProperties(wiped, skipsPersist).find(({ id }) => id === 'R6');
     expect(found).toMatchObject({ verdict: 'bug', assumed: true });
   });
 
   it("never violates properties that do not depend on disks, even after repeated wipes", () => {
-    const fine = ['R2', 'R7', 'R8', 'R10', 'R13'];
+    const unaffectedIds = ['R2', 'R7', 'R8', 'R10', 'R13'];
     for (let seed = 1; seed <= 40; seed++) {
       const wipes = [500, 800, 1100, 1400, 1700].flatMap((atMs, i): Command[] => [
         { atMs, do: 'wipe', node: ['any', 'leader'] },
-        put(atMs + 60, 'leader', String(i)),
+        createPutCommand(atMs + 60, 'leader', String(i)),
         { atMs: atMs + 150, do: 'restart', node: ['n1', 'n2', 'n3', 'n4', 'n5'] },
       ]);
       const scenario: Scenario = {
@@ -155,9 +155,9 @@ describe("a wiped disk", () => {
         commands: wipes,
         disk: { writeMs: [0, 8] },
       };
-      const all = broken(findings(scenario));
+      const all = filterViolated(checkProperties(scenario));
       expect(all.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
-      expect(all.filter(({ id }) => fine.includes(id))).toEqual([]);
+      expect(all.filter(({ id }) => unaffectedIds.includes(id))).toEqual([]);
     }
   });
 });

@@ -3,44 +3,44 @@
  * checkers detect violations.
  */
 import { algorithm as raft } from '../../index';
-import { raft as part } from '../../protocol/layer';
-import { playScenario } from '../runs';
+import { raftLayer as part } from '../../protocol/layer';
+import { runRaftScenario } from '../runs';
 import type { RaftContext } from '../../protocol/types';
 import type { Algorithm } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 
-type Part = typeof part;
+type RaftLayer = typeof part;
 
 /** Returns Raft with some handlers replaced. */
-export function mutant(changes: Partial<Part>): Algorithm {
+export function createRaftMutant(changes: Partial<RaftLayer>): Algorithm {
   const parts = { raft: { ...part, ...changes } };
   return { ...raft, kinds: { replica: { parts, order: ['raft'] } } };
 }
 
-export function withMessages(on: Partial<Part['on']>): Algorithm {
-  return mutant({ on: { ...part.on, ...on } });
+export function withMessageHandlers(on: Partial<RaftLayer['on']>): Algorithm {
+  return createRaftMutant({ on: { ...part.on, ...on } });
 }
 
 /** Returns the same context with `persist` disabled. */
-export function forgetful<C extends RaftContext>(ctx: C): C {
+export function withoutPersistence<C extends RaftContext>(ctx: C): C {
   return Object.create(ctx, { persist: { value: () => undefined } }) as C;
 }
 
 /** Returns the distinct IDs of the properties that a scenario violates, in order. */
-export function broken(
+export function findViolatedProperties(
   scenario: Scenario,
   algorithm: Algorithm,
   untilMs = 3000,
 ): readonly string[] {
-  const { found } = playScenario(scenario, algorithm).to(untilMs);
+  const { found } = runRaftScenario(scenario, algorithm).to(untilMs);
   return [...new Set(found.map((one) => one.id))];
 }
 
 /** Uses very long timeouts, so that only the commands drive the run. */
-export function staged(
+export function createScriptedScenario(
   nodes: number,
   commands: readonly Command[],
-  more: Partial<Scenario> = {},
+  overrides: Partial<Scenario> = {},
 ): Scenario {
   return {
     v: 2,
@@ -50,17 +50,17 @@ export function staged(
     network: { delayMs: 2 },
     params: { electionTimeoutMs: [100_000, 200_000], heartbeatMs: 50_000 },
     commands,
-    ...more,
+    ...overrides,
   };
 }
 
-export const put = (atMs: number, node: string, value: string): Command => ({
+export const createPutCommand = (atMs: number, node: string, value: string): Command => ({
   atMs,
   do: 'request',
   node,
   op: { put: ['x', value] },
 });
-export const hup = (atMs: number, node: string): Command => ({ atMs, do: 'timeout', node });
-export const beat = (atMs: number, node: string): Command => {
+export const createElectionTimeoutCommand = (atMs: number, node: string): Command => ({ atMs, do: 'timeout', node });
+export const createHeartbeatCommand = (atMs: number, node: string): Command => {
   return { atMs, do: 'timeout', node, timer: 'heartbeat' };
 };

@@ -4,17 +4,17 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import { raft as part } from '../../protocol/layer';
-import { play, runFacts, startCheckers } from '../runs';
+import { raftLayer as part } from '../../protocol/layer';
+import { runWithCheckers, createRunFacts, startCheckers } from '../runs';
 import type { Algorithm } from '../../../../engine/protocol';
-import { assemble } from '../../../../scenario/assemble';
+import { buildRunSpec } from '../../../../scenario/assemble';
 import type { Scenario } from '../../../../scenario/types';
 import { properties } from '../../properties/index';
-import type { Ledger } from '../../../../properties/types';
-import { forgetful, mutant, put, withMessages } from './mutants';
+import type { FaultStats } from '../../../../properties/types';
+import { withoutPersistence, createRaftMutant, createPutCommand, withMessageHandlers } from './mutants';
 
 /** The fault statistics of a run without faults. */
-const CALM: Ledger = {
+const NO_FAULTS: FaultStats = {
   delayUsMax: 2000,
   lost: 0,
   duplicated: 0,
@@ -38,28 +38,28 @@ const CALM: Ledger = {
 };
 
 /** Runs a scenario and returns one checker's results. */
-function judged(id: string, scenario: Scenario, algorithm: Algorithm, untilMs: number) {
-  const spec = assemble(scenario, algorithm);
+function evaluateProperty(id: string, scenario: Scenario, algorithm: Algorithm, untilMs: number) {
+  const spec = buildRunSpec(scenario, algorithm);
   const property = properties.find((one) => one.id === id);
   if (property === undefined) throw new Error(`No property ${id}`);
-  const checker = property.start(runFacts(spec));
-  const run = play(spec, [{ id, checker }]).to(untilMs);
+  const checker = property.start(createRunFacts(spec));
+  const run = runWithCheckers(spec, [{ id, checker }]).to(untilMs);
   const { view } = run.kernel;
   return {
     found: run.found.map((one) => one.why),
-    breach: checker.judge?.(view, CALM) ?? null,
-    assumed: checker.assumed?.(CALM, view) ?? { held: true, why: '' },
-    remark: checker.remark?.(view, CALM) ?? '',
+    breach: checker.judge?.(view, NO_FAULTS) ?? null,
+    assumed: checker.assumed?.(NO_FAULTS, view) ?? { held: true, why: '' },
+    remark: checker.remark?.(view, NO_FAULTS) ?? '',
     occurred: checker.occurred?.() ?? true,
   };
 }
 
 describe('R11', () => {
   const quiet: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '3' };
-  const asks: Scenario = { ...quiet, commands: [put(1000, 'leader', 'a')] };
+  const request: Scenario = { ...quiet, commands: [createPutCommand(1000, 'leader', 'a')] };
 
   it("holds for the correct algorithm, which elects a leader, keeps it and commits", () => {
-    expect(judged('R11', asks, raft, 30_000)).toEqual({
+    expect(evaluateProperty('R11', request, raft, 30_000)).toEqual({
       found: [],
       breach: null,
       assumed: { held: true, why: '' },
@@ -69,26 +69,26 @@ describe('R11', () => {
   });
 
   it("detects that no leader is elected when servers never vote", () => {
-    const mute = withMessages({ RequestVote: () => undefined });
+    const neverVotes = withMessageHandlers({ RequestVote: () => undefined });
 
-    expect(judged('R11', quiet, mute, 14_000).breach).toBeNull();
-    expect(judged('R11', quiet, mute, 16_000).breach?.why).toMatch(
+    expect(evaluateProperty('R11', quiet, neverVotes, 14_000).breach).toBeNull();
+    expect(evaluateProperty('R11', quiet, neverVotes, 16_000).breach?.why).toMatch(
       /^there has been no leader for 1\d+/,
     );
   });
 
   it("detects that a leader without heartbeats is deposed", () => {
-    const silent = mutant({ timeouts: { ...part.timeouts, heartbeat: () => undefined } });
+    const noHeartbeats = createRaftMutant({ timeouts: { ...part.timeouts, heartbeat: () => undefined } });
 
-    expect(judged('R11', quiet, silent, 5000).breach?.why).toMatch(
+    expect(evaluateProperty('R11', quiet, noHeartbeats, 5000).breach?.why).toMatch(
       /deposed after [\d.]+ ms as the leader of term/,
     );
   });
 
   it("detects that a leader that ignores replies never commits", () => {
-    const deaf = withMessages({ AppendEntriesReply: () => undefined });
+    const ignoresReplies = withMessageHandlers({ AppendEntriesReply: () => undefined });
 
-    expect(judged('R11', asks, deaf, 5000).breach?.why).toMatch(/has still not committed entry 1/);
+    expect(evaluateProperty('R11', request, ignoresReplies, 5000).breach?.why).toMatch(/has still not committed entry 1/);
   });
 
   it("reports an unmet assumption instead of a violation when there is no majority", () => {
@@ -98,7 +98,7 @@ describe('R11', () => {
     };
     const why = 'no majority of nodes is up and connected in both directions';
 
-    expect(judged('R11', lost, raft, 30_000)).toMatchObject({
+    expect(evaluateProperty('R11', lost, raft, 30_000)).toMatchObject({
       breach: null,
       assumed: { held: false, why },
       remark: why,
@@ -107,20 +107,20 @@ describe('R11', () => {
 
   it("assumes that no events are held or controlled manually", () => {
     const held: Scenario = { ...quiet, commands: [{ atMs: 1000, do: 'hold', kinds: ['timers'] }] };
-    expect(judged('R11', held, raft, 40_000)).toMatchObject({
+    expect(evaluateProperty('R11', held, raft, 40_000)).toMatchObject({
       assumed: { held: false, why: 'events are being held for manual control' },
     });
     const property = properties.find(({ id }) => id === 'R11');
-    const spec = assemble(quiet, raft);
-    const checker = property?.start(runFacts(spec));
-    const { view } = play(spec, []).to(1000).kernel;
-    const byHand = { ...CALM, byHand: 1 };
+    const spec = buildRunSpec(quiet, raft);
+    const checker = property?.start(createRunFacts(spec));
+    const { view } = runWithCheckers(spec, []).to(1000).kernel;
+    const byHand = { ...NO_FAULTS, byHand: 1 };
     expect(checker?.assumed?.(byHand, view)).toEqual({
       held: false,
       why: 'messages or timers were controlled manually',
     });
     // A clock jump does not affect timers, so it breaks none of Raft's assumptions.
-    expect(checker?.assumed?.({ ...CALM, jumpUsMax: 5_000_000 }, view).held).toBe(true);
+    expect(checker?.assumed?.({ ...NO_FAULTS, jumpUsMax: 5_000_000 }, view).held).toBe(true);
   });
 
   it("checks its assumptions against every parameter set used in the run", () => {
@@ -131,7 +131,7 @@ describe('R11', () => {
         { atMs: 6000, do: 'set', params: { heartbeatMs: 50 } },
       ],
     };
-    expect(judged('R11', changed, raft, 10_000)).toMatchObject({
+    expect(evaluateProperty('R11', changed, raft, 10_000)).toMatchObject({
       breach: { why: expect.stringMatching(/deposed after [\d.]+ ms as the leader/) as string },
       assumed: {
         held: false,
@@ -146,11 +146,11 @@ describe('R11', () => {
       commands: [{ atMs: 1000, do: 'cut', from: 'rest', to: 'n5', oneWay: true }],
     };
 
-    expect(judged('R11', oneWay, raft, 3000).assumed.held).toBe(false);
+    expect(evaluateProperty('R11', oneWay, raft, 3000).assumed.held).toBe(false);
   });
 
   it("treats its assumptions as met once a one-way link failure has healed", () => {
-    const mended: Scenario = {
+    const healed: Scenario = {
       ...quiet,
       commands: [
         { atMs: 1000, do: 'cut', from: 'rest', to: 'n5', oneWay: true },
@@ -158,7 +158,7 @@ describe('R11', () => {
       ],
     };
 
-    expect(judged('R11', mended, raft, 12_000)).toMatchObject({
+    expect(evaluateProperty('R11', healed, raft, 12_000)).toMatchObject({
       breach: null,
       assumed: { held: true, why: '' },
     });
@@ -169,31 +169,31 @@ describe('R13', () => {
   const quiet: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '3' };
 
   it('counts one election and its heartbeats', () => {
-    const result = judged('R13', quiet, raft, 1000);
+    const result = evaluateProperty('R13', quiet, raft, 1000);
 
     expect(result).toMatchObject({ found: [], breach: null, occurred: true });
-    expect(judged('R13', quiet, raft, 20).occurred).toBe(false);
+    expect(evaluateProperty('R13', quiet, raft, 20).occurred).toBe(false);
   });
 
   it.each<[string, Algorithm]>([
     [
       'asks everybody twice',
-      mutant({
+      createRaftMutant({
         timeouts: {
           ...part.timeouts,
           election: (s, ctx, key) => {
             part.timeouts.election(s, ctx, key);
             const term = s.stable.currentTerm;
-            const asks = { type: 'RequestVote', candidate: ctx.self } as const;
-            ctx.broadcast({ ...asks, term, lastLogIndex: 0, lastLogTerm: 0 });
+            const request = { type: 'RequestVote', candidate: ctx.self } as const;
+            ctx.broadcast({ ...request, term, lastLogIndex: 0, lastLogTerm: 0 });
           },
         },
       }),
     ],
-    ['does not answer', withMessages({ RequestVote: () => undefined })],
+    ['does not answer', withMessageHandlers({ RequestVote: () => undefined })],
     [
       'forgets a follower',
-      mutant({
+      createRaftMutant({
         timeouts: {
           ...part.timeouts,
           heartbeat: (s, ctx, key) => {
@@ -204,16 +204,16 @@ describe('R13', () => {
       }),
     ],
   ])("detects a server that %s", (_, algorithm) => {
-    expect(judged('R13', quiet, algorithm, 1000).found.length).toBeGreaterThan(0);
+    expect(evaluateProperty('R13', quiet, algorithm, 1000).found.length).toBeGreaterThan(0);
   });
 });
 
 describe('mark and rewind', () => {
   it("every checker reports the same violations after being rewound to an earlier event", () => {
-    const careless = withMessages({
+    const buggyRaft = withMessageHandlers({
       RequestVote: (s, m, ctx) =>
-        part.on.RequestVote(s, { ...m, lastLogIndex: 1000, lastLogTerm: 1000 }, forgetful(ctx)),
-      AppendEntries: (s, m, ctx) => part.on.AppendEntries(s, m, forgetful(ctx)),
+        part.on.RequestVote(s, { ...m, lastLogIndex: 1000, lastLogTerm: 1000 }, withoutPersistence(ctx)),
+      AppendEntries: (s, m, ctx) => part.on.AppendEntries(s, m, withoutPersistence(ctx)),
     });
     const scenario: Scenario = {
       v: 2,
@@ -221,33 +221,33 @@ describe('mark and rewind', () => {
       nodes: 5,
       seed: '11',
       commands: [
-        put(400, 'leader', 'a'),
+        createPutCommand(400, 'leader', 'a'),
         { atMs: 500, do: 'partition', groups: [['leader', 'any'], ['rest']] },
-        put(900, 'any', 'b'),
-        put(901, 'leader', 'c'),
+        createPutCommand(900, 'any', 'b'),
+        createPutCommand(901, 'leader', 'c'),
         { atMs: 1200, do: 'crash', node: 'leader' },
         { atMs: 1300, do: 'heal' },
         { atMs: 1400, do: 'restart', node: 'crashed' },
-        put(1900, 'leader', 'd'),
+        createPutCommand(1900, 'leader', 'd'),
       ],
     };
-    const spec = assemble(scenario, careless);
-    const whole = play(spec).to(2500);
-    expect(whole.found.length).toBeGreaterThanOrEqual(3);
+    const spec = buildRunSpec(scenario, buggyRaft);
+    const fullRun = runWithCheckers(spec).to(2500);
+    expect(fullRun.found.length).toBeGreaterThanOrEqual(3);
 
     for (const at of [0, 200, 500, 900, 1250, 1600]) {
       const checkers = startCheckers(spec);
-      const run = play(spec, checkers).to(at);
+      const run = runWithCheckers(spec, checkers).to(at);
       const marks = checkers.map(({ checker }) => checker.mark());
       run.to(2500);
-      expect(run.found).toEqual(whole.found);
+      expect(run.found).toEqual(fullRun.found);
 
       checkers.forEach(({ checker }, i) => checker.rewind(marks[i]));
       // Replay the same events to the rewound checkers, from a separate run.
-      const again = play(spec, []).to(at);
-      again.watch(checkers);
-      again.to(2500);
-      expect(again.found).toEqual(whole.found.filter((one) => one.us > at * 1000));
+      const replay = runWithCheckers(spec, []).to(at);
+      replay.watch(checkers);
+      replay.to(2500);
+      expect(replay.found).toEqual(fullRun.found.filter((one) => one.us > at * 1000));
     }
   });
 });

@@ -1,10 +1,10 @@
 /** Tests that R14 detects stale reads and does not report the safe read modes. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import { raft as part } from '../../protocol/layer';
+import { raftLayer as part } from '../../protocol/layer';
 import type { RaftContext } from '../../protocol/types';
 import type { Command, Scenario } from '../../../../scenario/types';
-import { broken, mutant, put } from './mutants';
+import { findViolatedProperties, createRaftMutant, createPutCommand } from './mutants';
 
 const get = (atMs: number, node: string): Command => ({
   atMs,
@@ -17,7 +17,7 @@ const get = (atMs: number, node: string): Command => ({
  * The old leader receives a read after the majority has elected a new leader and written a new
  * value.
  */
-function asked(params: NonNullable<Scenario['params']>): Scenario {
+function createStaleReadScenario(params: NonNullable<Scenario['params']>): Scenario {
   return {
     v: 2,
     algorithm: 'raft',
@@ -26,9 +26,9 @@ function asked(params: NonNullable<Scenario['params']>): Scenario {
     params,
     initial: { leader: 'n1' },
     commands: [
-      put(200, 'n1', 'old'),
+      createPutCommand(200, 'n1', 'old'),
       { atMs: 400, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
-      put(1300, 'leader', 'new'),
+      createPutCommand(1300, 'leader', 'new'),
       get(1500, 'n1'),
       { atMs: 2000, do: 'heal' },
     ],
@@ -36,7 +36,7 @@ function asked(params: NonNullable<Scenario['params']>): Scenario {
 }
 
 /** The leader serves reads from its local state regardless of the configured read mode. */
-const unasked = mutant({
+const skipsLeadershipCheck = createRaftMutant({
   onRequest: (s, op, ctx) => {
     const params = { value: { ...ctx.params, reads: 'leader' } };
     part.onRequest?.(s, op, Object.create(ctx, { params }) as RaftContext);
@@ -47,19 +47,19 @@ describe('R14', () => {
   it.each(['log', 'readIndex', 'lease'])(
     "holds with reads: %s while the old leader is partitioned",
     (reads) => {
-      expect(broken(asked({ reads, leaderLease: reads === 'lease' }), raft)).toEqual([]);
+      expect(findViolatedProperties(createStaleReadScenario({ reads, leaderLease: reads === 'lease' }), raft)).toEqual([]);
     },
   );
 
   it("detects a leader that serves a read without confirming its leadership", () => {
-    expect(broken(asked({ reads: 'readIndex' }), unasked)).toEqual(['R14']);
-    expect(broken(asked({ reads: 'leader' }), raft)).toEqual(['R14']);
+    expect(findViolatedProperties(createStaleReadScenario({ reads: 'readIndex' }), skipsLeadershipCheck)).toEqual(['R14']);
+    expect(findViolatedProperties(createStaleReadScenario({ reads: 'leader' }), raft)).toEqual(['R14']);
   });
 
   it("detects a server that serves a read before it learns of a commit", () => {
-    const scenario = asked({ reads: 'local' });
+    const scenario = createStaleReadScenario({ reads: 'local' });
     const commands = [...(scenario.commands ?? []).slice(0, 1), get(205, 'n3'), get(222, 'n3')];
     const late = { ...scenario, network: { delayMs: 10 }, commands };
-    expect(broken(late, raft)).toEqual(['R14']);
+    expect(findViolatedProperties(late, raft)).toEqual(['R14']);
   });
 });

@@ -1,6 +1,6 @@
 /** Skipping idle heartbeats changes no finding. */
 import { describe, expect, it } from 'vitest';
-import { drawTrial } from '../../../../fuzz/schedule';
+import { generateTrial } from '../../../../fuzz/schedule';
 import { runTrial } from '../../../../fuzz/trial';
 import { mutants } from '../../fuzz/mutants';
 import { algorithm as raft } from '../../index';
@@ -12,7 +12,7 @@ describe('the checkers find the same with and without their subscription', () =>
   it.each(mutants.map((mutant, index) => [mutant.id, mutant, index + 1] as const))(
     'for mutant %s',
     (_id, mutant, seed) => {
-      const trial = drawTrial(raft, String(seed));
+      const trial = generateTrial(raft, String(seed));
       mutant.exhibit(raft, (broken) => {
         expect(runTrial(trial, broken, properties)).toEqual(runTrial(trial, broken, unfiltered));
       });

@@ -1,339 +1,339 @@
 /** Test checks that verify the ring elections' captions against IDs, messages and timeouts. */
 import type { RingParams, RingState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { Claim, Court } from '../../../../narration/testing/claim';
-import { believes, nodeIn, sentTo } from '../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
+import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
 
 const N = String.raw`(n\d+)`;
 const ID = String.raw`(\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
 const BETTER = '(higher|lower)';
-const rx = (source: string): RegExp => new RegExp(source, 'g');
+const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
 const TOKENS = ['ELECTION', 'ELECTED', 'COORDINATOR', 'PROBE', 'REPLY'];
 
-const self = ({ step }: Court): string => step?.node ?? '';
-const from = ({ step }: Court): string => step?.from ?? '';
-const params = ({ step }: Court): RingParams => step?.params as RingParams;
-const before = ({ step }: Court): RingState => step?.before as RingState;
-const after = ({ step }: Court): RingState => step?.after as RingState;
-const own = (court: Court): number => court.rank(self(court));
-const came = ({ step }: Court): AnyMessage | null => step?.message ?? null;
+const self = ({ step }: ClaimContext): string => step?.node ?? '';
+const from = ({ step }: ClaimContext): string => step?.from ?? '';
+const params = ({ step }: ClaimContext): RingParams => step?.params as RingParams;
+const before = ({ step }: ClaimContext): RingState => step?.before as RingState;
+const after = ({ step }: ClaimContext): RingState => step?.after as RingState;
+const ownId = (context: ClaimContext): number => context.rank(self(context));
+const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
 
-function carries(court: Court, id: string): boolean {
-  return came(court)?.['id'] === Number(id);
+function carriesId(context: ClaimContext, id: string): boolean {
+  return receivedMessage(context)?.['id'] === Number(id);
 }
 
-function beats(court: Court, a: string | number, b: string | number): boolean {
+function outranks(context: ClaimContext, a: string | number, b: string | number): boolean {
   const difference = Number(a) - Number(b);
-  return params(court).winner === 'max' ? difference > 0 : difference < 0;
+  return params(context).winner === 'max' ? difference > 0 : difference < 0;
 }
 
 /** True if `word` is the comparison that the `winner` parameter favors, and it holds for `a` against `b`. */
-function isBetter(court: Court, a: string, word: string, b: string): boolean {
-  return word === getComparison(court) && beats(court, a, b);
+function isBetter(context: ClaimContext, a: string, word: string, b: string): boolean {
+  return word === getComparison(context) && outranks(context, a, b);
 }
 
-function getComparison(court: Court): string {
-  return params(court).winner === 'max' ? 'higher' : 'lower';
+function getComparison(context: ClaimContext): string {
+  return params(context).winner === 'max' ? 'higher' : 'lower';
 }
 
 /** Returns true if the step sends any of the circulating election messages to this node. */
-function gave(court: Court, to: string): boolean {
-  return TOKENS.some((type) => sentTo(court, type).includes(to));
+function forwardsTo(context: ClaimContext, to: string): boolean {
+  return TOKENS.some((type) => getRecipients(context, type).includes(to));
 }
 
-function takesPart({ status }: RingState): boolean {
+function isParticipant({ status }: RingState): boolean {
   return status === 'running' || status === 'outbid';
 }
 
-const beginning: readonly Claim[] = [
+const startClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} (starts|restarts)`),
-    holds: (court, node, how) =>
-      self(court) === node && court.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
+    words: globalRegex(`^${N} (starts|restarts)`),
+    holds: (context, node, how) =>
+      self(context) === node && context.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
   },
   {
-    words: rx(`initiates (?:an|a new) election|as an initiator`),
-    holds: (court) => after(court).status === 'running' && !believes(court.now, self(court)),
+    words: globalRegex(`initiates (?:an|a new) election|as an initiator`),
+    holds: (context) => after(context).status === 'running' && !believesItIsLeader(context.now, self(context)),
   },
   {
-    words: rx(`sends ELECTION\\(${ID}\\) to its successor, ${N}`),
-    holds: (court, id, to = '') =>
-      own(court) === Number(id) &&
-      sentTo(court, 'ELECTION', (message) => message['id'] === Number(id)).includes(to),
+    words: globalRegex(`sends ELECTION\\(${ID}\\) to its successor, ${N}`),
+    holds: (context, id, to = '') =>
+      ownId(context) === Number(id) &&
+      getRecipients(context, 'ELECTION', (message) => message['id'] === Number(id)).includes(to),
   },
   {
-    words: rx(`sends ELECTION to ${N}, with only itself on the list`),
-    holds: (court, to = '') =>
-      sentTo(court, 'ELECTION', ({ list }) => String(list) === self(court)).includes(to),
+    words: globalRegex(`sends ELECTION to ${N}, with only itself on the list`),
+    holds: (context, to = '') =>
+      getRecipients(context, 'ELECTION', ({ list }) => String(list) === self(context)).includes(to),
   },
   {
-    words: rx(`sends PROBE\\(${ID}\\) to both of its neighbors`),
-    holds: (court, id) =>
-      own(court) === Number(id) &&
-      sentTo(court, 'PROBE', (message) => message['hopsLeft'] === 1).length ===
-        Math.min(2, Math.max(1, court.ids.length - 1)),
+    words: globalRegex(`sends PROBE\\(${ID}\\) to both of its neighbors`),
+    holds: (context, id) =>
+      ownId(context) === Number(id) &&
+      getRecipients(context, 'PROBE', (message) => message['hopsLeft'] === 1).length ===
+        Math.min(2, Math.max(1, context.ids.length - 1)),
   },
   {
-    words: rx(`^${N} gets no PONG from ${N} in time`),
-    holds: (court, node = '', leader) =>
-      nodeIn(court.was, node).leader === leader && court.step?.event.timer?.name === 'pingWait',
+    words: globalRegex(`^${N} gets no PONG from ${N} in time`),
+    holds: (context, node = '', leader) =>
+      getNodeSnapshot(context.was, node).leader === leader && context.step?.event.timer?.name === 'pingWait',
   },
   {
-    words: rx(`^${N} suspects that ${N} has crashed`),
-    holds: (court, node = '', leader) => nodeIn(court.was, node).leader === leader,
+    words: globalRegex(`^${N} suspects that ${N} has crashed`),
+    holds: (context, node = '', leader) => getNodeSnapshot(context.was, node).leader === leader,
   },
   {
-    words: rx('times out waiting for a result'),
-    holds: (court) => nodeIn(court.was, self(court)).leader === null,
+    words: globalRegex('times out waiting for a result'),
+    holds: (context) => getNodeSnapshot(context.was, self(context)).leader === null,
   },
   {
-    words: rx('is not an initiator, so it waits'),
-    holds: (court) => !TOKENS.some((type) => sentTo(court, type).length > 0),
+    words: globalRegex('is not an initiator, so it waits'),
+    holds: (context) => !TOKENS.some((type) => getRecipients(context, type).length > 0),
   },
   {
-    words: rx('is already a participant'),
-    holds: (court) => takesPart(before(court)),
+    words: globalRegex('is already a participant'),
+    holds: (context) => isParticipant(before(context)),
   },
   {
-    words: rx(`^${N} is already (?:the coordinator|following ${N}) when`),
-    holds: (court, node = '', leader = '') => nodeIn(court.now, node).leader === (leader || node),
+    words: globalRegex(`^${N} is already (?:the coordinator|following ${N}) when`),
+    holds: (context, node = '', leader = '') => getNodeSnapshot(context.now, node).leader === (leader || node),
   },
 ];
 
-const passing: readonly Claim[] = [
+const deliveryClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} ignores an ACK from ${N} that it is no longer waiting for`),
-    holds: (court, _node, whom) =>
-      from(court) === whom &&
-      came(court)?.type === 'ACK' &&
-      after(court).unacked.length === before(court).unacked.length,
+    words: globalRegex(`^${N} ignores an ACK from ${N} that it is no longer waiting for`),
+    holds: (context, _node, whom) =>
+      from(context) === whom &&
+      receivedMessage(context)?.type === 'ACK' &&
+      after(context).unacked.length === before(context).unacked.length,
   },
   {
-    words: rx(
+    words: globalRegex(
       `^${N} receives an ACK from ${N} for (ELECTION|the list started by|the election result)[( ]?(\\w*)`,
     ),
-    holds: (court, _node, whom, what, which) => {
-      const left = after(court).unacked.map(({ token }) => token.number);
-      const reached = before(court).unacked.find(({ token }) => !left.includes(token.number));
+    holds: (context, _node, whom, what, which) => {
+      const left = after(context).unacked.map(({ token }) => token.number);
+      const reached = before(context).unacked.find(({ token }) => !left.includes(token.number));
       const token = reached?.token as { readonly [field: string]: unknown } | undefined;
-      const isNews = token?.['type'] !== 'ELECTION';
+      const isResult = token?.['type'] !== 'ELECTION';
       const named = what === 'ELECTION' ? token?.['id'] : token?.['initiator'];
       return (
-        came(court)?.type === 'ACK' &&
-        from(court) === whom &&
+        receivedMessage(context)?.type === 'ACK' &&
+        from(context) === whom &&
         reached?.to === whom &&
-        (what === 'the election result' ? isNews : !isNews && String(named) === which)
+        (what === 'the election result' ? isResult : !isResult && String(named) === which)
       );
     },
   },
   {
-    words: rx(`gets no ACK from ${N} within ${MS} and .* sends the message to ${N}`),
-    holds: (court, silent = '', ms, to = '') =>
-      before(court).unacked.some((one) => one.to === silent) &&
-      Math.round(Number(ms) * 1000) === params(court).ackWaitUs &&
-      gave(court, to),
+    words: globalRegex(`gets no ACK from ${N} within ${MS} and .* sends the message to ${N}`),
+    holds: (context, silent = '', ms, to = '') =>
+      before(context).unacked.some((one) => one.to === silent) &&
+      Math.round(Number(ms) * 1000) === params(context).ackWaitUs &&
+      forwardsTo(context, to),
   },
   {
-    words: rx(`discards a duplicate message from ${N}`),
-    holds: (court, whom) =>
-      from(court) === whom &&
-      before(court).seen.includes(
-        `${String(came(court)?.['origin'])}/${String(came(court)?.['number'])}`,
+    words: globalRegex(`discards a duplicate message from ${N}`),
+    holds: (context, whom) =>
+      from(context) === whom &&
+      before(context).seen.includes(
+        `${String(receivedMessage(context)?.['origin'])}/${String(receivedMessage(context)?.['number'])}`,
       ),
   },
   {
-    words: rx(`^${N} gets no ACK from any other node`),
-    holds: (court, node = '') => believes(court.now, node),
+    words: globalRegex(`^${N} gets no ACK from any other node`),
+    holds: (context, node = '') => believesItIsLeader(context.now, node),
   },
   {
-    words: rx(`^${N} sends PING to its coordinator, ${N}`),
-    holds: (court, node = '', leader = '') =>
-      nodeIn(court.now, node).leader === leader && sentTo(court, 'PING').includes(leader),
+    words: globalRegex(`^${N} sends PING to its coordinator, ${N}`),
+    holds: (context, node = '', leader = '') =>
+      getNodeSnapshot(context.now, node).leader === leader && getRecipients(context, 'PING').includes(leader),
   },
   {
-    words: rx(`^${N} replies to ${N} with PONG`),
-    holds: (court, _node, whom = '') => sentTo(court, 'PONG').includes(whom),
+    words: globalRegex(`^${N} replies to ${N} with PONG`),
+    holds: (context, _node, whom = '') => getRecipients(context, 'PONG').includes(whom),
   },
   {
-    words: rx(`^${N} ignores the PING from ${N}, because it now follows ${N}`),
-    holds: (court, node = '', whom, leader) =>
-      from(court) === whom &&
-      nodeIn(court.now, node).leader === leader &&
-      sentTo(court, 'PONG').length === 0,
+    words: globalRegex(`^${N} ignores the PING from ${N}, because it now follows ${N}`),
+    holds: (context, node = '', whom, leader) =>
+      from(context) === whom &&
+      getNodeSnapshot(context.now, node).leader === leader &&
+      getRecipients(context, 'PONG').length === 0,
   },
   {
-    words: rx(`^${N} receives PONG from its coordinator, ${N}`),
-    holds: (court, node = '', leader) => nodeIn(court.now, node).leader === leader,
+    words: globalRegex(`^${N} receives PONG from its coordinator, ${N}`),
+    holds: (context, node = '', leader) => getNodeSnapshot(context.now, node).leader === leader,
   },
   {
-    words: rx(`^${N} ignores a late PONG from ${N}`),
-    holds: (court, _node, whom) => from(court) === whom,
+    words: globalRegex(`^${N} ignores a late PONG from ${N}`),
+    holds: (context, _node, whom) => from(context) === whom,
   },
 ];
 
 /** Claims about comparing IDs and forwarding messages. */
-const comparing: readonly Claim[] = [
+const comparisonClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} forwards .* because ${ID} is ${BETTER} than its own ID, ${ID}`),
-    holds: (court, node = '', other = '', word = '', id = '') =>
-      court.rank(node) === Number(id) && carries(court, other) && isBetter(court, other, word, id),
+    words: globalRegex(`^${N} forwards .* because ${ID} is ${BETTER} than its own ID, ${ID}`),
+    holds: (context, node = '', other = '', word = '', id = '') =>
+      context.rank(node) === Number(id) && carriesId(context, other) && isBetter(context, other, word, id),
   },
   {
-    words: rx(
+    words: globalRegex(
       `its own ID is ${BETTER}\\. It replaces ELECTION\\(${ID}\\) with ELECTION\\(${ID}\\)`,
     ),
-    holds: (court, word = '', other = '', id = '') =>
-      own(court) === Number(id) && carries(court, other) && isBetter(court, id, word, other),
+    holds: (context, word = '', other = '', id = '') =>
+      ownId(context) === Number(id) && carriesId(context, other) && isBetter(context, id, word, other),
   },
   {
-    words: rx(`discards (\\w+)\\(${ID}\\), because its own ID, ${ID}, is ${BETTER}`),
-    holds: (court, type, other = '', id = '', word = '') =>
-      came(court)?.type === type &&
-      own(court) === Number(id) &&
-      carries(court, other) &&
-      isBetter(court, id, word, other),
+    words: globalRegex(`discards (\\w+)\\(${ID}\\), because its own ID, ${ID}, is ${BETTER}`),
+    holds: (context, type, other = '', id = '', word = '') =>
+      receivedMessage(context)?.type === type &&
+      ownId(context) === Number(id) &&
+      carriesId(context, other) &&
+      isBetter(context, id, word, other),
   },
   {
-    words: rx(`at ${N}\\. Since ${ID} is ${BETTER} than ${ID}`),
-    holds: (court, node = '', other = '', word = '', id = '') =>
-      court.rank(node) === Number(id) && carries(court, other) && isBetter(court, other, word, id),
+    words: globalRegex(`at ${N}\\. Since ${ID} is ${BETTER} than ${ID}`),
+    holds: (context, node = '', other = '', word = '', id = '') =>
+      context.rank(node) === Number(id) && carriesId(context, other) && isBetter(context, other, word, id),
   },
   {
-    words: rx('is not yet a participant'),
-    holds: (court) => !takesPart(before(court)),
+    words: globalRegex('is not yet a participant'),
+    holds: (context) => !isParticipant(before(context)),
   },
   {
-    words: rx(`^${N} discards .* It is already the coordinator`),
-    holds: (court, node = '') => believes(court.was, node) && believes(court.now, node),
+    words: globalRegex(`^${N} discards .* It is already the coordinator`),
+    holds: (context, node = '') => believesItIsLeader(context.was, node) && believesItIsLeader(context.now, node),
   },
   {
-    words: rx(`^${N} receives its own ID back in \\w+\\(${ID}\\), so it becomes the coordinator`),
-    holds: (court, node = '', id = '') =>
-      court.rank(node) === Number(id) && carries(court, id) && believes(court.now, node),
+    words: globalRegex(`^${N} receives its own ID back in \\w+\\(${ID}\\), so it becomes the coordinator`),
+    holds: (context, node = '', id = '') =>
+      context.rank(node) === Number(id) && carriesId(context, id) && believesItIsLeader(context.now, node),
   },
   {
-    words: rx(`is not a candidate, so it forwards ELECTION\\(${ID}\\)`),
-    holds: (court, id = '') => carries(court, id) && after(court).status !== 'running',
+    words: globalRegex(`is not a candidate, so it forwards ELECTION\\(${ID}\\)`),
+    holds: (context, id = '') => carriesId(context, id) && after(context).status !== 'running',
   },
   {
-    words: rx(`(?:sends|forwards) (?:it|the REPLY for n\\d+) to ${N}`),
-    holds: (court, to = '') => gave(court, to),
+    words: globalRegex(`(?:sends|forwards) (?:it|the REPLY for n\\d+) to ${N}`),
+    holds: (context, to = '') => forwardsTo(context, to),
   },
   {
-    words: rx(`(?:sends|forwards) (${TOKENS.join('|')})(?:\\(${ID}\\))? to ${N}`),
-    holds: (court, type = '', id = '', to = '') =>
-      sentTo(court, type, (message) => id === '' || message['id'] === Number(id)).includes(to),
+    words: globalRegex(`(?:sends|forwards) (${TOKENS.join('|')})(?:\\(${ID}\\))? to ${N}`),
+    holds: (context, type = '', id = '', to = '') =>
+      getRecipients(context, type, (message) => id === '' || message['id'] === Number(id)).includes(to),
   },
   {
-    words: rx(`^${N} learns that ${N} is the coordinator`),
-    holds: (court, node = '', leader) => nodeIn(court.now, node).leader === leader,
+    words: globalRegex(`^${N} learns that ${N} is the coordinator`),
+    holds: (context, node = '', leader) => getNodeSnapshot(context.now, node).leader === leader,
   },
   {
-    words: rx(`^The (?:ELECTED|COORDINATOR) message returns to ${N}`),
-    holds: (court, node) => {
-      const message = came(court);
+    words: globalRegex(`^The (?:ELECTED|COORDINATOR) message returns to ${N}`),
+    holds: (context, node) => {
+      const message = receivedMessage(context);
       const maker = message?.['initiator'] ?? message?.['by'];
-      return maker === undefined ? message?.['id'] === own(court) : maker === node;
+      return maker === undefined ? message?.['id'] === ownId(context) : maker === node;
     },
   },
 ];
 
-const lists: readonly Claim[] = [
+const listClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`does not yet know that ${N} is down`),
-    holds: (court, next = '') => !nodeIn(court.now, next).up && gave(court, next),
+    words: globalRegex(`does not yet know that ${N} is down`),
+    holds: (context, next = '') => !getNodeSnapshot(context.now, next).up && forwardsTo(context, next),
   },
   {
-    words: rx(`^${N} adds itself to the list started by ${N}`),
-    holds: (court, node = '', initiator) =>
-      came(court)?.['initiator'] === initiator &&
-      sentTo(court, 'ELECTION', ({ list }) => (list as readonly string[]).at(-1) === node)
+    words: globalRegex(`^${N} adds itself to the list started by ${N}`),
+    holds: (context, node = '', initiator) =>
+      receivedMessage(context)?.['initiator'] === initiator &&
+      getRecipients(context, 'ELECTION', ({ list }) => (list as readonly string[]).at(-1) === node)
         .length === 1,
   },
   {
-    words: rx(`^The list .* returns to ${N}, and ${N} has the (highest|lowest) ID on it`),
-    holds: (court, node = '', leader = '', end) => {
-      const list = (came(court)?.['list'] ?? []) as readonly string[];
+    words: globalRegex(`^The list .* returns to ${N}, and ${N} has the (highest|lowest) ID on it`),
+    holds: (context, node = '', leader = '', end) => {
+      const list = (receivedMessage(context)?.['list'] ?? []) as readonly string[];
       const isBest = list.every(
-        (id) => id === leader || beats(court, court.rank(leader), court.rank(id)),
+        (id) => id === leader || outranks(context, context.rank(leader), context.rank(id)),
       );
-      const isWinningEnd = (end === 'highest') === (params(court).winner === 'max');
-      return isBest && isWinningEnd && nodeIn(court.now, node).leader === leader;
+      const isWinningEnd = (end === 'highest') === (params(context).winner === 'max');
+      return isBest && isWinningEnd && getNodeSnapshot(context.now, node).leader === leader;
     },
   },
   {
-    words: rx(`^${N} is already on the list, so .* skipped its initiator, ${N}`),
-    holds: (court, node = '', initiator) =>
-      came(court)?.['initiator'] === initiator &&
-      (came(court)!['list'] as readonly string[]).includes(node),
+    words: globalRegex(`^${N} is already on the list, so .* skipped its initiator, ${N}`),
+    holds: (context, node = '', initiator) =>
+      receivedMessage(context)?.['initiator'] === initiator &&
+      (receivedMessage(context)!['list'] as readonly string[]).includes(node),
   },
 ];
 
-const phases: readonly Claim[] = [
+const phaseClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`reaches its hop limit at ${N}\\. .* REPLY is sent back toward ${N}`),
-    holds: (court, node, whom = '') =>
-      self(court) === node &&
-      Number(came(court)?.['hopsLeft']) <= 1 &&
-      sentTo(court, 'REPLY', ({ id }) => id === court.rank(whom)).includes(from(court)),
+    words: globalRegex(`reaches its hop limit at ${N}\\. .* REPLY is sent back toward ${N}`),
+    holds: (context, node, whom = '') =>
+      self(context) === node &&
+      Number(receivedMessage(context)?.['hopsLeft']) <= 1 &&
+      getRecipients(context, 'REPLY', ({ id }) => id === context.rank(whom)).includes(from(context)),
   },
   {
-    words: rx(`forwards the REPLY for ${N}`),
-    holds: (court, whom = '') => carries(court, String(court.rank(whom))),
+    words: globalRegex(`forwards the REPLY for ${N}`),
+    holds: (context, whom = '') => carriesId(context, String(context.rank(whom))),
   },
   {
-    words: rx('from one direction and is waiting for the other'),
-    holds: (court) => after(court).answered.length === 1,
+    words: globalRegex('from one direction and is waiting for the other'),
+    holds: (context) => after(context).answered.length === 1,
   },
   {
-    words: rx(`doubles the distance and sends PROBE ${ID} hops each way`),
-    holds: (court, hops = '') =>
-      after(court).phase === before(court).phase + 1 &&
-      sentTo(court, 'PROBE', ({ hopsLeft }) => hopsLeft === Number(hops)).length > 0,
+    words: globalRegex(`doubles the distance and sends PROBE ${ID} hops each way`),
+    holds: (context, hops = '') =>
+      after(context).phase === before(context).phase + 1 &&
+      getRecipients(context, 'PROBE', ({ hopsLeft }) => hopsLeft === Number(hops)).length > 0,
   },
   {
-    words: rx('message, which it was not expecting'),
-    holds: (court) => !TOKENS.some((type) => sentTo(court, type).length > 0),
+    words: globalRegex('message, which it was not expecting'),
+    holds: (context) => !TOKENS.some((type) => getRecipients(context, type).length > 0),
   },
   {
-    words: rx(
+    words: globalRegex(
       `whose temporary ID is ${ID}, receives ELECTION\\(${ID}\\) from the previous candidate`,
     ),
-    holds: (court, id = '', other = '') =>
-      after(court).tid === Number(id) &&
-      carries(court, other) &&
-      after(court).ntid === Number(other),
+    holds: (context, id = '', other = '') =>
+      after(context).tid === Number(id) &&
+      carriesId(context, other) &&
+      after(context).ntid === Number(other),
   },
   {
-    words: rx(`^ID ${ID} (is|is not) ${BETTER} than both ${ID} and ${ID}`),
-    holds: (court, first = '', how, word, id = '', second = '') =>
-      word === getComparison(court) &&
-      before(court).ntid === Number(first) &&
-      before(court).tid === Number(id) &&
-      carries(court, second) &&
-      (how === 'is') !== (beats(court, id, first) || beats(court, second, first)),
+    words: globalRegex(`^ID ${ID} (is|is not) ${BETTER} than both ${ID} and ${ID}`),
+    holds: (context, first = '', how, word, id = '', second = '') =>
+      word === getComparison(context) &&
+      before(context).ntid === Number(first) &&
+      before(context).tid === Number(id) &&
+      carriesId(context, second) &&
+      (how === 'is') !== (outranks(context, id, first) || outranks(context, second, first)),
   },
   {
-    words: rx(`so ${N} (?:adopts it as its temporary ID and sends ELECTION\\(${ID}\\)|drops out)`),
-    holds: (court, _node, id = '') =>
-      after(court).tid === (id === '' ? null : Number(id)) &&
-      (after(court).status === 'running') === (id !== ''),
+    words: globalRegex(`so ${N} (?:adopts it as its temporary ID and sends ELECTION\\(${ID}\\)|drops out)`),
+    holds: (context, _node, id = '') =>
+      after(context).tid === (id === '' ? null : Number(id)) &&
+      (after(context).status === 'running') === (id !== ''),
   },
   {
-    words: rx(`^${N} receives its temporary ID back in ELECTION\\(${ID}\\), so ${N} has won`),
-    holds: (court, node = '', id = '', leader = '') =>
-      carries(court, id) &&
-      court.rank(leader) === Number(id) &&
-      nodeIn(court.now, node).leader === leader,
+    words: globalRegex(`^${N} receives its temporary ID back in ELECTION\\(${ID}\\), so ${N} has won`),
+    holds: (context, node = '', id = '', leader = '') =>
+      carriesId(context, id) &&
+      context.rank(leader) === Number(id) &&
+      getNodeSnapshot(context.now, node).leader === leader,
   },
 ];
 
-export const claims: readonly Claim[] = [
-  ...beginning,
-  ...passing,
-  ...comparing,
-  ...lists,
-  ...phases,
+export const claims: readonly CaptionClaim[] = [
+  ...startClaims,
+  ...deliveryClaims,
+  ...comparisonClaims,
+  ...listClaims,
+  ...phaseClaims,
 ];

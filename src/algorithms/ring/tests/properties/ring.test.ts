@@ -4,17 +4,17 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import type { Algorithm, Json, Part } from '../../../../engine/protocol';
+import type { Algorithm, Json, ProtocolLayer } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
-import { loadProperties, propertiesOf } from '../../../../properties/registry';
-import type { Finding } from '../../../../properties/types';
+import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
+import type { PropertyResult } from '../../../../properties/types';
 
 beforeAll(() => loadProperties('ring'));
 
 const IDS = [3, 1, 4, 2, 5];
 
-function ring(params: { readonly [name: string]: Json }, seed = '7'): Scenario {
+function createRingScenario(params: { readonly [name: string]: Json }, seed = '7'): Scenario {
   return {
     v: 2,
     algorithm: 'ring',
@@ -27,25 +27,25 @@ function ring(params: { readonly [name: string]: Json }, seed = '7'): Scenario {
 }
 
 /** Runs the scenario and returns its property results by property ID. */
-function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
-  const findings = runToEnd(scenario, played, propertiesOf).findings();
-  return new Map(findings.map((one) => [one.id, one]));
+function getResultsById(scenario: Scenario, implementation: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+  const findings = runToEnd(scenario, implementation, getLoadedProperties).findings();
+  return new Map(findings.map((result) => [result.id, result]));
 }
 
 /** Returns Chang-Roberts with the handler for one message type replaced. */
-function changed(type: string, handle: (part: Part) => Part['on'][string]): Algorithm {
-  const form = algorithm.variants?.['chang-roberts'];
-  const part = form?.kinds?.['replica']?.parts['ring'];
-  if (part === undefined) throw new Error('there is no such form');
-  const parts = { ring: { ...part, on: { ...part.on, [type]: handle(part) } } };
+function createMutant(type: string, handle: (layer: ProtocolLayer) => ProtocolLayer['on'][string]): Algorithm {
+  const variant = algorithm.variants?.['chang-roberts'];
+  const layer = variant?.kinds?.['replica']?.parts['ring'];
+  if (layer === undefined) throw new Error('there is no such form');
+  const parts = { ring: { ...layer, on: { ...layer.on, [type]: handle(layer) } } };
   const kinds = { replica: { parts, order: ['ring'] } };
-  return { ...algorithm, variants: { ...algorithm.variants, 'chang-roberts': { ...form, kinds } } };
+  return { ...algorithm, variants: { ...algorithm.variants, 'chang-roberts': { ...variant, kinds } } };
 }
 
 describe("a fault-free election", () => {
   it.each(algorithm.variantNames)("%s: meets all assumptions and violates no property", (variant) => {
     for (const seed of ['1', '2', '3']) {
-      const findings = found(ring({ variant }, seed));
+      const findings = getResultsById(createRingScenario({ variant }, seed));
       for (const id of ['G1', 'G2', 'G3', 'G5']) {
         expect(findings.get(id), `${id}, seed ${seed}`).toMatchObject({
           breach: null,
@@ -57,10 +57,10 @@ describe("a fault-free election", () => {
 
   it("G4 applies when all nodes or exactly one node initiate the election", () => {
     for (const initiators of ['all', ['n2']] as const) {
-      const counted = found(ring({ initiators: initiators as Json })).get('G4');
+      const counted = getResultsById(createRingScenario({ initiators: initiators as Json })).get('G4');
       expect(counted).toMatchObject({ breach: null, assumed: true, verdict: 'holds' });
     }
-    expect(found(ring({ initiators: ['n1', 'n2'] })).get('G4')?.verdict).not.toBe('holds');
+    expect(getResultsById(createRingScenario({ initiators: ['n1', 'n2'] })).get('G4')?.verdict).not.toBe('holds');
   });
 });
 
@@ -85,7 +85,7 @@ const crash = (atMs: number, ...node: string[]): Command => ({ atMs, do: 'crash'
 const timeout = (atMs: number, node: string): Command => ({ atMs, do: 'timeout', node });
 
 function listViolations(scenario: Scenario): readonly string[] {
-  return [...found(scenario).values()].flatMap(({ id, breach }) =>
+  return [...getResultsById(scenario).values()].flatMap(({ id, breach }) =>
     breach === null ? [] : [`${id}: ${breach.why}`],
   );
 }
@@ -122,7 +122,7 @@ describe('a ring with crashed nodes', () => {
       timeout(100, 'n1'),
       timeout(100, 'n3'),
     ]);
-    expect(found(scenario).get('G2')?.breach?.why).toContain(
+    expect(getResultsById(scenario).get('G2')?.breach?.why).toContain(
       'n1 recognizes n2 as coordinator, but n3 recognizes n4',
     );
   });
@@ -142,7 +142,7 @@ describe('overlapping elections', () => {
       { atMs: 141, do: 'set', network: { delayMs: 5, fifo: false } },
       timeout(142, 'n1'),
     ]);
-    expect(found(scenario).get('G2')).toMatchObject({
+    expect(getResultsById(scenario).get('G2')).toMatchObject({
       verdict: 'lesson',
       unmet: expect.stringContaining('messages were reordered'),
     });
@@ -150,14 +150,14 @@ describe('overlapping elections', () => {
 
   it("G4 does not add a retry to the count of the first attempt", () => {
     const scenario = createIdleRing(2, { restartMs: 15 }, [timeout(100, 'n2')]);
-    expect(found(scenario).get('G4')?.breach ?? null).toBeNull();
+    expect(getResultsById(scenario).get('G4')?.breach ?? null).toBeNull();
   });
 });
 
 describe("each checker detects a bug", () => {
   it("G4 and G2: nodes do not forward the announcement", () => {
-    const silent = changed('ELECTED', () => () => undefined);
-    const findings = found(ring({}), silent);
+    const silent = createMutant('ELECTED', () => () => undefined);
+    const findings = getResultsById(createRingScenario({}), silent);
     expect(findings.get('G4')?.breach?.why).toBe(
       'The election took 1 ELECTED messages instead of 5',
     );
@@ -165,18 +165,18 @@ describe("each checker detects a bug", () => {
   });
 
   it("G3: an ELECTION message circulates forever", () => {
-    const endless = changed('ELECTION', () => (_s, m, ctx) => {
+    const endless = createMutant('ELECTION', () => (_s, m, ctx) => {
       const next = ctx.all[(ctx.all.indexOf(ctx.self) + 1) % ctx.all.length] ?? ctx.self;
       ctx.send(next, { type: 'ELECTION', ...m });
     });
-    expect(found(ring({}), endless).get('G3')?.breach?.why).toContain('still has no coordinator');
+    expect(getResultsById(createRingScenario({}), endless).get('G3')?.breach?.why).toContain('still has no coordinator');
   });
 
   it("G1: a node treats the first ID it receives as its own", () => {
-    const hasty = changed('ELECTION', ({ on }) => (s, m, ctx) => {
+    const winsOnAnyId = createMutant('ELECTION', ({ on }) => (s, m, ctx) => {
       on['ELECTION']?.(s, { ...m, id: ctx.rank(ctx.self) }, ctx);
     });
-    expect(found(ring({}), hasty).get('G1')?.breach?.why).toContain(
+    expect(getResultsById(createRingScenario({}), winsOnAnyId).get('G1')?.breach?.why).toContain(
       'before its own message had returned',
     );
   });

@@ -2,33 +2,33 @@
  * Test checks that verify the captions of ZooKeeper's Fast Leader Election against votes, epochs
  * and logs.
  */
-import type { FleState, Heard, Votes } from '../../protocol/types';
-import type { Claim, Court } from '../../../../narration/testing/claim';
-import { believes, majority, nodeIn, sentTo } from '../../../../narration/testing/claim';
+import type { FleState, ReceivedVote, Votes } from '../../protocol/types';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
+import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
 import { servingClaims } from './serving';
 import {
-  N,
-  NUMBER,
-  ZXID,
-  rx,
-  self,
-  from,
-  params,
-  before,
-  after,
-  came,
-  isCome,
-  last,
-  joins,
+  NODE_PATTERN,
+  NUMBER_PATTERN,
+  ZXID_PATTERN,
+  globalRegex,
+  getSteppingNode,
+  getSender,
+  getFleParams,
+  getStateBefore,
+  getStateAfter,
+  getReceivedMessage,
+  isReceivedMessageType,
+  formatLastZxid,
+  isJoiningLeader,
 } from './court';
 
-const looksIn = (court: Court, round: string): boolean =>
-  after(court).state === 'LOOKING' &&
-  after(court).round === Number(round) &&
-  after(court).vote.leader === self(court);
+const isLookingInRound = (context: ClaimContext, round: string): boolean =>
+  getStateAfter(context).state === 'LOOKING' &&
+  getStateAfter(context).round === Number(round) &&
+  getStateAfter(context).vote.leader === getSteppingNode(context);
 
 /** Counts the received votes that match the server's current vote. */
-function alike({ vote, round, recvset }: FleState): number {
+function countMatchingVotes({ vote, round, recvset }: FleState): number {
   return Object.values(recvset).filter(
     (one) =>
       one.leader === vote.leader &&
@@ -39,270 +39,270 @@ function alike({ vote, round, recvset }: FleState): number {
 }
 
 /** Counts the votes for `leader`, including the one just received. */
-function naming(votes: Votes, said: Heard, sender: string, leader: string): number {
-  const all = { ...votes, [sender]: said };
+function countVotesFor(votes: Votes, received: ReceivedVote, sender: string, leader: string): number {
+  const all = { ...votes, [sender]: received };
   return Object.values(all).filter((one) => one.leader === leader).length;
 }
 
 /** Returns true if a quorum and the leader itself have confirmed the leader. */
-function isConfirmed(court: Court, leader: string): boolean {
-  const said = came(court) as unknown as Heard;
-  const { recvset, outofelection } = before(court);
-  const known = [recvset, outofelection].map((votes) => naming(votes, said, from(court), leader));
-  if (Math.max(...known) < majority(court)) return false;
-  if (leader === self(court)) return said.round === before(court).round;
-  const words = [recvset[leader], outofelection[leader], from(court) === leader ? said : undefined];
-  return words.some((word) => word?.state === 'LEADING');
+function isConfirmed(context: ClaimContext, leader: string): boolean {
+  const received = getReceivedMessage(context) as unknown as ReceivedVote;
+  const { recvset, outofelection } = getStateBefore(context);
+  const known = [recvset, outofelection].map((votes) => countVotesFor(votes, received, getSender(context), leader));
+  if (Math.max(...known) < getMajoritySize(context)) return false;
+  if (leader === getSteppingNode(context)) return received.round === getStateBefore(context).round;
+  const leaderVotes = [recvset[leader], outofelection[leader], getSender(context) === leader ? received : undefined];
+  return leaderVotes.some((vote) => vote?.state === 'LEADING');
 }
 
-const isElected = (court: Court, node: string): boolean =>
-  self(court) === node && nodeIn(court.now, node).role === 'elected' && !believes(court.now, node);
+const isElected = (context: ClaimContext, node: string): boolean =>
+  getSteppingNode(context) === node && getNodeSnapshot(context.now, node).role === 'elected' && !believesItIsLeader(context.now, node);
 
-const looking: readonly Claim[] = [
+const lookingClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} (starts|restarts) in the LOOKING state`),
-    holds: (court, node, how) =>
-      self(court) === node && court.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
+    words: globalRegex(`^${NODE_PATTERN} (starts|restarts) in the LOOKING state`),
+    holds: (context, node, how) =>
+      getSteppingNode(context) === node && context.step?.event.kind === (how === 'starts' ? 'start' : 'restart'),
   },
   {
-    words: rx(`in the LOOKING state and votes for itself in round ${NUMBER}`),
-    holds: (court, round = '') => looksIn(court, round),
+    words: globalRegex(`in the LOOKING state and votes for itself in round ${NUMBER_PATTERN}`),
+    holds: (context, round = '') => isLookingInRound(context, round),
   },
   {
-    words: rx(`returns to LOOKING in round ${NUMBER}\\.`),
-    holds: (court, round = '') => looksIn(court, round),
+    words: globalRegex(`returns to LOOKING in round ${NUMBER_PATTERN}\\.`),
+    holds: (context, round = '') => isLookingInRound(context, round),
   },
   {
-    words: rx(`last zxid on disk: ${ZXID}\\)\\.$`),
-    holds: (court, zxid) => last(after(court)) === zxid,
+    words: globalRegex(`last zxid on disk: ${ZXID_PATTERN}\\)\\.$`),
+    holds: (context, zxid) => formatLastZxid(getStateAfter(context)) === zxid,
   },
   {
-    words: rx(`^${N} times out waiting to hear from ${N}`),
-    holds: (court, node = '', leader) =>
-      before(court).vote.leader === leader &&
-      nodeIn(court.was, node).role !== 'looking' &&
-      court.step?.event.timer?.name === 'syncLimit',
+    words: globalRegex(`^${NODE_PATTERN} times out waiting to hear from ${NODE_PATTERN}`),
+    holds: (context, node = '', leader) =>
+      getStateBefore(context).vote.leader === leader &&
+      getNodeSnapshot(context.was, node).role !== 'looking' &&
+      context.step?.event.timer?.name === 'syncLimit',
   },
   {
-    words: rx(`^${N} stops following ${N} and`),
-    holds: (court, _node, leader) =>
-      before(court).state === 'FOLLOWING' && before(court).vote.leader === leader,
+    words: globalRegex(`^${NODE_PATTERN} stops following ${NODE_PATTERN} and`),
+    holds: (context, _node, leader) =>
+      getStateBefore(context).state === 'FOLLOWING' && getStateBefore(context).vote.leader === leader,
   },
   {
-    words: rx(`^${N} times out while trying to join ${N}`),
-    holds: (court, node = '', leader) =>
-      nodeIn(court.was, node).role === 'joining' && before(court).vote.leader === leader,
+    words: globalRegex(`^${NODE_PATTERN} times out while trying to join ${NODE_PATTERN}`),
+    holds: (context, node = '', leader) =>
+      getNodeSnapshot(context.was, node).role === 'joining' && getStateBefore(context).vote.leader === leader,
   },
   {
-    words: rx(`^${N} was elected, but too few`),
-    holds: (court, node = '') => nodeIn(court.was, node).role === 'elected',
+    words: globalRegex(`^${NODE_PATTERN} was elected, but too few`),
+    holds: (context, node = '') => getNodeSnapshot(context.was, node).role === 'elected',
   },
   {
-    words: rx(`^${N} has closed the connection, so ${N}`),
-    holds: (court, leader, node) =>
-      isCome(court, 'CLOSE') && from(court) === leader && self(court) === node,
+    words: globalRegex(`^${NODE_PATTERN} has closed the connection, so ${NODE_PATTERN}`),
+    holds: (context, leader, node) =>
+      isReceivedMessageType(context, 'CLOSE') && getSender(context) === leader && getSteppingNode(context) === node,
   },
   {
-    words: rx(
-      `has lost contact with a quorum \\(${NUMBER} of ${NUMBER} servers\\), so it steps down`,
+    words: globalRegex(
+      `has lost contact with a quorum \\(${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers\\), so it steps down`,
     ),
-    holds: (court, needed, voters) =>
-      nodeIn(court.was, self(court)).role === 'leading' &&
-      majority(court) === Number(needed) &&
-      court.ids.length === Number(voters),
+    holds: (context, needed, voters) =>
+      getNodeSnapshot(context.was, getSteppingNode(context)).role === 'leading' &&
+      getMajoritySize(context) === Number(needed) &&
+      context.ids.length === Number(voters),
   },
   {
-    words: rx(`^${N} proposes epoch ${NUMBER}, but ${N} has already accepted epoch ${NUMBER}`),
-    holds: (court, leader, epoch, _node, accepted) =>
-      from(court) === leader &&
-      came(court)?.['epoch'] === Number(epoch) &&
-      before(court).stable.acceptedEpoch === Number(accepted) &&
+    words: globalRegex(`^${NODE_PATTERN} proposes epoch ${NUMBER_PATTERN}, but ${NODE_PATTERN} has already accepted epoch ${NUMBER_PATTERN}`),
+    holds: (context, leader, epoch, _node, accepted) =>
+      getSender(context) === leader &&
+      getReceivedMessage(context)?.['epoch'] === Number(epoch) &&
+      getStateBefore(context).stable.acceptedEpoch === Number(accepted) &&
       Number(epoch) < Number(accepted),
   },
   {
-    words: rx(`^An earlier message from ${N} never reached ${N}`),
-    holds: (court, leader, node) => from(court) === leader && self(court) === node,
+    words: globalRegex(`^An earlier message from ${NODE_PATTERN} never reached ${NODE_PATTERN}`),
+    holds: (context, leader, node) => getSender(context) === leader && getSteppingNode(context) === node,
   },
 ];
 
-const votes: readonly Claim[] = [
+const votes: readonly CaptionClaim[] = [
   {
-    words: rx(`is already in round ${NUMBER}, so ${N} discards .* votes for ${N}\\.$`),
-    holds: (court, round, _node, leader) =>
-      before(court).round < Number(round) &&
-      after(court).round === Number(round) &&
-      after(court).vote.leader === leader,
+    words: globalRegex(`is already in round ${NUMBER_PATTERN}, so ${NODE_PATTERN} discards .* votes for ${NODE_PATTERN}\\.$`),
+    holds: (context, round, _node, leader) =>
+      getStateBefore(context).round < Number(round) &&
+      getStateAfter(context).round === Number(round) &&
+      getStateAfter(context).vote.leader === leader,
   },
   {
-    words: rx(`^${N} sends a better vote, so ${N} now votes for ${N}`),
-    holds: (court, sender, node = '', leader = '') =>
-      from(court) === sender &&
-      after(court).vote.leader === leader &&
-      came(court)?.['leader'] === leader &&
-      sentTo(court, 'NOTIFICATION', (message) => message['leader'] === leader).length >=
-        court.ids.filter((id) => id !== node).length,
+    words: globalRegex(`^${NODE_PATTERN} sends a better vote, so ${NODE_PATTERN} now votes for ${NODE_PATTERN}`),
+    holds: (context, sender, node = '', leader = '') =>
+      getSender(context) === sender &&
+      getStateAfter(context).vote.leader === leader &&
+      getReceivedMessage(context)?.['leader'] === leader &&
+      getRecipients(context, 'NOTIFICATION', (message) => message['leader'] === leader).length >=
+        context.ids.filter((id) => id !== node).length,
   },
   {
-    words: rx(`^${N} counts its own vote for ${N}`),
-    holds: (court, node, leader) => from(court) === node && came(court)?.['leader'] === leader,
+    words: globalRegex(`^${NODE_PATTERN} counts its own vote for ${NODE_PATTERN}`),
+    holds: (context, node, leader) => getSender(context) === node && getReceivedMessage(context)?.['leader'] === leader,
   },
   {
-    words: rx(`^${N} votes for ${N}, which matches ${N}’s vote`),
-    holds: (court, sender, leader) =>
-      from(court) === sender &&
-      came(court)?.['leader'] === leader &&
-      after(court).vote.leader === leader,
+    words: globalRegex(`^${NODE_PATTERN} votes for ${NODE_PATTERN}, which matches ${NODE_PATTERN}’s vote`),
+    holds: (context, sender, leader) =>
+      getSender(context) === sender &&
+      getReceivedMessage(context)?.['leader'] === leader &&
+      getStateAfter(context).vote.leader === leader,
   },
   {
-    words: rx(`^${N} votes for ${N}, but ${N} keeps its vote for ${N}`),
-    holds: (court, sender, leader, node, own) =>
-      from(court) === sender &&
-      came(court)?.['leader'] === leader &&
-      self(court) === node &&
-      after(court).vote.leader === own,
+    words: globalRegex(`^${NODE_PATTERN} votes for ${NODE_PATTERN}, but ${NODE_PATTERN} keeps its vote for ${NODE_PATTERN}`),
+    holds: (context, sender, leader, node, own) =>
+      getSender(context) === sender &&
+      getReceivedMessage(context)?.['leader'] === leader &&
+      getSteppingNode(context) === node &&
+      getStateAfter(context).vote.leader === own,
   },
   {
-    words: rx(`^${NUMBER} of ${NUMBER} servers vote for ${N}, forming a quorum`),
-    holds: (court, count, voters, leader) =>
-      alike(after(court)) === Number(count) &&
-      Number(count) >= majority(court) &&
-      court.ids.length === Number(voters) &&
-      after(court).vote.leader === leader,
+    words: globalRegex(`^${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers vote for ${NODE_PATTERN}, forming a quorum`),
+    holds: (context, count, voters, leader) =>
+      countMatchingVotes(getStateAfter(context)) === Number(count) &&
+      Number(count) >= getMajoritySize(context) &&
+      context.ids.length === Number(voters) &&
+      getStateAfter(context).vote.leader === leader,
   },
   {
-    words: rx(`waits (?:another )?${NUMBER} ms(?: for a better|\\.)`),
-    holds: (court, ms) =>
-      after(court).finalizing && Math.round(params(court).finalizeWaitUs / 1000) === Number(ms),
+    words: globalRegex(`waits (?:another )?${NUMBER_PATTERN} ms(?: for a better|\\.)`),
+    holds: (context, ms) =>
+      getStateAfter(context).finalizing && Math.round(getFleParams(context).finalizeWaitUs / 1000) === Number(ms),
   },
   {
-    words: rx(`^${N} also votes for ${N}, which already has a quorum`),
-    holds: (court, node, leader) =>
-      from(court) === node &&
-      came(court)?.['leader'] === leader &&
-      alike(after(court)) >= majority(court),
+    words: globalRegex(`^${NODE_PATTERN} also votes for ${NODE_PATTERN}, which already has a quorum`),
+    holds: (context, node, leader) =>
+      getSender(context) === node &&
+      getReceivedMessage(context)?.['leader'] === leader &&
+      countMatchingVotes(getStateAfter(context)) >= getMajoritySize(context),
   },
   {
-    words: rx(`^${N} receives its own vote for ${N}`),
-    holds: (court, node, leader) => from(court) === node && came(court)?.['leader'] === leader,
+    words: globalRegex(`^${NODE_PATTERN} receives its own vote for ${NODE_PATTERN}`),
+    holds: (context, node, leader) => getSender(context) === node && getReceivedMessage(context)?.['leader'] === leader,
   },
   {
-    words: rx(`still in round ${NUMBER}, so ${N} replies with its own vote from round ${NUMBER}`),
-    holds: (court, asked, _node, round) =>
-      came(court)?.['round'] === Number(asked) &&
+    words: globalRegex(`still in round ${NUMBER_PATTERN}, so ${NODE_PATTERN} replies with its own vote from round ${NUMBER_PATTERN}`),
+    holds: (context, asked, _node, round) =>
+      getReceivedMessage(context)?.['round'] === Number(asked) &&
       Number(asked) < Number(round) &&
-      sentTo(court, 'NOTIFICATION', (message) => message['round'] === Number(round)).includes(
-        from(court),
+      getRecipients(context, 'NOTIFICATION', (message) => message['round'] === Number(round)).includes(
+        getSender(context),
       ),
   },
   {
-    words: rx(`resends its vote for ${N}\\. The next timeout is ${NUMBER} ms`),
-    holds: (court, leader, ms) =>
-      after(court).vote.leader === leader &&
-      sentTo(court, 'NOTIFICATION').length > 0 &&
-      Math.round(after(court).notTimeoutUs / 1000) === Number(ms),
+    words: globalRegex(`resends its vote for ${NODE_PATTERN}\\. The next timeout is ${NUMBER_PATTERN} ms`),
+    holds: (context, leader, ms) =>
+      getStateAfter(context).vote.leader === leader &&
+      getRecipients(context, 'NOTIFICATION').length > 0 &&
+      Math.round(getStateAfter(context).notTimeoutUs / 1000) === Number(ms),
   },
   {
-    words: rx(`^${N} reports that it (is the leader|follows)`),
-    holds: (court, sender, how) =>
-      from(court) === sender &&
-      came(court)?.['state'] === (how === 'follows' ? 'FOLLOWING' : 'LEADING') &&
-      after(court).state === 'LOOKING',
+    words: globalRegex(`^${NODE_PATTERN} reports that it (is the leader|follows)`),
+    holds: (context, sender, how) =>
+      getSender(context) === sender &&
+      getReceivedMessage(context)?.['state'] === (how === 'follows' ? 'FOLLOWING' : 'LEADING') &&
+      getStateAfter(context).state === 'LOOKING',
   },
   {
-    words: rx(`^${N} is LOOKING, so n\\d+ replies that it (is the leader|follows n\\d+)`),
-    holds: (court, whom = '', how = '') =>
-      came(court)?.['state'] === 'LOOKING' &&
-      sentTo(court, 'NOTIFICATION', ({ state, leader }) =>
+    words: globalRegex(`^${NODE_PATTERN} is LOOKING, so n\\d+ replies that it (is the leader|follows n\\d+)`),
+    holds: (context, whom = '', how = '') =>
+      getReceivedMessage(context)?.['state'] === 'LOOKING' &&
+      getRecipients(context, 'NOTIFICATION', ({ state, leader }) =>
         how.startsWith('is ') ? state === 'LEADING' : how === `follows ${String(leader)}`,
       ).includes(whom),
   },
 ];
 
-const decisions: readonly Claim[] = [
+const decisionClaims: readonly CaptionClaim[] = [
   {
-    words: rx('^No better vote arrived in time'),
-    holds: (court) => before(court).finalizing && court.step?.event.timer?.name === 'finalize',
+    words: globalRegex('^No better vote arrived in time'),
+    holds: (context) => getStateBefore(context).finalizing && context.step?.event.timer?.name === 'finalize',
   },
   {
-    words: rx(`settles on ${N} and sends it FOLLOWERINFO`),
-    holds: (court, leader = '') => joins(court, leader) && before(court).vote.leader === leader,
+    words: globalRegex(`settles on ${NODE_PATTERN} and sends it FOLLOWERINFO`),
+    holds: (context, leader = '') => isJoiningLeader(context, leader) && getStateBefore(context).vote.leader === leader,
   },
   {
-    words: rx(`so ${N} sends FOLLOWERINFO to join ${N}\\.`),
-    holds: (court, node, leader = '') => self(court) === node && joins(court, leader),
+    words: globalRegex(`so ${NODE_PATTERN} sends FOLLOWERINFO to join ${NODE_PATTERN}\\.`),
+    holds: (context, node, leader = '') => getSteppingNode(context) === node && isJoiningLeader(context, leader),
   },
   {
-    words: rx(`^${N} is connected to ${N} and is waiting to synchronize`),
-    holds: (court, node, leader) =>
-      self(court) === node &&
-      after(court).vote.leader === leader &&
-      after(court).zab === 'SYNCHRONIZATION',
+    words: globalRegex(`^${NODE_PATTERN} is connected to ${NODE_PATTERN} and is waiting to synchronize`),
+    holds: (context, node, leader) =>
+      getSteppingNode(context) === node &&
+      getStateAfter(context).vote.leader === leader &&
+      getStateAfter(context).zab === 'SYNCHRONIZATION',
   },
   {
-    words: rx('is elected, but becomes the leader only after a quorum joins it'),
-    holds: (court) => isElected(court, self(court)),
+    words: globalRegex('is elected, but becomes the leader only after a quorum joins it'),
+    holds: (context) => isElected(context, getSteppingNode(context)),
   },
   {
-    words: rx(`^A quorum has elected ${N}`),
-    holds: (court, leader = '') => isConfirmed(court, leader),
+    words: globalRegex(`^A quorum has elected ${NODE_PATTERN}`),
+    holds: (context, leader = '') => isConfirmed(context, leader),
   },
   {
-    words: rx(`^${N} sends FOLLOWERINFO, but ${N} has not been elected`),
-    holds: (court, sender = '', node = '') =>
-      !['elected', 'leading'].includes(nodeIn(court.was, node).role) &&
-      sentTo(court, 'CLOSE').includes(sender),
+    words: globalRegex(`^${NODE_PATTERN} sends FOLLOWERINFO, but ${NODE_PATTERN} has not been elected`),
+    holds: (context, sender = '', node = '') =>
+      !['elected', 'leading'].includes(getNodeSnapshot(context.was, node).role) &&
+      getRecipients(context, 'CLOSE').includes(sender),
   },
   {
-    words: rx(`^${N} counts itself toward the quorum`),
-    holds: (court, node = '') => from(court) === node && after(court).learners[node] !== undefined,
+    words: globalRegex(`^${NODE_PATTERN} counts itself toward the quorum`),
+    holds: (context, node = '') => getSender(context) === node && getStateAfter(context).learners[node] !== undefined,
   },
   {
-    words: rx(`^${N} has connected to ${N}`),
-    holds: (court, sender = '') =>
-      isCome(court, 'FOLLOWERINFO') && after(court).learners[sender] !== undefined,
+    words: globalRegex(`^${NODE_PATTERN} has connected to ${NODE_PATTERN}`),
+    holds: (context, sender = '') =>
+      isReceivedMessageType(context, 'FOLLOWERINFO') && getStateAfter(context).learners[sender] !== undefined,
   },
   {
-    words: rx(`replies with LEADERINFO for epoch ${NUMBER}`),
-    holds: (court, epoch) =>
-      sentTo(court, 'LEADERINFO', (message) => message['epoch'] === Number(epoch)).includes(
-        from(court),
+    words: globalRegex(`replies with LEADERINFO for epoch ${NUMBER_PATTERN}`),
+    holds: (context, epoch) =>
+      getRecipients(context, 'LEADERINFO', (message) => message['epoch'] === Number(epoch)).includes(
+        getSender(context),
       ),
   },
   {
-    words: rx(`^With ${NUMBER} of ${NUMBER} servers connected, .* proposes epoch ${NUMBER}`),
-    holds: (court, needed, voters, epoch) =>
-      Number(needed) === majority(court) &&
-      Number(voters) === court.ids.length &&
-      Object.keys(after(court).learners).length >= majority(court) &&
-      Object.values(after(court).learners).every((one) => one.acceptedEpoch < Number(epoch)) &&
-      after(court).stable.acceptedEpoch === Number(epoch),
+    words: globalRegex(`^With ${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers connected, .* proposes epoch ${NUMBER_PATTERN}`),
+    holds: (context, needed, voters, epoch) =>
+      Number(needed) === getMajoritySize(context) &&
+      Number(voters) === context.ids.length &&
+      Object.keys(getStateAfter(context).learners).length >= getMajoritySize(context) &&
+      Object.values(getStateAfter(context).learners).every((one) => one.acceptedEpoch < Number(epoch)) &&
+      getStateAfter(context).stable.acceptedEpoch === Number(epoch),
   },
   {
-    words: rx(`accepts epoch ${NUMBER} from ${N}`),
-    holds: (court, epoch, leader) =>
-      from(court) === leader &&
-      before(court).stable.acceptedEpoch < Number(epoch) &&
-      after(court).stable.acceptedEpoch === Number(epoch),
+    words: globalRegex(`accepts epoch ${NUMBER_PATTERN} from ${NODE_PATTERN}`),
+    holds: (context, epoch, leader) =>
+      getSender(context) === leader &&
+      getStateBefore(context).stable.acceptedEpoch < Number(epoch) &&
+      getStateAfter(context).stable.acceptedEpoch === Number(epoch),
   },
   {
-    words: rx(`has already accepted epoch ${NUMBER}, so its ACKEPOCH`),
-    holds: (court, epoch) => before(court).stable.acceptedEpoch === Number(epoch),
+    words: globalRegex(`has already accepted epoch ${NUMBER_PATTERN}, so its ACKEPOCH`),
+    holds: (context, epoch) => getStateBefore(context).stable.acceptedEpoch === Number(epoch),
   },
   {
-    words: rx(`^${N} (?:has|had already) accepted epoch ${NUMBER}(?: from|, so) ${N}`),
-    holds: (court, sender, epoch, node) =>
-      from(court) === sender && self(court) === node && after(court).epoch === Number(epoch),
+    words: globalRegex(`^${NODE_PATTERN} (?:has|had already) accepted epoch ${NUMBER_PATTERN}(?: from|, so) ${NODE_PATTERN}`),
+    holds: (context, sender, epoch, node) =>
+      getSender(context) === sender && getSteppingNode(context) === node && getStateAfter(context).epoch === Number(epoch),
   },
   {
-    words: rx(`^${N}’s log is ahead of ${N}’s, so`),
-    holds: (court, sender = '') =>
-      isCome(court, 'ACKEPOCH') && sentTo(court, 'CLOSE').includes(sender),
+    words: globalRegex(`^${NODE_PATTERN}’s log is ahead of ${NODE_PATTERN}’s, so`),
+    holds: (context, sender = '') =>
+      isReceivedMessageType(context, 'ACKEPOCH') && getRecipients(context, 'CLOSE').includes(sender),
   },
   {
-    words: rx(`^${NUMBER} of ${NUMBER} servers have accepted epoch ${NUMBER}`),
-    holds: (court, needed, _voters, epoch) =>
-      Number(needed) === majority(court) && after(court).stable.currentEpoch === Number(epoch),
+    words: globalRegex(`^${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers have accepted epoch ${NUMBER_PATTERN}`),
+    holds: (context, needed, _voters, epoch) =>
+      Number(needed) === getMajoritySize(context) && getStateAfter(context).stable.currentEpoch === Number(epoch),
   },
 ];
 
-export const claims: readonly Claim[] = [...looking, ...votes, ...decisions, ...servingClaims];
+export const claims: readonly CaptionClaim[] = [...lookingClaims, ...votes, ...decisionClaims, ...servingClaims];

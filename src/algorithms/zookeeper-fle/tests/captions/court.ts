@@ -4,33 +4,33 @@
  */
 import type { FleParams, FleState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { Court } from '../../../../narration/testing/claim';
-import { nodeIn, sentTo } from '../../../../narration/testing/claim';
+import type { ClaimContext } from '../../../../narration/testing/claim';
+import { getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
 
-export const N = String.raw`(n\d+)`;
-export const NUMBER = String.raw`(\d+)`;
-export const ZXID = String.raw`(\d+\.\d+|none)`;
-export const rx = (source: string): RegExp => new RegExp(source, 'g');
+export const NODE_PATTERN = String.raw`(n\d+)`;
+export const NUMBER_PATTERN = String.raw`(\d+)`;
+export const ZXID_PATTERN = String.raw`(\d+\.\d+|none)`;
+export const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-export const self = ({ step }: Court): string => step?.node ?? '';
-export const from = ({ step }: Court): string => step?.from ?? '';
-export const params = ({ step }: Court): FleParams => step?.params as FleParams;
-export const before = ({ step }: Court): FleState => (step?.before ?? step?.after) as FleState;
-export const after = ({ step }: Court): FleState => step?.after as FleState;
-export const came = ({ step }: Court): AnyMessage | null => step?.message ?? null;
-export const isCome = (court: Court, type: string): boolean => came(court)?.type === type;
+export const getSteppingNode = ({ step }: ClaimContext): string => step?.node ?? '';
+export const getSender = ({ step }: ClaimContext): string => step?.from ?? '';
+export const getFleParams = ({ step }: ClaimContext): FleParams => step?.params as FleParams;
+export const getStateBefore = ({ step }: ClaimContext): FleState => (step?.before ?? step?.after) as FleState;
+export const getStateAfter = ({ step }: ClaimContext): FleState => step?.after as FleState;
+export const getReceivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
+export const isReceivedMessageType = (context: ClaimContext, type: string): boolean => getReceivedMessage(context)?.type === type;
 
 /** Formats a transaction ID as captions do: "epoch.counter", or "none". */
-export function named(zxid: number): string {
+export function formatZxid(zxid: number): string {
   const epoch = Math.floor(zxid / 4_294_967_296);
   return zxid === 0 ? 'none' : `${epoch}.${zxid % 4_294_967_296}`;
 }
 
-export function last({ stable }: FleState): string {
-  return named(stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0);
+export function formatLastZxid({ stable }: FleState): string {
+  return formatZxid(stable.log.chunks.at(-1)?.at(-1)?.zxid ?? 0);
 }
 
 /** Returns true if the stepping node asks to join this leader by sending FOLLOWERINFO. */
-export const joins = (court: Court, leader: string): boolean =>
-  nodeIn(court.now, self(court)).role === 'joining' &&
-  sentTo(court, 'FOLLOWERINFO').includes(leader);
+export const isJoiningLeader = (context: ClaimContext, leader: string): boolean =>
+  getNodeSnapshot(context.now, getSteppingNode(context)).role === 'joining' &&
+  getRecipients(context, 'FOLLOWERINFO').includes(leader);

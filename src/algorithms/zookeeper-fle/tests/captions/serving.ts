@@ -2,127 +2,127 @@
  * Test checks for ZooKeeper's captions about log synchronization, serving requests and lost
  * connections.
  */
-import type { Claim } from '../../../../narration/testing/claim';
-import { believes, majority, nodeIn, sentTo } from '../../../../narration/testing/claim';
+import type { CaptionClaim } from '../../../../narration/testing/claim';
+import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
 import {
-  N,
-  NUMBER,
-  ZXID,
-  rx,
-  self,
-  from,
-  params,
-  before,
-  after,
-  came,
-  isCome,
-  named,
-  last,
+  NODE_PATTERN,
+  NUMBER_PATTERN,
+  ZXID_PATTERN,
+  globalRegex,
+  getSteppingNode,
+  getSender,
+  getFleParams,
+  getStateBefore,
+  getStateAfter,
+  getReceivedMessage,
+  isReceivedMessageType,
+  formatZxid,
+  formatLastZxid,
 } from './court';
 
-export const servingClaims: readonly Claim[] = [
+export const servingClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`sends NEWLEADER to ${N} to synchronize its log for epoch ${NUMBER}`),
-    holds: (court, whom = '', epoch) =>
-      sentTo(court, 'NEWLEADER', (message) => message['epoch'] === Number(epoch)).includes(whom),
+    words: globalRegex(`sends NEWLEADER to ${NODE_PATTERN} to synchronize its log for epoch ${NUMBER_PATTERN}`),
+    holds: (context, whom = '', epoch) =>
+      getRecipients(context, 'NEWLEADER', (message) => message['epoch'] === Number(epoch)).includes(whom),
   },
   {
-    words: rx(`with ${N}’s log, receiving ${NUMBER} transactions?, and enters epoch ${NUMBER}`),
-    holds: (court, leader, count, epoch) =>
-      from(court) === leader &&
-      (came(court)!['entries'] as readonly unknown[]).length === Number(count) &&
-      after(court).stable.currentEpoch === Number(epoch),
+    words: globalRegex(`with ${NODE_PATTERN}’s log, receiving ${NUMBER_PATTERN} transactions?, and enters epoch ${NUMBER_PATTERN}`),
+    holds: (context, leader, count, epoch) =>
+      getSender(context) === leader &&
+      (getReceivedMessage(context)!['entries'] as readonly unknown[]).length === Number(count) &&
+      getStateAfter(context).stable.currentEpoch === Number(epoch),
   },
   {
-    words: rx(`in epoch ${NUMBER} \\(last zxid: ${ZXID}\\)\\.`),
-    holds: (court, epoch, zxid) =>
-      after(court).epoch === Number(epoch) && named(Number(came(court)?.['zxid'])) === zxid,
+    words: globalRegex(`in epoch ${NUMBER_PATTERN} \\(last zxid: ${ZXID_PATTERN}\\)\\.`),
+    holds: (context, epoch, zxid) =>
+      getStateAfter(context).epoch === Number(epoch) && formatZxid(Number(getReceivedMessage(context)?.['zxid'])) === zxid,
   },
   {
-    words: rx(`servers have synchronized, so ${N} becomes the leader in epoch ${NUMBER}`),
-    holds: (court, node = '', epoch = '') =>
-      believes(court.now, node, epoch) && !believes(court.was, node),
+    words: globalRegex(`servers have synchronized, so ${NODE_PATTERN} becomes the leader in epoch ${NUMBER_PATTERN}`),
+    holds: (context, node = '', epoch = '') =>
+      believesItIsLeader(context.now, node, epoch) && !believesItIsLeader(context.was, node),
   },
   {
-    words: rx(
-      `^${N} (?:has joined ${N}|has caught up with ${N} and follows it) in epoch ${NUMBER}`,
+    words: globalRegex(
+      `^${NODE_PATTERN} (?:has joined ${NODE_PATTERN}|has caught up with ${NODE_PATTERN} and follows it) in epoch ${NUMBER_PATTERN}`,
     ),
-    holds: (court, node = '', _leader, _other, epoch) => {
-      const { leader, attempt } = nodeIn(court.now, node);
+    holds: (context, node = '', _leader, _other, epoch) => {
+      const { leader, attempt } = getNodeSnapshot(context.now, node);
       const isMoved = leader === null || attempt !== Number(epoch);
       // The follower may have changed state since it sent its acknowledgment.
-      return !isMoved || (self(court) !== node && after(court).epoch === Number(epoch));
+      return !isMoved || (getSteppingNode(context) !== node && getStateAfter(context).epoch === Number(epoch));
     },
   },
   {
-    words: rx(`^${N} starts as (?:the leader|a follower of (n\\d+)) in epoch ${NUMBER}`),
-    holds: (court, node = '', leader, epoch) => {
-      const seen = nodeIn(court.now, node);
-      const writes = court.step?.effects.some((effect) => effect.do === 'persist') === true;
-      return writes || (seen.leader === (leader || node) && seen.attempt === Number(epoch));
+    words: globalRegex(`^${NODE_PATTERN} starts as (?:the leader|a follower of (n\\d+)) in epoch ${NUMBER_PATTERN}`),
+    holds: (context, node = '', leader, epoch) => {
+      const nodeState = getNodeSnapshot(context.now, node);
+      const writes = context.step?.effects.some((effect) => effect.do === 'persist') === true;
+      return writes || (nodeState.leader === (leader || node) && nodeState.attempt === Number(epoch));
     },
   },
   {
-    words: rx(`^${N} starts with its initial log`),
-    holds: (court, node) => self(court) === node && court.step?.event.kind === 'start',
+    words: globalRegex(`^${NODE_PATTERN} starts with its initial log`),
+    holds: (context, node) => getSteppingNode(context) === node && context.step?.event.kind === 'start',
   },
   {
-    words: rx(`request as transaction ${ZXID} and proposes it`),
-    holds: (court, zxid) => last(after(court)) === zxid && last(before(court)) !== zxid,
+    words: globalRegex(`request as transaction ${ZXID_PATTERN} and proposes it`),
+    holds: (context, zxid) => formatLastZxid(getStateAfter(context)) === zxid && formatLastZxid(getStateBefore(context)) !== zxid,
   },
   {
-    words: rx(`is not the leader, so it rejects the request and refers the client to ${N}`),
-    holds: (court, leader) =>
-      nodeIn(court.was, self(court)).leader === leader && leader !== self(court),
+    words: globalRegex(`is not the leader, so it rejects the request and refers the client to ${NODE_PATTERN}`),
+    holds: (context, leader) =>
+      getNodeSnapshot(context.was, getSteppingNode(context)).leader === leader && leader !== getSteppingNode(context),
   },
   {
-    words: rx('is not serving yet, so it rejects the request'),
-    holds: (court) => nodeIn(court.was, self(court)).role !== 'leading',
+    words: globalRegex('is not serving yet, so it rejects the request'),
+    holds: (context) => getNodeSnapshot(context.was, getSteppingNode(context)).role !== 'leading',
   },
   {
-    words: rx(`appends transaction ${ZXID} from ${N}`),
-    holds: (court, zxid, leader) => last(after(court)) === zxid && from(court) === leader,
+    words: globalRegex(`appends transaction ${ZXID_PATTERN} from ${NODE_PATTERN}`),
+    holds: (context, zxid, leader) => formatLastZxid(getStateAfter(context)) === zxid && getSender(context) === leader,
   },
   {
-    words: rx(`^${NUMBER} of ${NUMBER} servers have stored transaction ${ZXID}`),
-    holds: (court, needed, _voters, zxid) =>
-      Number(needed) === majority(court) &&
-      named(after(court).committed) === zxid &&
-      after(court).committed > before(court).committed,
+    words: globalRegex(`^${NUMBER_PATTERN} of ${NUMBER_PATTERN} servers have stored transaction ${ZXID_PATTERN}`),
+    holds: (context, needed, _voters, zxid) =>
+      Number(needed) === getMajoritySize(context) &&
+      formatZxid(getStateAfter(context).committed) === zxid &&
+      getStateAfter(context).committed > getStateBefore(context).committed,
   },
   {
-    words: rx(`learns from ${N} that transaction ${ZXID} is committed`),
-    holds: (court, leader, zxid) =>
-      from(court) === leader && named(after(court).committed) === zxid,
+    words: globalRegex(`learns from ${NODE_PATTERN} that transaction ${ZXID_PATTERN} is committed`),
+    holds: (context, leader, zxid) =>
+      getSender(context) === leader && formatZxid(getStateAfter(context).committed) === zxid,
   },
   {
-    words: rx(`^${N} sends PING to its followers`),
-    holds: (court, node = '') => believes(court.now, node) || sentTo(court, 'PING').length > 0,
+    words: globalRegex(`^${NODE_PATTERN} sends PING to its followers`),
+    holds: (context, node = '') => believesItIsLeader(context.now, node) || getRecipients(context, 'PING').length > 0,
   },
   {
-    words: rx(`receives PING from ${N} and replies`),
-    holds: (court, leader = '') => sentTo(court, 'PING').includes(leader),
+    words: globalRegex(`receives PING from ${NODE_PATTERN} and replies`),
+    holds: (context, leader = '') => getRecipients(context, 'PING').includes(leader),
   },
   {
-    words: rx(`^${N} receives a reply to its PING, which confirms that ${N} is still following`),
-    holds: (court, node, sender) => from(court) === sender && self(court) === node,
+    words: globalRegex(`^${NODE_PATTERN} receives a reply to its PING, which confirms that ${NODE_PATTERN} is still following`),
+    holds: (context, node, sender) => getSender(context) === sender && getSteppingNode(context) === node,
   },
   {
-    words: rx(`^${N} is no longer following ${N}`),
-    holds: (court, sender = '') =>
-      isCome(court, 'CLOSE') && after(court).learners[sender] === undefined,
+    words: globalRegex(`^${NODE_PATTERN} is no longer following ${NODE_PATTERN}`),
+    holds: (context, sender = '') =>
+      isReceivedMessageType(context, 'CLOSE') && getStateAfter(context).learners[sender] === undefined,
   },
   {
-    words: rx(`^${N} refuses the connection, so ${N} will retry in ${NUMBER} ms`),
-    holds: (court, leader, node, ms) =>
-      isCome(court, 'CLOSE') &&
-      after(court).vote.leader === leader &&
-      self(court) === node &&
-      Math.round(params(court).connectUs / 1000) === Number(ms),
+    words: globalRegex(`^${NODE_PATTERN} refuses the connection, so ${NODE_PATTERN} will retry in ${NUMBER_PATTERN} ms`),
+    holds: (context, leader, node, ms) =>
+      isReceivedMessageType(context, 'CLOSE') &&
+      getStateAfter(context).vote.leader === leader &&
+      getSteppingNode(context) === node &&
+      Math.round(getFleParams(context).connectUs / 1000) === Number(ms),
   },
   {
-    words: rx(`tries again to join ${N} by resending FOLLOWERINFO`),
-    holds: (court, leader = '') =>
-      after(court).tries > 1 && sentTo(court, 'FOLLOWERINFO').includes(leader),
+    words: globalRegex(`tries again to join ${NODE_PATTERN} by resending FOLLOWERINFO`),
+    holds: (context, leader = '') =>
+      getStateAfter(context).tries > 1 && getRecipients(context, 'FOLLOWERINFO').includes(leader),
   },
 ];

@@ -5,16 +5,16 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
 import type { FleState } from '../../protocol/types';
-import type { Algorithm, Part } from '../../../../engine/protocol';
+import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
-import { loadProperties, propertiesOf } from '../../../../properties/registry';
-import type { Finding } from '../../../../properties/types';
-import { examplesOf } from '../../../../scenario/examples';
+import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
+import type { PropertyResult } from '../../../../properties/types';
+import { getAlgorithmPresets } from '../../../../scenario/examples';
 
 beforeAll(() => loadProperties('zookeeper-fle'));
 
-const ALL = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8', 'F9', 'F10', 'F11', 'F12'];
+const PROPERTY_IDS = ['F1', 'F2', 'F3', 'F4', 'F5', 'F6', 'F7', 'F8', 'F9', 'F10', 'F11', 'F12'];
 
 const CRASHES: readonly Command[] = [
   { atMs: 400, do: 'request', node: 'leader', op: { put: ['x', '1'] } },
@@ -23,7 +23,7 @@ const CRASHES: readonly Command[] = [
   { atMs: 3000, do: 'request', node: 'leader', op: { put: ['x', '2'] } },
 ];
 
-function five(seed: string, commands: readonly Command[] = CRASHES): Scenario {
+function createScenario(seed: string, commands: readonly Command[] = CRASHES): Scenario {
   return {
     v: 2,
     algorithm: 'zookeeper-fle',
@@ -36,13 +36,13 @@ function five(seed: string, commands: readonly Command[] = CRASHES): Scenario {
 }
 
 /** Runs the scenario and returns the results by property ID. */
-function found(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, Finding> {
-  const findings = runToEnd(scenario, played, propertiesOf).findings();
-  return new Map(findings.map((one) => [one.id, one]));
+function checkProperties(scenario: Scenario, played: Algorithm = algorithm): ReadonlyMap<string, PropertyResult> {
+  const results = runToEnd(scenario, played, getLoadedProperties).findings();
+  return new Map(results.map((one) => [one.id, one]));
 }
 
 /** Returns the algorithm with a modified `fle` layer. */
-function changed(change: (part: Part) => Partial<Part>): Algorithm {
+function withModifiedLayer(change: (part: ProtocolLayer) => Partial<ProtocolLayer>): Algorithm {
   const part = algorithm.kinds['replica']?.parts['fle'];
   if (part === undefined) throw new Error('there is no such part');
   const parts = { fle: { ...part, ...change(part) } };
@@ -50,15 +50,15 @@ function changed(change: (part: Part) => Partial<Part>): Algorithm {
 }
 
 /** Returns an algorithm that corrupts a leader's state at the moment it starts serving. */
-function onceServing(meddle: (s: FleState) => void): Algorithm {
-  return changed(({ on }) => ({
+function corruptOnActivation(corrupt: (s: FleState) => void): Algorithm {
+  return withModifiedLayer(({ on }) => ({
     on: {
       ...on,
       ACK: (state, m, ctx) => {
         const s = state as FleState;
         const was = s.zab;
         on['ACK']?.(s, m, ctx);
-        if (was === 'SYNCHRONIZATION' && s.zab === 'BROADCAST') meddle(s);
+        if (was === 'SYNCHRONIZATION' && s.zab === 'BROADCAST') corrupt(s);
       },
     },
   }));
@@ -66,72 +66,72 @@ function onceServing(meddle: (s: FleState) => void): Algorithm {
 
 describe("a leader crashes and restarts", () => {
   it.each(['1', '2', '3'])("seed %s: all properties hold", (seed) => {
-    const findings = found(five(seed));
-    expect(ALL.map((id) => [id, findings.get(id)?.verdict])).toEqual(
-      ALL.map((id) => [id, 'holds']),
+    const results = checkProperties(createScenario(seed));
+    expect(PROPERTY_IDS.map((id) => [id, results.get(id)?.verdict])).toEqual(
+      PROPERTY_IDS.map((id) => [id, 'holds']),
     );
-    expect(findings.get('F12')).toMatchObject({ assumed: true });
+    expect(results.get('F12')).toMatchObject({ assumed: true });
   });
 });
 
 describe("property checkers", () => {
   it("F1: detects a leader that reuses another leader’s epoch", () => {
-    const again = onceServing((s) => {
+    const again = corruptOnActivation((s) => {
       s.epoch = 1;
     });
-    expect(found(five('1'), again).get('F1')?.breach?.why).toContain('in which');
+    expect(checkProperties(createScenario('1'), again).get('F1')?.breach?.why).toContain('in which');
   });
 
   it("F2: detects a decreasing epoch on disk", () => {
-    const forgetful = changed(({ onRestart }) => ({
+    const forgetful = withModifiedLayer(({ onRestart }) => ({
       onRestart: (state, ctx) => {
         (state as FleState).stable.acceptedEpoch = 0;
         onRestart(state, ctx);
         ctx.persist();
       },
     }));
-    expect(found(five('1'), forgetful).get('F2')?.breach?.why).toContain(
+    expect(checkProperties(createScenario('1'), forgetful).get('F2')?.breach?.why).toContain(
       'has gone back to epoch 0',
     );
   });
 
   it("F8: detects a leader that is missing a committed transaction", () => {
-    const empty = onceServing((s) => {
+    const empty = corruptOnActivation((s) => {
       if (s.epoch > 1) s.stable.log = { length: 0, chunks: [] };
     });
-    expect(found(five('1'), empty).get('F8')?.breach?.why).toContain('without transaction 1.1');
+    expect(checkProperties(createScenario('1'), empty).get('F8')?.breach?.why).toContain('without transaction 1.1');
   });
 
   it("F10: detects a committed zxid that is not in the log", () => {
-    const boastful = onceServing((s) => {
+    const commitsTooEarly = corruptOnActivation((s) => {
       s.committed += 1;
     });
-    expect(found(five('1'), boastful).get('F10')?.breach?.why).toContain('missing from the log');
+    expect(checkProperties(createScenario('1'), commitsTooEarly).get('F10')?.breach?.why).toContain('missing from the log');
   });
 
   it("F12: reports a stall when no leader is ever established", () => {
-    const silent = changed(({ on }) => ({ on: { ...on, FOLLOWERINFO: () => undefined } }));
-    const run = { ...five('1', []), untilMs: 40_000 };
-    expect(found(run, silent).get('F12')).toMatchObject({ verdict: 'stalled' });
+    const silent = withModifiedLayer(({ on }) => ({ on: { ...on, FOLLOWERINFO: () => undefined } }));
+    const run = { ...createScenario('1', []), untilMs: 40_000 };
+    expect(checkProperties(run, silent).get('F12')).toMatchObject({ verdict: 'stalled' });
   });
 
   it("F12: holds while the follower needed for the quorum is still joining (swarm, seed 1856)", () => {
     // n1 recognizes the leader at 40 ms and its ACK arrives at 50 ms. In between, a ping is due and
     // n2 counts its responsive followers.
     const run: Scenario = {
-      ...five('1', []),
+      ...createScenario('1', []),
       nodes: 2,
       params: { pingEveryMs: 45 },
       network: { delayMs: 10 },
       initial: { leader: 'n2', logs: { n2: [1] } },
     };
-    expect(found(run).get('F12')).toMatchObject({ verdict: 'holds', assumed: true });
+    expect(checkProperties(run).get('F12')).toMatchObject({ verdict: 'holds', assumed: true });
   });
 
   it("reports data loss after a disk wipe as an expected violation", () => {
-    const preset = examplesOf(algorithm).find(({ id }) => id === 'forgetful')?.scenario;
-    const finding = found(preset as unknown as Scenario).get('F8');
-    expect(finding).toMatchObject({ verdict: 'lesson' });
+    const preset = getAlgorithmPresets(algorithm).find(({ id }) => id === 'forgetful')?.scenario;
+    const result = checkProperties(preset as unknown as Scenario).get('F8');
+    expect(result).toMatchObject({ verdict: 'lesson' });
   });
 });
 
@@ -143,8 +143,8 @@ describe('F8 after every disk was wiped, so that epochs start over', () => {
     node: 'leader',
     op: { put: ['x', '1'] },
   });
-  const judge = (request: Command, keep: readonly string[] = []): Finding | undefined =>
-    found({
+  const checkF8 = (request: Command, keep: readonly string[] = []): PropertyResult | undefined =>
+    checkProperties({
       v: 2,
       algorithm: 'zookeeper-fle',
       nodes: 3,
@@ -158,11 +158,11 @@ describe('F8 after every disk was wiped, so that epochs start over', () => {
     }).get('F8');
 
   it('does not blame a leadership that ended before the wipe', () => {
-    expect(judge(put(3000), ['log'])?.breach).toBeNull();
+    expect(checkF8(put(3000), ['log'])?.breach).toBeNull();
   });
 
   it('blames the new leader for a lost transaction, although its epoch is lower', () => {
-    expect(judge(put(100))?.breach?.why).toMatch(
+    expect(checkF8(put(100))?.breach?.why).toMatch(
       /became the leader in epoch 1 without .* committed in epoch 3$/,
     );
   });

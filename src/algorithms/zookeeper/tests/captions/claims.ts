@@ -3,423 +3,423 @@
  * sessions and messages.
  */
 import type { ClientState, ServerState, ZooKeeperParams } from '../../protocol/types';
-import { EMBEDDING } from '../../presentation/visuals';
-import { inside, worldInside } from '../../../../engine/inside';
+import { FLE_EMBEDDING } from '../../presentation/visuals';
+import { getEmbeddedStep, getEmbeddedWorld } from '../../../../engine/inside';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { Claim, Court } from '../../../../narration/testing/claim';
-import { believes, nodeIn, same, sentTo } from '../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
+import { believesItIsLeader, getNodeSnapshot, haveSameMembers, getRecipients } from '../../../../narration/testing/claim';
 import { claims as claimsOfElection } from '../../../zookeeper-fle/tests/captions/claims';
-import type { Snapshot } from '../../../../narration/testing/witness';
+import type { ClusterSnapshot } from '../../../../narration/testing/witness';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
-const rx = (source: string): RegExp => new RegExp(source, 'g');
+const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const came = ({ step }: Court): AnyMessage | null => step?.message ?? null;
-const isCome = (court: Court, type: string): boolean => came(court)?.type === type;
-const field = (court: Court, name: string): unknown => came(court)?.[name];
-const client = ({ step }: Court): ClientState => step?.after as ClientState;
-const was = ({ step }: Court): ClientState => step?.before as ClientState;
-const server = ({ step }: Court): ServerState => step?.after as unknown as ServerState;
-const wasServer = ({ step }: Court): ServerState => step?.before as unknown as ServerState;
-const params = ({ step }: Court): ZooKeeperParams => step?.params as ZooKeeperParams;
-const kind = ({ step }: Court): string => step?.event.kind ?? '';
-const ring = ({ step }: Court): string => step?.event.timer?.name ?? '';
-const usOf = (ms: string): number => Math.round(Number(ms) * 1000);
-const acted = ({ step }: Court, node: string, from?: string): boolean =>
+const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
+const isReceived = (context: ClaimContext, type: string): boolean => receivedMessage(context)?.type === type;
+const field = (context: ClaimContext, name: string): unknown => receivedMessage(context)?.[name];
+const clientAfter = ({ step }: ClaimContext): ClientState => step?.after as ClientState;
+const clientBefore = ({ step }: ClaimContext): ClientState => step?.before as ClientState;
+const serverAfter = ({ step }: ClaimContext): ServerState => step?.after as unknown as ServerState;
+const serverBefore = ({ step }: ClaimContext): ServerState => step?.before as unknown as ServerState;
+const params = ({ step }: ClaimContext): ZooKeeperParams => step?.params as ZooKeeperParams;
+const kind = ({ step }: ClaimContext): string => step?.event.kind ?? '';
+const timerName = ({ step }: ClaimContext): string => step?.event.timer?.name ?? '';
+const parseMsToUs = (ms: string): number => Math.round(Number(ms) * 1000);
+const isStepOf = ({ step }: ClaimContext, node: string, from?: string): boolean =>
   step?.node === node && (from === undefined || step.from === from);
-const sends = (court: Court, type: string, fields: object = {}): readonly string[] =>
-  sentTo(court, type, (message) =>
+const recipientsOf = (context: ClaimContext, type: string, fields: object = {}): readonly string[] =>
+  getRecipients(context, type, (message) =>
     Object.entries(fields).every(([name, value]) => message[name] === value),
   );
 
 /** Maps the sequence number of each znode in the message to its owner. */
-function owners(court: Court): ReadonlyMap<number, string> {
-  const children = (field(court, 'children') ?? []) as readonly { node: number; owner: string }[];
+function getZnodeOwners(context: ClaimContext): ReadonlyMap<number, string> {
+  const children = (field(context, 'children') ?? []) as readonly { node: number; owner: string }[];
   return new Map(children.map(({ node, owner }) => [node, owner]));
 }
 
 /** Claims about routine traffic that keeps sessions alive and reads the queue. */
-const routine: readonly Claim[] = [
+const routineClaims: readonly CaptionClaim[] = [
   {
-    words: rx(
+    words: globalRegex(
       `^${N} sends (GetChildren|Ping) to ${S} to (?:see who is first|keep its session alive)`,
     ),
-    holds: (court, node = '', type = '', to = '') =>
-      acted(court, node) && sends(court, type).includes(to),
+    holds: (context, node = '', type = '', to = '') =>
+      isStepOf(context, node) && recipientsOf(context, type).includes(to),
   },
   {
-    words: rx(`^${N} receives PingReply from ${S}, which confirms that it is still connected`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) && client(court).link === 'connected',
+    words: globalRegex(`^${N} receives PingReply from ${S}, which confirms that it is still connected`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) && clientAfter(context).link === 'connected',
   },
   {
-    words: rx(
+    words: globalRegex(
       `^${N} learns from ${S} that (it|the queue|n\\d+) (?:owns the first znode|is empty|is first)`,
     ),
-    holds: (court, node = '', from = '', who = '') => {
-      const all = owners(court);
+    holds: (context, node = '', from = '', who = '') => {
+      const all = getZnodeOwners(context);
       const first = all.get(Math.min(...all.keys())) ?? 'the queue';
-      return acted(court, node, from) && first === (who === 'it' ? node : who);
+      return isStepOf(context, node, from) && first === (who === 'it' ? node : who);
     },
   },
   {
-    words: rx(`^${S} receives Ping from ${N} and extends its session`),
-    holds: (court, node = '', from = '') => acted(court, node, from) && isCome(court, 'Ping'),
+    words: globalRegex(`^${S} receives Ping from ${N} and extends its session`),
+    holds: (context, node = '', from = '') => isStepOf(context, node, from) && isReceived(context, 'Ping'),
   },
   {
-    words: rx(`^${S} receives Ping from ${N} and must report it to the ensemble leader, ${S},`),
-    holds: (court, node = '', from = '', head = '') =>
-      acted(court, node, from) &&
-      isCome(court, 'Ping') &&
+    words: globalRegex(`^${S} receives Ping from ${N} and must report it to the ensemble leader, ${S},`),
+    holds: (context, node = '', from = '', head = '') =>
+      isStepOf(context, node, from) &&
+      isReceived(context, 'Ping') &&
       head !== node &&
-      server(court).leader === head,
+      serverAfter(context).leader === head,
   },
   {
-    words: rx(`^${S} sends ${N} the list of znodes in the queue`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) && sends(court, 'GetChildrenReply').includes(from),
+    words: globalRegex(`^${S} sends ${N} the list of znodes in the queue`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) && recipientsOf(context, 'GetChildrenReply').includes(from),
   },
   {
-    words: rx(`^${S} sends Touch to the ensemble leader, ${S},`),
-    holds: (court, node = '', to = '') =>
-      acted(court, node) && sends(court, 'Touch').includes(to) && server(court).leader === to,
+    words: globalRegex(`^${S} sends Touch to the ensemble leader, ${S},`),
+    holds: (context, node = '', to = '') =>
+      isStepOf(context, node) && recipientsOf(context, 'Touch').includes(to) && serverAfter(context).leader === to,
   },
   {
-    words: rx(`^${S} receives Touch from ${S} and extends`),
-    holds: (court, node = '', from = '') => acted(court, node, from) && isCome(court, 'Touch'),
+    words: globalRegex(`^${S} receives Touch from ${S} and extends`),
+    holds: (context, node = '', from = '') => isStepOf(context, node, from) && isReceived(context, 'Touch'),
   },
   {
-    words: rx(`^${S} checks for expired sessions and finds none`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      ring(court) === 'tick' &&
-      server(court).closing.length === wasServer(court).closing.length,
+    words: globalRegex(`^${S} checks for expired sessions and finds none`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      timerName(context) === 'tick' &&
+      serverAfter(context).closing.length === serverBefore(context).closing.length,
   },
   {
-    words: rx(`^${S} has no session activity to report`),
-    holds: (court, node = '') => acted(court, node) && wasServer(court).touched.length === 0,
-  },
-];
-
-const connections: readonly Claim[] = [
-  {
-    words: rx(`^${N} starts and sends Connect to ${S} to open a session`),
-    holds: (court, node = '', to = '') =>
-      acted(court, node) &&
-      ['start', 'restart'].includes(kind(court)) &&
-      sends(court, 'Connect', { session: null }).includes(to),
-  },
-  {
-    words: rx(`^${N} sends Connect to ${S}`),
-    holds: (court, node = '', to = '') =>
-      acted(court, node) && sends(court, 'Connect').includes(to),
-  },
-  {
-    words: rx(`^${N} reconnects with its session intact`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      client(court).link === 'connected' &&
-      client(court).session !== null &&
-      client(court).session === was(court).session &&
-      sends(court, 'GetChildren').length === 1,
-  },
-  {
-    words: rx(`^${N} learns that its session has expired`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      was(court).session !== null &&
-      field(court, 'session') === null &&
-      client(court).node === null,
-  },
-  {
-    words: rx(`^${N} has not heard from its server for ${MS}`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) &&
-      ring(court) === 'silence' &&
-      params(court).silenceUs === usOf(ms) &&
-      client(court).link === 'apart',
-  },
-  {
-    words: rx(`^${N} is forced to disconnect`),
-    holds: (court, node = '') => acted(court, node) && court.step?.byHand === true,
-  },
-  {
-    words: rx(`^${N}’s request times out, so it disconnects`),
-    holds: (court, node = '') =>
-      acted(court, node) && was(court).asked.length > 0 && client(court).link === 'apart',
-  },
-  {
-    words: rx(`^${S} has closed its connection to ${N}`),
-    holds: (court, from, node = '') => acted(court, node, from) && isCome(court, 'Closed'),
-  },
-  {
-    words: rx(`^${S} has crashed, and ${N} has lost its connection`),
-    holds: (court, from, node = '') =>
-      acted(court, node, from) &&
-      isCome(court, 'Gone') &&
-      was(court).server === from &&
-      client(court).link === 'apart',
-  },
-  {
-    words: rx(`^${N} has not heard from any server for ${MS}\\. It treats its session as expired`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) &&
-      ring(court) === 'expiry' &&
-      params(court).expiryUs === usOf(ms) &&
-      was(court).session !== null &&
-      !client(court).leads &&
-      sends(court, 'Connect', { session: null }).length === 1,
-  },
-  {
-    words: rx(`^${N} is forced to abandon its session`),
-    holds: (court, node = '') =>
-      acted(court, node) && court.step?.byHand === true && client(court).session === null,
-  },
-  {
-    words: rx(`^A message from ${S} to ${N} was lost, which breaks`),
-    holds: (court, from, node = '') =>
-      acted(court, node, from) && field(court, 'at') !== was(court).inAt + 1,
-  },
-  {
-    words: rx(`^${N} is disconnected and cannot tell`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      was(court).leads &&
-      client(court).link === 'apart' &&
-      nodeIn(court.now, node).leader === null,
-  },
-  {
-    words: rx(`^${S} is not accepting connections, so ${N} will try`),
-    holds: (court, from, node = '') =>
-      acted(court, node, from) &&
-      (isCome(court, 'Closed') || isCome(court, 'Gone')) &&
-      was(court).link === 'connecting',
-  },
-  {
-    words: rx(`^${N}’s connection attempt times out`),
-    holds: (court, node = '') => acted(court, node) && ring(court) === 'connectWait',
+    words: globalRegex(`^${S} has no session activity to report`),
+    holds: (context, node = '') => isStepOf(context, node) && serverBefore(context).touched.length === 0,
   },
 ];
 
-const queue: readonly Claim[] = [
+const connectionClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} now has a session and sends Create`),
-    holds: (court, node = '') =>
-      acted(court, node) && client(court).session !== null && sends(court, 'Create').length === 1,
+    words: globalRegex(`^${N} starts and sends Connect to ${S} to open a session`),
+    holds: (context, node = '', to = '') =>
+      isStepOf(context, node) &&
+      ['start', 'restart'].includes(kind(context)) &&
+      recipientsOf(context, 'Connect', { session: null }).includes(to),
   },
   {
-    words: rx(`^${N} now has a znode and sends GetChildren`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      client(court).node !== null &&
-      field(court, 'node') === client(court).node &&
-      sends(court, 'GetChildren').length === 1,
+    words: globalRegex(`^${N} sends Connect to ${S}`),
+    holds: (context, node = '', to = '') =>
+      isStepOf(context, node) && recipientsOf(context, 'Connect').includes(to),
   },
   {
-    words: rx(`^${N} finds its GUID in the queue`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      was(court).node === null &&
-      owners(court).get(client(court).node ?? -1) === node,
+    words: globalRegex(`^${N} reconnects with its session intact`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      clientAfter(context).link === 'connected' &&
+      clientAfter(context).session !== null &&
+      clientAfter(context).session === clientBefore(context).session &&
+      recipientsOf(context, 'GetChildren').length === 1,
   },
   {
-    words: rx(`^${N} cannot find its znode in the queue`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      isCome(court, 'GetChildrenReply') &&
-      sends(court, 'Create').length === 1,
+    words: globalRegex(`^${N} learns that its session has expired`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      clientBefore(context).session !== null &&
+      field(context, 'session') === null &&
+      clientAfter(context).node === null,
   },
   {
-    words: rx(`^${N}’s znode has the lowest sequence number, so \\1 becomes the leader`),
-    holds: (court, node = '') =>
-      believes(court.now, node) && owners(court).get(Math.min(...owners(court).keys())) === node,
+    words: globalRegex(`^${N} has not heard from its server for ${MS}`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) &&
+      timerName(context) === 'silence' &&
+      params(context).silenceUs === parseMsToUs(ms) &&
+      clientAfter(context).link === 'apart',
   },
   {
-    words: rx(
+    words: globalRegex(`^${N} is forced to disconnect`),
+    holds: (context, node = '') => isStepOf(context, node) && context.step?.byHand === true,
+  },
+  {
+    words: globalRegex(`^${N}’s request times out, so it disconnects`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && clientBefore(context).asked.length > 0 && clientAfter(context).link === 'apart',
+  },
+  {
+    words: globalRegex(`^${S} has closed its connection to ${N}`),
+    holds: (context, from, node = '') => isStepOf(context, node, from) && isReceived(context, 'Closed'),
+  },
+  {
+    words: globalRegex(`^${S} has crashed, and ${N} has lost its connection`),
+    holds: (context, from, node = '') =>
+      isStepOf(context, node, from) &&
+      isReceived(context, 'Gone') &&
+      clientBefore(context).server === from &&
+      clientAfter(context).link === 'apart',
+  },
+  {
+    words: globalRegex(`^${N} has not heard from any server for ${MS}\\. It treats its session as expired`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) &&
+      timerName(context) === 'expiry' &&
+      params(context).expiryUs === parseMsToUs(ms) &&
+      clientBefore(context).session !== null &&
+      !clientAfter(context).leads &&
+      recipientsOf(context, 'Connect', { session: null }).length === 1,
+  },
+  {
+    words: globalRegex(`^${N} is forced to abandon its session`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && context.step?.byHand === true && clientAfter(context).session === null,
+  },
+  {
+    words: globalRegex(`^A message from ${S} to ${N} was lost, which breaks`),
+    holds: (context, from, node = '') =>
+      isStepOf(context, node, from) && field(context, 'at') !== clientBefore(context).inAt + 1,
+  },
+  {
+    words: globalRegex(`^${N} is disconnected and cannot tell`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      clientBefore(context).leads &&
+      clientAfter(context).link === 'apart' &&
+      getNodeSnapshot(context.now, node).leader === null,
+  },
+  {
+    words: globalRegex(`^${S} is not accepting connections, so ${N} will try`),
+    holds: (context, from, node = '') =>
+      isStepOf(context, node, from) &&
+      (isReceived(context, 'Closed') || isReceived(context, 'Gone')) &&
+      clientBefore(context).link === 'connecting',
+  },
+  {
+    words: globalRegex(`^${N}’s connection attempt times out`),
+    holds: (context, node = '') => isStepOf(context, node) && timerName(context) === 'connectWait',
+  },
+];
+
+const queueClaims: readonly CaptionClaim[] = [
+  {
+    words: globalRegex(`^${N} now has a session and sends Create`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && clientAfter(context).session !== null && recipientsOf(context, 'Create').length === 1,
+  },
+  {
+    words: globalRegex(`^${N} now has a znode and sends GetChildren`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      clientAfter(context).node !== null &&
+      field(context, 'node') === clientAfter(context).node &&
+      recipientsOf(context, 'GetChildren').length === 1,
+  },
+  {
+    words: globalRegex(`^${N} finds its GUID in the queue`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      clientBefore(context).node === null &&
+      getZnodeOwners(context).get(clientAfter(context).node ?? -1) === node,
+  },
+  {
+    words: globalRegex(`^${N} cannot find its znode in the queue`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      isReceived(context, 'GetChildrenReply') &&
+      recipientsOf(context, 'Create').length === 1,
+  },
+  {
+    words: globalRegex(`^${N}’s znode has the lowest sequence number, so \\1 becomes the leader`),
+    holds: (context, node = '') =>
+      believesItIsLeader(context.now, node) && getZnodeOwners(context).get(Math.min(...getZnodeOwners(context).keys())) === node,
+  },
+  {
+    words: globalRegex(
       `^${N} is not first in the queue, so it sets a watch on ${N}’s znode, which is ahead`,
     ),
-    holds: (court, node = '', owner) =>
-      acted(court, node) &&
-      [...owners(court)].some(
+    holds: (context, node = '', owner) =>
+      isStepOf(context, node) &&
+      [...getZnodeOwners(context)].some(
         ([number, whose]) =>
           whose === owner &&
-          number < (client(court).node ?? 0) &&
-          sends(court, 'Exists', { node: number }).length === 1,
+          number < (clientAfter(context).node ?? 0) &&
+          recipientsOf(context, 'Exists', { node: number }).length === 1,
       ),
   },
   {
-    words: rx(`^${N}’s watch is set`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      client(court).watching !== null &&
-      client(court).watching === field(court, 'node'),
+    words: globalRegex(`^${N}’s watch is set`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      clientAfter(context).watching !== null &&
+      clientAfter(context).watching === field(context, 'node'),
   },
   {
-    words: rx(`^The znode that ${N} tried to watch is already gone`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      field(court, 'exists') === false &&
-      sends(court, 'GetChildren').length === 1,
+    words: globalRegex(`^The znode that ${N} tried to watch is already gone`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      field(context, 'exists') === false &&
+      recipientsOf(context, 'GetChildren').length === 1,
   },
   {
-    words: rx(`^${N}’s watch fires\\. It reads the queue again`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      isCome(court, 'NodeDeleted') &&
-      !client(court).leads &&
-      sends(court, 'GetChildren').length === 1,
+    words: globalRegex(`^${N}’s watch fires\\. It reads the queue again`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      isReceived(context, 'NodeDeleted') &&
+      !clientAfter(context).leads &&
+      recipientsOf(context, 'GetChildren').length === 1,
   },
   {
-    words: rx(`^${N} resigns and sends Delete`),
-    holds: (court, node = '') =>
-      acted(court, node) && sends(court, 'Delete', { node: was(court).node }).length === 1,
+    words: globalRegex(`^${N} resigns and sends Delete`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && recipientsOf(context, 'Delete', { node: clientBefore(context).node }).length === 1,
   },
   {
-    words: rx(`^${N}’s znode has been deleted\\. It sends Create`),
-    holds: (court, node = '') =>
-      acted(court, node) && isCome(court, 'DeleteReply') && sends(court, 'Create').length === 1,
+    words: globalRegex(`^${N}’s znode has been deleted\\. It sends Create`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && isReceived(context, 'DeleteReply') && recipientsOf(context, 'Create').length === 1,
   },
 ];
 
-const serving: readonly Claim[] = [
+const serverClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${S} (?:(?:re)?starts and accepts|starts\\. It cannot serve|restarts and looks)`),
-    holds: (court, node = '') =>
-      acted(court, node) &&
-      ['start', 'restart'].includes(kind(court)) &&
-      ['serving', 'looking'].includes(server(court).role),
+    words: globalRegex(`^${S} (?:(?:re)?starts and accepts|starts\\. It cannot serve|restarts and looks)`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) &&
+      ['start', 'restart'].includes(kind(context)) &&
+      ['serving', 'looking'].includes(serverAfter(context).role),
   },
   {
-    words: rx(`^${S} opens a session for ${N}`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) &&
-      server(court).conns.some((one) => one.client === from && one.session === null),
+    words: globalRegex(`^${S} opens a session for ${N}`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) &&
+      serverAfter(context).conns.some((one) => one.client === from && one.session === null),
   },
   {
-    words: rx(
+    words: globalRegex(
       `^${N} reconnects with its existing session, (?:so|but) ${S} (asks the ensemble leader|must first)`,
     ),
-    holds: (court, from, node = '', how) =>
-      acted(court, node, from) &&
-      (sends(court, 'Revalidate').length === 1) === (how === 'asks the ensemble leader') &&
-      server(court).conns.some((one) => one.client === from && !one.ready),
+    holds: (context, from, node = '', how) =>
+      isStepOf(context, node, from) &&
+      (recipientsOf(context, 'Revalidate').length === 1) === (how === 'asks the ensemble leader') &&
+      serverAfter(context).conns.some((one) => one.client === from && !one.ready),
   },
   {
-    words: rx(`^${S} rejects ${N}’s connection\\. It cannot serve`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) && sends(court, 'Closed').includes(from),
+    words: globalRegex(`^${S} rejects ${N}’s connection\\. It cannot serve`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) && recipientsOf(context, 'Closed').includes(from),
   },
   {
-    words: rx(`^${S} confirms ${N}’s session\\. The session expires if ${N} is silent for ${MS}`),
-    holds: (court, node = '', to = '', _again = '', ms = '') =>
-      acted(court, node) &&
-      sentTo(court, 'ConnectReply', ({ session }) => session !== null).includes(to) &&
-      params(court).sessionTimeoutUs === usOf(ms),
+    words: globalRegex(`^${S} confirms ${N}’s session\\. The session expires if ${N} is silent for ${MS}`),
+    holds: (context, node = '', to = '', _again = '', ms = '') =>
+      isStepOf(context, node) &&
+      getRecipients(context, 'ConnectReply', ({ session }) => session !== null).includes(to) &&
+      params(context).sessionTimeoutUs === parseMsToUs(ms),
   },
   {
-    words: rx(`^${S} notifies ${N} that its session has expired`),
-    holds: (court, node = '', to = '') =>
-      acted(court, node) && sends(court, 'ConnectReply', { session: null }).includes(to),
+    words: globalRegex(`^${S} notifies ${N} that its session has expired`),
+    holds: (context, node = '', to = '') =>
+      isStepOf(context, node) && recipientsOf(context, 'ConnectReply', { session: null }).includes(to),
   },
   {
-    words: rx(`^A message from ${N} was lost or is out of date, so ${S} closes`),
-    holds: (court, from = '', node = '') =>
-      acted(court, node, from) && sends(court, 'Closed').includes(from),
+    words: globalRegex(`^A message from ${N} was lost or is out of date, so ${S} closes`),
+    holds: (context, from = '', node = '') =>
+      isStepOf(context, node, from) && recipientsOf(context, 'Closed').includes(from),
   },
   {
-    words: rx(`^${N} has crashed, so ${S} closes the connection\\. The session stays open`),
-    holds: (court, from = '', node = '') =>
-      acted(court, node, from) &&
-      isCome(court, 'Gone') &&
-      server(court).conns.every((one) => one.client !== from),
+    words: globalRegex(`^${N} has crashed, so ${S} closes the connection\\. The session stays open`),
+    holds: (context, from = '', node = '') =>
+      isStepOf(context, node, from) &&
+      isReceived(context, 'Gone') &&
+      serverAfter(context).conns.every((one) => one.client !== from),
   },
   {
-    words: rx(`^${S} registers ${N}’s watch`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) &&
-      server(court).watches.some((one) => one.client === from && one.node === field(court, 'node')),
+    words: globalRegex(`^${S} registers ${N}’s watch`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) &&
+      serverAfter(context).watches.some((one) => one.client === from && one.node === field(context, 'node')),
   },
   {
-    words: rx(`^${S} replies that the znode ${N} wants to watch no longer exists`),
-    holds: (court, node = '', from = '') =>
-      acted(court, node, from) && sends(court, 'ExistsReply', { exists: false }).includes(from),
+    words: globalRegex(`^${S} replies that the znode ${N} wants to watch no longer exists`),
+    holds: (context, node = '', from = '') =>
+      isStepOf(context, node, from) && recipientsOf(context, 'ExistsReply', { exists: false }).includes(from),
   },
   {
-    words: rx(`^${S} forwards ${N}’s write to the ensemble leader, ${S}`),
-    holds: (court, node = '', from = '', to = '') =>
-      acted(court, node, from) && sends(court, 'Request', { client: from }).includes(to),
+    words: globalRegex(`^${S} forwards ${N}’s write to the ensemble leader, ${S}`),
+    holds: (context, node = '', from = '', to = '') =>
+      isStepOf(context, node, from) && recipientsOf(context, 'Request', { client: from }).includes(to),
   },
   {
-    words: rx(`^${S} drops a stale request`),
-    holds: (court, node = '') => acted(court, node) && server(court).tree === wasServer(court).tree,
+    words: globalRegex(`^${S} drops a stale request`),
+    holds: (context, node = '') => isStepOf(context, node) && serverAfter(context).tree === serverBefore(context).tree,
   },
   {
-    words: rx(`^${S} creates ${N}’s znode`),
-    holds: (court, node = '', to = '') =>
-      acted(court, node) && sends(court, 'CreateReply').includes(to),
+    words: globalRegex(`^${S} creates ${N}’s znode`),
+    holds: (context, node = '', to = '') =>
+      isStepOf(context, node) && recipientsOf(context, 'CreateReply').includes(to),
   },
   {
-    words: rx(
+    words: globalRegex(
       `^A watched znode has been deleted, so ${S} sends NodeDeleted to (n\\d+(?:, n\\d+)*)`,
     ),
-    holds: (court, node = '', list = '') =>
-      acted(court, node) && same(list.split(', '), sends(court, 'NodeDeleted')),
+    holds: (context, node = '', list = '') =>
+      isStepOf(context, node) && haveSameMembers(list.split(', '), recipientsOf(context, 'NodeDeleted')),
   },
   {
-    words: rx(`^${S} has not heard from (n\\d+(?:, n\\d+)*) for ${MS}`),
-    holds: (court, node = '', list = '', ms = '') =>
-      acted(court, node) &&
-      params(court).sessionTimeoutUs === usOf(ms) &&
+    words: globalRegex(`^${S} has not heard from (n\\d+(?:, n\\d+)*) for ${MS}`),
+    holds: (context, node = '', list = '', ms = '') =>
+      isStepOf(context, node) &&
+      params(context).sessionTimeoutUs === parseMsToUs(ms) &&
       list
         .split(', ')
         .every((id) =>
-          wasServer(court).tracked.some(
-            (one) => isOver(court, one.session) && clientOf(court, one.session) === id,
+          serverBefore(context).tracked.some(
+            (one) => isSessionExpired(context, one.session) && getSessionClient(context, one.session) === id,
           ),
         ),
   },
   {
-    words: rx(`^${S} is now the ensemble leader and resets every session timeout to ${MS}`),
-    holds: (court, node = '', ms = '') =>
-      acted(court, node) &&
-      server(court).role === 'leading' &&
-      params(court).sessionTimeoutUs === usOf(ms) &&
-      server(court).tracked.length === server(court).tree.sessions.length,
+    words: globalRegex(`^${S} is now the ensemble leader and resets every session timeout to ${MS}`),
+    holds: (context, node = '', ms = '') =>
+      isStepOf(context, node) &&
+      serverAfter(context).role === 'leading' &&
+      params(context).sessionTimeoutUs === parseMsToUs(ms) &&
+      serverAfter(context).tracked.length === serverAfter(context).tree.sessions.length,
   },
   {
-    words: rx(`^${S} follows the ensemble leader, ${S}, and starts serving`),
-    holds: (court, node = '', leader) =>
-      acted(court, node) && server(court).role === 'following' && server(court).leader === leader,
+    words: globalRegex(`^${S} follows the ensemble leader, ${S}, and starts serving`),
+    holds: (context, node = '', leader) =>
+      isStepOf(context, node) && serverAfter(context).role === 'following' && serverAfter(context).leader === leader,
   },
   {
-    words: rx(`^${S} no longer has an ensemble leader, so it closes`),
-    holds: (court, node = '') =>
-      acted(court, node) && server(court).leader === null && server(court).conns.length === 0,
+    words: globalRegex(`^${S} no longer has an ensemble leader, so it closes`),
+    holds: (context, node = '') =>
+      isStepOf(context, node) && serverAfter(context).leader === null && serverAfter(context).conns.length === 0,
   },
   {
-    words: rx(`^${S} records that ${N} is (now|no longer) connected to ${S}`),
-    holds: (court, node = '', of, known, via) =>
-      acted(court, node) &&
-      field(court, 'client') === of &&
+    words: globalRegex(`^${S} records that ${N} is (now|no longer) connected to ${S}`),
+    holds: (context, node = '', of, known, via) =>
+      isStepOf(context, node) &&
+      field(context, 'client') === of &&
       (known === 'now') ===
-        server(court).tracked.some(
-          (one) => one.session === field(court, 'session') && one.via === via,
+        serverAfter(context).tracked.some(
+          (one) => one.session === field(context, 'session') && one.via === via,
         ),
   },
 ];
 
-const clientOf = (court: Court, session: number): string | undefined =>
-  wasServer(court).tree.sessions.find((one) => one.session === session)?.client;
+const getSessionClient = (context: ClaimContext, session: number): string | undefined =>
+  serverBefore(context).tree.sessions.find((one) => one.session === session)?.client;
 
 /** Returns true if the session has timed out on the server and is closed or closing. */
-function isOver(court: Court, session: number): boolean {
-  const { world, node } = court.step ?? {};
+function isSessionExpired(context: ClaimContext, session: number): boolean {
+  const { world, node } = context.step ?? {};
   const { localUs = 0, wallUs = 0 } = world?.node(node ?? '').clock ?? {};
-  const nowUs = params(court).wallClock ? wallUs : localUs;
-  const known = wasServer(court).tracked.find((one) => one.session === session);
-  const { tracked, closing } = server(court);
+  const nowUs = params(context).wallClock ? wallUs : localUs;
+  const known = serverBefore(context).tracked.find((one) => one.session === session);
+  const { tracked, closing } = serverAfter(context);
   const isKept = tracked.some((one) => one.session === session) && !closing.includes(session);
   return known !== undefined && known.expireUs <= nowUs && !isKept;
 }
@@ -430,37 +430,37 @@ function isOver(court: Court, session: number): boolean {
  * Returns a snapshot in which each server's belief refers to the ensemble leader instead of the
  * leader among the clients.
  */
-function believing(snapshot: Snapshot, court: Court, isNow: boolean): Snapshot {
-  const { step } = court;
+function withEnsembleBeliefs(snapshot: ClusterSnapshot, context: ClaimContext, isNow: boolean): ClusterSnapshot {
+  const { step } = context;
   if (step === null) return snapshot;
-  const world = worldInside(step.world, EMBEDDING);
+  const world = getEmbeddedWorld(step.world, FLE_EMBEDDING);
   const nodes = new Map(snapshot.nodes);
   for (const id of world.candidates) {
-    const seen = nodes.get(id);
-    if (seen === undefined) continue;
-    const own = step.within?.before?.[EMBEDDING.place];
+    const nodeState = nodes.get(id);
+    if (nodeState === undefined) continue;
+    const own = step.within?.before?.[FLE_EMBEDDING.place];
     const isOwn = id === step.node && !isNow && own !== undefined;
-    const belief = isOwn ? EMBEDDING.beliefOf(own) : world.node(id).belief;
-    nodes.set(id, { ...seen, ...belief });
+    const belief = isOwn ? FLE_EMBEDDING.beliefOf(own) : world.node(id).belief;
+    nodes.set(id, { ...nodeState, ...belief });
   }
   return { ...snapshot, nodes };
 }
 
 /** Adapts a Fast Leader Election claim to the servers embedded in this algorithm. */
-function embedded({ words, holds }: Claim): Claim {
+function adaptEnsembleClaim({ words, holds }: CaptionClaim): CaptionClaim {
   const named = words.source.replaceAll('n\\d+', '[ns]\\d+').replaceAll('[nc]\\d', '[ncs]\\d');
   const source = named.replaceAll('the leader', 'the ensemble leader');
   return {
     words: new RegExp(source, words.flags),
-    holds: (court, ...groups) => {
-      const { step } = court;
+    holds: (context, ...groups) => {
+      const { step } = context;
       if (step === null) return true;
       const within = {
-        ...court,
-        step: inside(step, EMBEDDING),
-        ids: worldInside(step.world, EMBEDDING).candidates,
-        was: believing(court.was, court, false),
-        now: believing(court.now, court, true),
+        ...context,
+        step: getEmbeddedStep(step, FLE_EMBEDDING),
+        ids: getEmbeddedWorld(step.world, FLE_EMBEDDING).candidates,
+        was: withEnsembleBeliefs(context.was, context, false),
+        now: withEnsembleBeliefs(context.now, context, true),
       };
       return holds(within, ...groups);
     },
@@ -470,10 +470,10 @@ function embedded({ words, holds }: Claim): Claim {
 /** These claims also cover the ensemble's own election. */
 export const ofParts = true;
 
-export const claims: readonly Claim[] = [
-  ...routine,
-  ...connections,
-  ...queue,
-  ...serving,
-  ...claimsOfElection.map(embedded),
+export const claims: readonly CaptionClaim[] = [
+  ...routineClaims,
+  ...connectionClaims,
+  ...queueClaims,
+  ...serverClaims,
+  ...claimsOfElection.map(adaptEnsembleClaim),
 ];

@@ -2,209 +2,209 @@
  * Test checks that verify the captions of Multi-Paxos against messages, node states and the ledger.
  */
 import type { MultiState } from '../../../protocol/types';
-import type { Claim, Court } from '../../../../../narration/testing/claim';
-import { majority, nodeIn, sentTo, writes } from '../../../../../narration/testing/claim';
-import { B, N, WHOM, ballots, carries, from, isSender, refused, rx, sends } from '../single/claims';
+import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/claim';
+import { getMajoritySize, getNodeSnapshot, getRecipients, hasPendingDiskWrite } from '../../../../../narration/testing/claim';
+import { NUMBER_PATTERN, NODE_PATTERN, NODE_OR_SELF_PATTERN, sharedBallotClaims, messageFieldEquals, getSender, isSender, hasSentNack, globalRegex, countSends } from '../single/claims';
 
-const log = ({ step }: Court): MultiState => step?.after as MultiState;
-const logBefore = ({ step }: Court): MultiState => step?.before as MultiState;
+const stateAfter = ({ step }: ClaimContext): MultiState => step?.after as MultiState;
+const stateBefore = ({ step }: ClaimContext): MultiState => step?.before as MultiState;
 
 /** Parses the slots that a caption names, such as `3` or `2 to 5`. */
-function slotsOf(words: string): readonly number[] {
-  const [first = 0, last = first] = words.split(' to ').map(Number);
+function parseSlots(text: string): readonly number[] {
+  const [first = 0, last = first] = text.split(' to ').map(Number);
   return Array.from({ length: last - first + 1 }, (_, i) => first + i);
 }
 
-function asksFor(court: Court, words: string): boolean {
-  return slotsOf(words).every(
-    (slot) => sentTo(court, 'Accept', (m) => m['slot'] === slot).length > 0,
+function sendsAcceptForSlots(context: ClaimContext, text: string): boolean {
+  return parseSlots(text).every(
+    (slot) => getRecipients(context, 'Accept', (m) => m['slot'] === slot).length > 0,
   );
 }
 
-const multi: readonly Claim[] = [
+const multiPaxosClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^${N} starts and waits`),
-    holds: (court) => court.step?.event.kind === 'start' && sends(court) === 0,
+    words: globalRegex(`^${NODE_PATTERN} starts and waits`),
+    holds: (context) => context.step?.event.kind === 'start' && countSends(context) === 0,
   },
   {
-    words: rx(`promised ballot: ${B}, chosen slots: ${B}`),
-    holds: (court, maxBal, chosen) =>
-      log(court).stable.maxBal === Number(maxBal) &&
-      log(court).stable.ledger.length === Number(chosen),
+    words: globalRegex(`promised ballot: ${NUMBER_PATTERN}, chosen slots: ${NUMBER_PATTERN}`),
+    holds: (context, maxBal, chosen) =>
+      stateAfter(context).stable.maxBal === Number(maxBal) &&
+      stateAfter(context).stable.ledger.length === Number(chosen),
   },
   {
-    words: rx(`^${N} starts with the log that the scenario specifies`),
-    holds: (court) => court.step?.event.kind === 'start' && log(court).leader === null,
+    words: globalRegex(`^${NODE_PATTERN} starts with the log that the scenario specifies`),
+    holds: (context) => context.step?.event.kind === 'start' && stateAfter(context).leader === null,
   },
   {
-    words: rx(`^The run starts with ${N} as (?:the leader in ballot (\\d+)|a follower of ${N})`),
-    holds: (court, node = '', b = '', leader = '') =>
-      nodeIn(court.now, node).leader === (leader || node) &&
-      (b === '' || log(court).ballot === Number(b)),
+    words: globalRegex(`^The run starts with ${NODE_PATTERN} as (?:the leader in ballot (\\d+)|a follower of ${NODE_PATTERN})`),
+    holds: (context, node = '', b = '', leader = '') =>
+      getNodeSnapshot(context.now, node).leader === (leader || node) &&
+      (b === '' || stateAfter(context).ballot === Number(b)),
   },
   {
-    words: rx(`has not heard from a leader\\.`),
-    holds: (court) => logBefore(court).role !== 'leader',
+    words: globalRegex(`has not heard from a leader\\.`),
+    holds: (context) => stateBefore(context).role !== 'leader',
   },
   {
-    words: rx(`for slots ${B} and up`),
-    holds: (court, first) => Number(first) === log(court).stable.ledger.length + 1,
+    words: globalRegex(`for slots ${NUMBER_PATTERN} and up`),
+    holds: (context, first) => Number(first) === stateAfter(context).stable.ledger.length + 1,
   },
   {
-    words: rx('is already the leader, so it ignores the election timeout'),
-    holds: (court) => logBefore(court).role === 'leader' && sends(court) === 0,
+    words: globalRegex('is already the leader, so it ignores the election timeout'),
+    holds: (context) => stateBefore(context).role === 'leader' && countSends(context) === 0,
   },
   {
-    words: rx('It has no accepted values to report'),
-    holds: (court) =>
-      sentTo(court, 'Promise', ({ slots }) => (slots as unknown[]).length === 0).length > 0,
+    words: globalRegex('It has no accepted values to report'),
+    holds: (context) =>
+      getRecipients(context, 'Promise', ({ slots }) => (slots as unknown[]).length === 0).length > 0,
   },
   {
-    words: rx(`reports the values? it has accepted for (one|${B}) slot`),
-    holds: (court, count) =>
-      sentTo(
-        court,
+    words: globalRegex(`reports the values? it has accepted for (one|${NUMBER_PATTERN}) slot`),
+    holds: (context, count) =>
+      getRecipients(
+        context,
         'Promise',
         ({ slots }) => (slots as unknown[]).length === (count === 'one' ? 1 : Number(count)),
       ).length > 0,
   },
   {
-    words: rx(`promised ballot ${B}, so ${N} is the leader`),
-    holds: (court, b = '', node = '') =>
-      nodeIn(court.now, node).leader === node && nodeIn(court.now, node).attempt === Number(b),
+    words: globalRegex(`promised ballot ${NUMBER_PATTERN}, so ${NODE_PATTERN} is the leader`),
+    holds: (context, b = '', node = '') =>
+      getNodeSnapshot(context.now, node).leader === node && getNodeSnapshot(context.now, node).attempt === Number(b),
   },
   {
-    words: rx('There is nothing to recover'),
-    holds: (court) => sentTo(court, 'Accept').length === 0,
+    words: globalRegex('There is nothing to recover'),
+    holds: (context) => getRecipients(context, 'Accept').length === 0,
   },
   {
-    words: rx(
+    words: globalRegex(
       `It (?:re-proposes what the acceptors reported|sends Accept) for slots? (\\d+(?: to \\d+)?)`,
     ),
-    holds: (court, slots = '') => asksFor(court, slots),
+    holds: (context, slots = '') => sendsAcceptForSlots(context, slots),
   },
   {
-    words: rx(`with a no-op in slots? ([\\d, ]+)`),
-    holds: (court, slots = '') =>
+    words: globalRegex(`with a no-op in slots? ([\\d, ]+)`),
+    holds: (context, slots = '') =>
       slots
         .split(', ')
         .every(
           (slot) =>
-            sentTo(court, 'Accept', (m) => m['slot'] === Number(slot) && m['command'] === null)
+            getRecipients(context, 'Accept', (m) => m['slot'] === Number(slot) && m['command'] === null)
               .length > 0,
         ),
   },
   {
-    words: rx(`^${N} steps down .* reports ballot ${B}, which is higher than its own ballot ${B}`),
-    holds: (court, node = '', maxBal = '', b = '') =>
+    words: globalRegex(`^${NODE_PATTERN} steps down .* reports ballot ${NUMBER_PATTERN}, which is higher than its own ballot ${NUMBER_PATTERN}`),
+    holds: (context, node = '', maxBal = '', b = '') =>
       Number(maxBal) > Number(b) &&
-      logBefore(court).role === 'leader' &&
-      nodeIn(court.now, node).leader !== node,
+      stateBefore(context).role === 'leader' &&
+      getNodeSnapshot(context.now, node).leader !== node,
   },
   {
-    words: rx(`^The leader, n\\d+, assigns the request to slot ${B}`),
-    holds: (court, slot = '') => log(court).role === 'leader' && asksFor(court, slot),
+    words: globalRegex(`^The leader, n\\d+, assigns the request to slot ${NUMBER_PATTERN}`),
+    holds: (context, slot = '') => stateAfter(context).role === 'leader' && sendsAcceptForSlots(context, slot),
   },
   {
-    words: rx('is not the leader, so it rejects the request'),
-    holds: (court) => logBefore(court).role !== 'leader' && sends(court) === 0,
+    words: globalRegex('is not the leader, so it rejects the request'),
+    holds: (context) => stateBefore(context).role !== 'leader' && countSends(context) === 0,
   },
   {
-    words: rx(`rejects the request\\. It believes that ${N} is the leader`),
-    holds: (court, leader) => logBefore(court).leader === leader,
+    words: globalRegex(`rejects the request\\. It believes that ${NODE_PATTERN} is the leader`),
+    holds: (context, leader) => stateBefore(context).leader === leader,
   },
   {
-    words: rx(`accepts .* for slot ${B} in ballot ${B}`),
-    holds: (court, slot = '', b = '') =>
-      carries(court, 'slot', slot) &&
-      carries(court, 'b', b) &&
-      Number(b) >= logBefore(court).stable.maxBal,
+    words: globalRegex(`accepts .* for slot ${NUMBER_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    holds: (context, slot = '', b = '') =>
+      messageFieldEquals(context, 'slot', slot) &&
+      messageFieldEquals(context, 'b', b) &&
+      Number(b) >= stateBefore(context).stable.maxBal,
   },
   {
-    words: rx(`accepts .* and sends Accepted to ${WHOM}\\.`),
-    holds: (court, whom = '') =>
-      isSender(court, whom) && sentTo(court, 'Accepted').join() === from(court),
+    words: globalRegex(`accepts .* and sends Accepted to ${NODE_OR_SELF_PATTERN}\\.`),
+    holds: (context, whom = '') =>
+      isSender(context, whom) && getRecipients(context, 'Accepted').join() === getSender(context),
   },
   {
-    words: rx('writes the value to disk before replying'),
-    holds: (court) => writes(court) && sends(court) === 0,
+    words: globalRegex('writes the value to disk before replying'),
+    holds: (context) => hasPendingDiskWrite(context) && countSends(context) === 0,
   },
   {
-    words: rx(`(?:rejects|ignores) the Accept for slot ${B} in ballot ${B}`),
-    holds: (court, slot = '', b = '') => carries(court, 'slot', slot) && carries(court, 'b', b),
+    words: globalRegex(`(?:rejects|ignores) the Accept for slot ${NUMBER_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    holds: (context, slot = '', b = '') => messageFieldEquals(context, 'slot', slot) && messageFieldEquals(context, 'b', b),
   },
   {
-    words: rx(`in ballot ${B} with a Nack because it has already promised ballot ${B}`),
-    holds: (court, b = '', maxBal = '') => refused(court, b, maxBal),
+    words: globalRegex(`in ballot ${NUMBER_PATTERN} with a Nack because it has already promised ballot ${NUMBER_PATTERN}`),
+    holds: (context, b = '', maxBal = '') => hasSentNack(context, b, maxBal),
   },
   {
-    words: rx(`has ${B} of the ${B} acceptances it needs for slot ${B}`),
-    holds: (court, yes, needed, slot) =>
-      majority(court) === Number(needed) &&
-      log(court).proposals.find((one) => one.slot === Number(slot))?.from.length === Number(yes),
+    words: globalRegex(`has ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} acceptances it needs for slot ${NUMBER_PATTERN}`),
+    holds: (context, yes, needed, slot) =>
+      getMajoritySize(context) === Number(needed) &&
+      stateAfter(context).proposals.find((one) => one.slot === Number(slot))?.from.length === Number(yes),
   },
   {
-    words: rx(`^A majority has accepted .* for slot ${B}`),
-    holds: (court, slot) =>
-      logBefore(court).proposals.some((one) => one.slot === Number(slot)) &&
-      !log(court).proposals.some((one) => one.slot === Number(slot)),
+    words: globalRegex(`^A majority has accepted .* for slot ${NUMBER_PATTERN}`),
+    holds: (context, slot) =>
+      stateBefore(context).proposals.some((one) => one.slot === Number(slot)) &&
+      !stateAfter(context).proposals.some((one) => one.slot === Number(slot)),
   },
   {
-    words: rx(`${N} sends Chosen to the other nodes\\.$`),
-    holds: (court) => sentTo(court, 'Chosen').length === court.ids.length - 1,
+    words: globalRegex(`${NODE_PATTERN} sends Chosen to the other nodes\\.$`),
+    holds: (context) => getRecipients(context, 'Chosen').length === context.ids.length - 1,
   },
   {
-    words: rx(`ignores a late Accepted message for slot ${B}`),
-    holds: (court, slot = '') => carries(court, 'slot', slot) && sends(court) === 0,
+    words: globalRegex(`ignores a late Accepted message for slot ${NUMBER_PATTERN}`),
+    holds: (context, slot = '') => messageFieldEquals(context, 'slot', slot) && countSends(context) === 0,
   },
   {
-    words: rx(
-      `learns that .* was chosen for slot ${B}\\. Its ledger (?:has a gap and )?is complete (only )?up to slot ${B}`,
+    words: globalRegex(
+      `learns that .* was chosen for slot ${NUMBER_PATTERN}\\. Its ledger (?:has a gap and )?is complete (only )?up to slot ${NUMBER_PATTERN}`,
     ),
-    holds: (court, slot = '', only, chosen) =>
-      carries(court, 'slot', slot) &&
-      log(court).stable.ledger.length === Number(chosen) &&
+    holds: (context, slot = '', only, chosen) =>
+      messageFieldEquals(context, 'slot', slot) &&
+      stateAfter(context).stable.ledger.length === Number(chosen) &&
       (only !== '') === Number(chosen) < Number(slot),
   },
   {
-    words: rx(`already knows the value chosen for slot ${B}`),
-    holds: (court, slot = '') => carries(court, 'slot', slot) && sends(court) === 0,
+    words: globalRegex(`already knows the value chosen for slot ${NUMBER_PATTERN}`),
+    holds: (context, slot = '') => messageFieldEquals(context, 'slot', slot) && countSends(context) === 0,
   },
   {
-    words: rx('sends a Heartbeat to the other nodes'),
-    holds: (court) => sentTo(court, 'Heartbeat').length === court.ids.length - 1,
+    words: globalRegex('sends a Heartbeat to the other nodes'),
+    holds: (context) => getRecipients(context, 'Heartbeat').length === context.ids.length - 1,
   },
   {
-    words: rx(`resends Accept for pending slots? (\\d+(?: to \\d+)?)`),
-    holds: (court, slots = '') => {
-      const [first = 0] = slotsOf(slots);
-      return sentTo(court, 'Accept', ({ slot }) => slot === first).length > 0;
+    words: globalRegex(`resends Accept for pending slots? (\\d+(?: to \\d+)?)`),
+    holds: (context, slots = '') => {
+      const [first = 0] = parseSlots(slots);
+      return getRecipients(context, 'Accept', ({ slot }) => slot === first).length > 0;
     },
   },
   {
-    words: rx(`^${N} receives a Heartbeat for ballot ${B} and recognizes ${N} as the leader`),
-    holds: (court, node = '', b = '', leader) =>
-      nodeIn(court.now, node).leader === leader && carries(court, 'b', b),
+    words: globalRegex(`^${NODE_PATTERN} receives a Heartbeat for ballot ${NUMBER_PATTERN} and recognizes ${NODE_PATTERN} as the leader`),
+    holds: (context, node = '', b = '', leader) =>
+      getNodeSnapshot(context.now, node).leader === leader && messageFieldEquals(context, 'b', b),
   },
   {
-    words: rx(`(?:rejects|ignores) the Heartbeat from ${N} in ballot ${B}`),
-    holds: (court, whom, b = '') => from(court) === whom && carries(court, 'b', b),
+    words: globalRegex(`(?:rejects|ignores) the Heartbeat from ${NODE_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    holds: (context, whom, b = '') => getSender(context) === whom && messageFieldEquals(context, 'b', b),
   },
   {
-    words: rx(`learns from a HeartbeatReply that ${N}’s ledger is up to date`),
-    holds: (court, whom) => from(court) === whom && sends(court) === 0,
+    words: globalRegex(`learns from a HeartbeatReply that ${NODE_PATTERN}’s ledger is up to date`),
+    holds: (context, whom) => getSender(context) === whom && countSends(context) === 0,
   },
   {
-    words: rx(`^${N}’s ledger is complete only up to slot ${B}, so ${N} sends Chosen`),
-    holds: (court, whom, chosen = '') =>
-      from(court) === whom &&
-      carries(court, 'chosen', chosen) &&
-      sentTo(court, 'Chosen').join() === whom,
+    words: globalRegex(`^${NODE_PATTERN}’s ledger is complete only up to slot ${NUMBER_PATTERN}, so ${NODE_PATTERN} sends Chosen`),
+    holds: (context, whom, chosen = '') =>
+      getSender(context) === whom &&
+      messageFieldEquals(context, 'chosen', chosen) &&
+      getRecipients(context, 'Chosen').join() === whom,
   },
   {
-    words: rx(`is no longer the leader in ballot ${B}`),
-    holds: (court, b = '') => carries(court, 'b', b) && sends(court) === 0,
+    words: globalRegex(`is no longer the leader in ballot ${NUMBER_PATTERN}`),
+    holds: (context, b = '') => messageFieldEquals(context, 'b', b) && countSends(context) === 0,
   },
 ];
 
-export const claims: readonly Claim[] = [...ballots, ...multi];
+export const claims: readonly CaptionClaim[] = [...sharedBallotClaims, ...multiPaxosClaims];

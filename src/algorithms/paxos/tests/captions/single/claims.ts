@@ -4,41 +4,41 @@
  */
 import type { CommonParams, SingleState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
-import type { Claim, Court } from '../../../../../narration/testing/claim';
-import { majority, nodeIn, sentTo, writes } from '../../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/claim';
+import { getMajoritySize, getNodeSnapshot, getRecipients, hasPendingDiskWrite } from '../../../../../narration/testing/claim';
 
-export const N = String.raw`(n\d+)`;
-export const WHOM = String.raw`(n\d+|itself)`;
-export const B = String.raw`(\d+)`;
+export const NODE_PATTERN = String.raw`(n\d+)`;
+export const NODE_OR_SELF_PATTERN = String.raw`(n\d+|itself)`;
+export const NUMBER_PATTERN = String.raw`(\d+)`;
 const MS = String.raw`(\d+(?:\.\d+)?) ms`;
-export const rx = (source: string): RegExp => new RegExp(source, 'g');
+export const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
 
-const self = ({ step }: Court): string => step?.node ?? '';
-export const from = ({ step }: Court): string => step?.from ?? '';
-const came = ({ step }: Court): AnyMessage | null => step?.message ?? null;
-const before = ({ step }: Court): SingleState => step?.before as SingleState;
-const after = ({ step }: Court): SingleState => step?.after as SingleState;
+const self = ({ step }: ClaimContext): string => step?.node ?? '';
+export const getSender = ({ step }: ClaimContext): string => step?.from ?? '';
+const receivedMessage = ({ step }: ClaimContext): AnyMessage | null => step?.message ?? null;
+const before = ({ step }: ClaimContext): SingleState => step?.before as SingleState;
+const after = ({ step }: ClaimContext): SingleState => step?.after as SingleState;
 
 /** Returns true if `whom`, a node ID or "itself", names the sender of the handled message. */
-export function isSender(court: Court, whom: string): boolean {
-  return whom === 'itself' ? from(court) === self(court) : from(court) === whom;
+export function isSender(context: ClaimContext, whom: string): boolean {
+  return whom === 'itself' ? getSender(context) === self(context) : getSender(context) === whom;
 }
 
-export function carries(court: Court, field: string, value: string): boolean {
-  return String(came(court)?.[field]) === value;
+export function messageFieldEquals(context: ClaimContext, field: string, value: string): boolean {
+  return String(receivedMessage(context)?.[field]) === value;
 }
 
 /** Returns true if the step sends this message type to every node, including the sender. */
-function toAll(court: Court, type: string, fits?: (message: AnyMessage) => boolean): boolean {
-  const to = sentTo(court, type, (message) => fits?.(message as AnyMessage) ?? true);
-  return court.ids.every((id) => to.includes(id));
+function sendsToAll(context: ClaimContext, type: string, matches?: (message: AnyMessage) => boolean): boolean {
+  const to = getRecipients(context, type, (message) => matches?.(message as AnyMessage) ?? true);
+  return context.ids.every((id) => to.includes(id));
 }
 
-export function sends({ step }: Court): number {
+export function countSends({ step }: ClaimContext): number {
   return step?.effects.filter((effect) => effect.do === 'send').length ?? 0;
 }
 
-function sets({ step }: Court, timer: string, ms: string): boolean {
+function setsTimer({ step }: ClaimContext, timer: string, ms: string): boolean {
   return (
     step?.effects.some(
       (effect) =>
@@ -49,7 +49,7 @@ function sets({ step }: Court, timer: string, ms: string): boolean {
   );
 }
 
-function proposes({ step, ids, rank }: Court, node: string): boolean {
+function isProposer({ step, ids, rank }: ClaimContext, node: string): boolean {
   const { proposers } = step!.params as CommonParams;
   if (proposers === 'all') return true;
   if (proposers !== 'one') return proposers.includes(node);
@@ -59,213 +59,213 @@ function proposes({ step, ids, rank }: Court, node: string): boolean {
 /**
  * Returns true if the step replies to the sender with a Nack for ballot `b` that reports `maxBal`.
  */
-export function refused(court: Court, b: string, maxBal: string): boolean {
-  const fits = (message: { readonly [field: string]: unknown }): boolean =>
+export function hasSentNack(context: ClaimContext, b: string, maxBal: string): boolean {
+  const matches = (message: { readonly [field: string]: unknown }): boolean =>
     message['b'] === Number(b) && message['maxBal'] === Number(maxBal);
-  return sentTo(court, 'Nack', fits).includes(from(court));
+  return getRecipients(context, 'Nack', matches).includes(getSender(context));
 }
 
 /** Claims about ballots, promises and rejections that both Paxos variants share. */
-export const ballots: readonly Claim[] = [
+export const sharedBallotClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`starts ballot ${B}`),
-    holds: (court, b) =>
-      after(court).ballot === Number(b) && after(court).stable.lastTried === Number(b),
+    words: globalRegex(`starts ballot ${NUMBER_PATTERN}`),
+    holds: (context, b) =>
+      after(context).ballot === Number(b) && after(context).stable.lastTried === Number(b),
   },
   {
-    words: rx('sends Prepare to all acceptors'),
-    holds: (court) => toAll(court, 'Prepare', ({ b }) => b === after(court).ballot),
+    words: globalRegex('sends Prepare to all acceptors'),
+    holds: (context) => sendsToAll(context, 'Prepare', ({ b }) => b === after(context).ballot),
   },
   {
-    words: rx('writes it to disk before sending Prepare'),
-    holds: (court) => writes(court) && sends(court) === 0,
+    words: globalRegex('writes it to disk before sending Prepare'),
+    holds: (context) => hasPendingDiskWrite(context) && countSends(context) === 0,
   },
-  { words: rx(`^${N} restarts`), holds: ({ step }) => step?.event.kind === 'restart' },
+  { words: globalRegex(`^${NODE_PATTERN} restarts`), holds: ({ step }) => step?.event.kind === 'restart' },
   {
-    words: rx(`^${N} sends Promise\\(${B}\\) to ${WHOM}`),
-    holds: (court, _node, b = '', whom = '') =>
-      isSender(court, whom) &&
-      sentTo(court, 'Promise', (message) => message['b'] === Number(b)).includes(from(court)) &&
-      Number(b) > before(court).stable.maxBal,
-  },
-  {
-    words: rx(`writes ballot ${B} to disk before sending a Promise to ${WHOM}`),
-    holds: (court, b = '', whom = '') =>
-      writes(court) && sends(court) === 0 && isSender(court, whom) && carries(court, 'b', b),
+    words: globalRegex(`^${NODE_PATTERN} sends Promise\\(${NUMBER_PATTERN}\\) to ${NODE_OR_SELF_PATTERN}`),
+    holds: (context, _node, b = '', whom = '') =>
+      isSender(context, whom) &&
+      getRecipients(context, 'Promise', (message) => message['b'] === Number(b)).includes(getSender(context)) &&
+      Number(b) > before(context).stable.maxBal,
   },
   {
-    words: rx(`rejects Prepare\\(${B}\\) from ${WHOM} because it has already promised ballot ${B}`),
-    holds: (court, b = '', whom = '', maxBal = '') =>
-      isSender(court, whom) && refused(court, b, maxBal),
+    words: globalRegex(`writes ballot ${NUMBER_PATTERN} to disk before sending a Promise to ${NODE_OR_SELF_PATTERN}`),
+    holds: (context, b = '', whom = '') =>
+      hasPendingDiskWrite(context) && countSends(context) === 0 && isSender(context, whom) && messageFieldEquals(context, 'b', b),
   },
   {
-    words: rx(`^${N} receives a Nack for ballot ${B} from ${WHOM}\\. .* promised ballot ${B}`),
-    holds: (court, node, b = '', whom = '', maxBal = '') =>
-      node === self(court) &&
-      isSender(court, whom) &&
-      carries(court, 'b', b) &&
-      carries(court, 'maxBal', maxBal),
+    words: globalRegex(`rejects Prepare\\(${NUMBER_PATTERN}\\) from ${NODE_OR_SELF_PATTERN} because it has already promised ballot ${NUMBER_PATTERN}`),
+    holds: (context, b = '', whom = '', maxBal = '') =>
+      isSender(context, whom) && hasSentNack(context, b, maxBal),
   },
   {
-    words: rx(`ignores Prepare\\(${B}\\) from ${WHOM} because it has already promised ballot ${B}`),
-    holds: (court, b = '', whom = '', maxBal = '') =>
-      isSender(court, whom) &&
-      carries(court, 'b', b) &&
-      sends(court) === 0 &&
-      before(court).stable.maxBal === Number(maxBal),
+    words: globalRegex(`^${NODE_PATTERN} receives a Nack for ballot ${NUMBER_PATTERN} from ${NODE_OR_SELF_PATTERN}\\. .* promised ballot ${NUMBER_PATTERN}`),
+    holds: (context, node, b = '', whom = '', maxBal = '') =>
+      node === self(context) &&
+      isSender(context, whom) &&
+      messageFieldEquals(context, 'b', b) &&
+      messageFieldEquals(context, 'maxBal', maxBal),
   },
   {
-    words: rx(`has ${B} of the ${B} promises it needs for ballot ${B}`),
-    holds: (court, yes, needed, b) =>
-      after(court).promises.length === Number(yes) &&
+    words: globalRegex(`ignores Prepare\\(${NUMBER_PATTERN}\\) from ${NODE_OR_SELF_PATTERN} because it has already promised ballot ${NUMBER_PATTERN}`),
+    holds: (context, b = '', whom = '', maxBal = '') =>
+      isSender(context, whom) &&
+      messageFieldEquals(context, 'b', b) &&
+      countSends(context) === 0 &&
+      before(context).stable.maxBal === Number(maxBal),
+  },
+  {
+    words: globalRegex(`has ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} promises it needs for ballot ${NUMBER_PATTERN}`),
+    holds: (context, yes, needed, b) =>
+      after(context).promises.length === Number(yes) &&
       Number(yes) < Number(needed) &&
-      majority(court) === Number(needed) &&
-      after(court).ballot === Number(b),
+      getMajoritySize(context) === Number(needed) &&
+      after(context).ballot === Number(b),
   },
   {
-    words: rx(`^A majority has promised ballot ${B}`),
-    holds: (court, b) =>
-      after(court).ballot === Number(b) && before(court).promises.length + 1 >= majority(court),
+    words: globalRegex(`^A majority has promised ballot ${NUMBER_PATTERN}`),
+    holds: (context, b) =>
+      after(context).ballot === Number(b) && before(context).promises.length + 1 >= getMajoritySize(context),
   },
   {
-    words: rx(`ignores a late Promise for ballot ${B}`),
-    holds: (court, b = '') => carries(court, 'b', b) && sends(court) === 0,
+    words: globalRegex(`ignores a late Promise for ballot ${NUMBER_PATTERN}`),
+    holds: (context, b = '') => messageFieldEquals(context, 'b', b) && countSends(context) === 0,
   },
   {
-    words: rx(`^Ballot ${B} can no longer win a majority`),
-    holds: (court, b) =>
-      before(court).ballot === Number(b) &&
-      court.ids.length - before(court).refusals.length - 1 < majority(court),
+    words: globalRegex(`^Ballot ${NUMBER_PATTERN} can no longer win a majority`),
+    holds: (context, b) =>
+      before(context).ballot === Number(b) &&
+      context.ids.length - before(context).refusals.length - 1 < getMajoritySize(context),
   },
   {
-    words: rx(`Nack from ${WHOM} reporting ballot ${B}, but it has already abandoned ballot ${B}`),
-    holds: (court, whom = '', maxBal = '', b = '') =>
-      isSender(court, whom) && carries(court, 'b', b) && carries(court, 'maxBal', maxBal),
+    words: globalRegex(`Nack from ${NODE_OR_SELF_PATTERN} reporting ballot ${NUMBER_PATTERN}, but it has already abandoned ballot ${NUMBER_PATTERN}`),
+    holds: (context, whom = '', maxBal = '', b = '') =>
+      isSender(context, whom) && messageFieldEquals(context, 'b', b) && messageFieldEquals(context, 'maxBal', maxBal),
   },
-  { words: rx('silently ignores'), holds: (court) => sends(court) === 0 },
+  { words: globalRegex('silently ignores'), holds: (context) => countSends(context) === 0 },
 ];
 
-const single: readonly Claim[] = [
+const singleDecreeClaims: readonly CaptionClaim[] = [
   {
-    words: rx(`^It is ${N}’s turn to propose`),
-    holds: (court, node = '') => self(court) === node && proposes(court, node),
+    words: globalRegex(`^It is ${NODE_PATTERN}’s turn to propose`),
+    holds: (context, node = '') => self(context) === node && isProposer(context, node),
   },
   {
-    words: rx(`^${N} times out without a decision`),
-    holds: (court) => before(court).chosen === null,
+    words: globalRegex(`^${NODE_PATTERN} times out without a decision`),
+    holds: (context) => before(context).chosen === null,
   },
   {
-    words: rx(`abandons ballot ${B}`),
-    holds: (court, old) => before(court).ballot === Number(old),
+    words: globalRegex(`abandons ballot ${NUMBER_PATTERN}`),
+    holds: (context, old) => before(context).ballot === Number(old),
   },
   {
-    words: rx(`will send its first Prepare in ${MS}`),
-    holds: (court, ms = '') => sets(court, 'propose', ms) && sends(court) === 0,
+    words: globalRegex(`will send its first Prepare in ${MS}`),
+    holds: (context, ms = '') => setsTimer(context, 'propose', ms) && countSends(context) === 0,
   },
   {
-    words: rx(`${N} (?:starts|restarts)\\. It is not a proposer`),
-    holds: (court, node = '') => !proposes(court, node) && sends(court) === 0,
+    words: globalRegex(`${NODE_PATTERN} (?:starts|restarts)\\. It is not a proposer`),
+    holds: (context, node = '') => !isProposer(context, node) && countSends(context) === 0,
   },
   {
-    words: rx(`without knowing the chosen value\\. Unless it learns the value within ${MS}`),
-    holds: (court, ms = '') => after(court).chosen === null && sets(court, 'retry', ms),
+    words: globalRegex(`without knowing the chosen value\\. Unless it learns the value within ${MS}`),
+    holds: (context, ms = '') => after(context).chosen === null && setsTimer(context, 'retry', ms),
   },
   {
-    words: rx(`^The run starts with ${N} already chosen`),
-    holds: (court, node) => after(court).chosen === node,
+    words: globalRegex(`^The run starts with ${NODE_PATTERN} already chosen`),
+    holds: (context, node) => after(context).chosen === node,
   },
   {
-    words: rx(`already knows that ${N} is the chosen leader`),
-    holds: (court, chosen) => after(court).chosen === chosen,
+    words: globalRegex(`already knows that ${NODE_PATTERN} is the chosen leader`),
+    holds: (context, chosen) => after(context).chosen === chosen,
   },
   {
-    words: rx(`already knows that ${N} was chosen\\.`),
-    holds: (court, chosen) => before(court).chosen === chosen && after(court).chosen === chosen,
+    words: globalRegex(`already knows that ${NODE_PATTERN} was chosen\\.`),
+    holds: (context, chosen) => before(context).chosen === chosen && after(context).chosen === chosen,
   },
   {
-    words: rx('It has not accepted a value yet'),
-    holds: (court) => before(court).stable.maxVal === null,
+    words: globalRegex('It has not accepted a value yet'),
+    holds: (context) => before(context).stable.maxVal === null,
   },
   {
-    words: rx(`report(?:s)? that it accepted ${N} in ballot ${B}`),
-    holds: (court, value, b) =>
-      before(court).stable.maxVal === value && before(court).stable.maxVBal === Number(b),
+    words: globalRegex(`report(?:s)? that it accepted ${NODE_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    holds: (context, value, b) =>
+      before(context).stable.maxVal === value && before(context).stable.maxVBal === Number(b),
   },
   {
-    words: rx('no acceptor reported a value'),
-    holds: (court) => after(court).promises.every(({ vVal }) => vVal === null),
+    words: globalRegex('no acceptor reported a value'),
+    holds: (context) => after(context).promises.every(({ vVal }) => vVal === null),
   },
   {
-    words: rx(`${N} sends Accept with itself as the value|must propose ${N}`),
-    holds: (court, own, adopted) =>
-      toAll(court, 'Accept', ({ v, b }) => v === (own || adopted) && b === after(court).ballot),
+    words: globalRegex(`${NODE_PATTERN} sends Accept with itself as the value|must propose ${NODE_PATTERN}`),
+    holds: (context, own, adopted) =>
+      sendsToAll(context, 'Accept', ({ v, b }) => v === (own || adopted) && b === after(context).ballot),
   },
   {
-    words: rx(`The latest value reported is ${N}, from ballot ${B}`),
-    holds: (court, value, b) =>
-      after(court).promises.every(({ vBal }) => vBal <= Number(b)) &&
-      after(court).promises.some(({ vBal, vVal }) => vBal === Number(b) && vVal === value),
+    words: globalRegex(`The latest value reported is ${NODE_PATTERN}, from ballot ${NUMBER_PATTERN}`),
+    holds: (context, value, b) =>
+      after(context).promises.every(({ vBal }) => vBal <= Number(b)) &&
+      after(context).promises.some(({ vBal, vVal }) => vBal === Number(b) && vVal === value),
   },
   {
-    words: rx(`^${N} accepts ${N} in ballot ${B}`),
-    holds: (court, _node, value = '', b = '') =>
-      carries(court, 'v', value) &&
-      carries(court, 'b', b) &&
-      Number(b) >= before(court).stable.maxBal &&
-      after(court).stable.maxVal === value,
+    words: globalRegex(`^${NODE_PATTERN} accepts ${NODE_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    holds: (context, _node, value = '', b = '') =>
+      messageFieldEquals(context, 'v', value) &&
+      messageFieldEquals(context, 'b', b) &&
+      Number(b) >= before(context).stable.maxBal &&
+      after(context).stable.maxVal === value,
   },
   {
-    words: rx(`accepts .* and sends Accepted to (n\\d+|itself|all learners)`),
-    holds: (court, whom = '') =>
+    words: globalRegex(`accepts .* and sends Accepted to (n\\d+|itself|all learners)`),
+    holds: (context, whom = '') =>
       whom === 'all learners'
-        ? toAll(court, 'Accepted')
-        : isSender(court, whom) && sentTo(court, 'Accepted').join() === from(court),
+        ? sendsToAll(context, 'Accepted')
+        : isSender(context, whom) && getRecipients(context, 'Accepted').join() === getSender(context),
   },
   {
-    words: rx('writes the value to disk before replying'),
-    holds: (court) => writes(court) && sends(court) === 0,
+    words: globalRegex('writes the value to disk before replying'),
+    holds: (context) => hasPendingDiskWrite(context) && countSends(context) === 0,
   },
   {
-    words: rx(
-      `(?:rejects|ignores) the value ${N} in ballot ${B}.* it has already promised ballot ${B}`,
+    words: globalRegex(
+      `(?:rejects|ignores) the value ${NODE_PATTERN} in ballot ${NUMBER_PATTERN}.* it has already promised ballot ${NUMBER_PATTERN}`,
     ),
-    holds: (court, value = '', b = '', maxBal) =>
-      carries(court, 'v', value) &&
-      carries(court, 'b', b) &&
-      before(court).stable.maxBal === Number(maxBal),
+    holds: (context, value = '', b = '', maxBal) =>
+      messageFieldEquals(context, 'v', value) &&
+      messageFieldEquals(context, 'b', b) &&
+      before(context).stable.maxBal === Number(maxBal),
   },
   {
-    words: rx(`in ballot ${B} with a Nack because it has already promised ballot ${B}`),
-    holds: (court, b = '', maxBal = '') => refused(court, b, maxBal),
+    words: globalRegex(`in ballot ${NUMBER_PATTERN} with a Nack because it has already promised ballot ${NUMBER_PATTERN}`),
+    holds: (context, b = '', maxBal = '') => hasSentNack(context, b, maxBal),
   },
   {
-    words: rx(`has counted ${B} of the ${B} acceptances needed to choose ${N} in ballot ${B}`),
-    holds: (court, yes, needed, value = '', b = '') =>
-      carries(court, 'v', value) &&
-      majority(court) === Number(needed) &&
-      after(court).acceptances.find(({ ballot }) => ballot === Number(b))?.from.length ===
+    words: globalRegex(`has counted ${NUMBER_PATTERN} of the ${NUMBER_PATTERN} acceptances needed to choose ${NODE_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    holds: (context, yes, needed, value = '', b = '') =>
+      messageFieldEquals(context, 'v', value) &&
+      getMajoritySize(context) === Number(needed) &&
+      after(context).acceptances.find(({ ballot }) => ballot === Number(b))?.from.length ===
         Number(yes),
   },
   {
-    words: rx(`^A majority has accepted ${N} in ballot ${B}`),
-    holds: (court, value, b) =>
-      before(court).chosen === null &&
-      after(court).chosen === value &&
-      (after(court).acceptances.find(({ ballot }) => ballot === Number(b))?.from.length ?? 0) >=
-        majority(court),
+    words: globalRegex(`^A majority has accepted ${NODE_PATTERN} in ballot ${NUMBER_PATTERN}`),
+    holds: (context, value, b) =>
+      before(context).chosen === null &&
+      after(context).chosen === value &&
+      (after(context).acceptances.find(({ ballot }) => ballot === Number(b))?.from.length ?? 0) >=
+        getMajoritySize(context),
   },
   {
-    words: rx(`sends Chosen to the other nodes\\.$`),
-    holds: (court) => sentTo(court, 'Chosen').length === court.ids.length - 1,
+    words: globalRegex(`sends Chosen to the other nodes\\.$`),
+    holds: (context) => getRecipients(context, 'Chosen').length === context.ids.length - 1,
   },
   {
-    words: rx(`^${N} learns from ${N} that ${N} was chosen in ballot ${B}`),
-    holds: (court, node = '', whom, value, b = '') =>
-      from(court) === whom &&
-      carries(court, 'b', b) &&
-      before(court).chosen === null &&
-      nodeIn(court.now, node).leader === value,
+    words: globalRegex(`^${NODE_PATTERN} learns from ${NODE_PATTERN} that ${NODE_PATTERN} was chosen in ballot ${NUMBER_PATTERN}`),
+    holds: (context, node = '', whom, value, b = '') =>
+      getSender(context) === whom &&
+      messageFieldEquals(context, 'b', b) &&
+      before(context).chosen === null &&
+      getNodeSnapshot(context.now, node).leader === value,
   },
 ];
 
-export const claims: readonly Claim[] = [...ballots, ...single];
+export const claims: readonly CaptionClaim[] = [...sharedBallotClaims, ...singleDecreeClaims];
