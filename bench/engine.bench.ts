@@ -1,8 +1,8 @@
 /** The kernel's throughput relative to the yardstick, and the cost per event as the cluster grows. */
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { Kernel } from '../src/engine/kernel';
-import type { RunSpec } from '../src/engine/spec';
-import { createTestSpec } from '../src/engine/testing/driver';
+import type { RunSpec } from '../src/engine/runSpec';
+import { createTestSpec } from '../src/engine/testing/clusterDriver';
 import { Trace } from '../src/engine/trace';
 import { measureBestRate } from './measure';
 import type { Bench, BenchResult } from './types';

@@ -4,7 +4,7 @@
  */
 import { algorithm as raft } from '../src/algorithms/raft/index';
 import { RandomStream } from '../src/lib/random';
-import { getKeyEvents } from '../src/narration/beats';
+import { getKeyEvents } from '../src/narration/keyEventList';
 import { loadProperties } from '../src/properties/registry';
 import type { Scenario } from '../src/scenario/types';
 import { createSession } from '../src/session/createSession';

@@ -4,10 +4,10 @@
  */
 import { availableParallelism } from 'node:os';
 import { algorithm as raft } from '../src/algorithms/raft/index';
-import { runJobs, startWorker } from '../src/cli/pool';
+import { runJobs, startWorker } from '../src/cli/workerPool';
 import { runBatch } from '../src/lab/batch';
 import type { BatchResult } from '../src/lab/batch';
-import { runLab } from '../src/lab/lab';
+import { runLab } from '../src/lab/runLab';
 import type { Scenario } from '../src/scenario/types';
 import { measureSeconds } from './measure';
 import type { Bench, BenchResult } from './types';

@@ -1,13 +1,13 @@
 /** Runs axe accessibility checks on every view, in both themes. */
 import AxeBuilder from '@axe-core/playwright';
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/test';
-import { INJECTED_ERROR_PATTERN, injectRenderError, installErrorInjection, injectRenderErrorOnLoad } from './support/breaking';
-import { createBrokenLinks } from './support/broken';
-import { ConclavePage } from './support/conclave';
-import { openLesson, openSpeakerNotes } from './support/lecture';
-import { SERVICE_ALGORITHMS, WORKLOAD_ALGORITHM_PAIRS } from './support/services';
-import { findStateMoment } from './support/states';
+import { expect, SLOW, test } from './support/fixtures';
+import { INJECTED_ERROR_PATTERN, injectRenderError, installErrorInjection, injectRenderErrorOnLoad } from './support/errorInjection';
+import { createBrokenLinks } from './support/brokenLinks';
+import { ConclavePage } from './support/conclavePage';
+import { openLesson, openSpeakerNotes } from './support/lessonPresentation';
+import { SERVICE_ALGORITHMS, WORKLOAD_ALGORITHM_PAIRS } from './support/serviceScenarios';
+import { findStateMoment } from './support/clusterStates';
 
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 

@@ -4,9 +4,9 @@
  */
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator } from 'playwright/test';
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { createShareLink, findFirstMoment } from './support/moments';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { createShareLink, findFirstMoment } from './support/runMoments';
 import type { Scenario } from '../src/scenario/types';
 
 const CRASH: Scenario = {

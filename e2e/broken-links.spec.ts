@@ -2,9 +2,9 @@
  * Tests that an invalid link shows a clear error, offers a way to continue and does not lose the
  * user's work.
  */
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { createBrokenLinks } from './support/broken';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { createBrokenLinks } from './support/brokenLinks';
 
 /** The limit on the length of an error message. */
 const MAX_MESSAGE_LENGTH = 300;

@@ -5,9 +5,9 @@
 import type { Locator, Page } from 'playwright/test';
 import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Command, Scenario } from '../src/scenario/types';
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { getSelfDeclaredLeaders, createShareLink, findFirstMoment } from './support/moments';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { getSelfDeclaredLeaders, createShareLink, findFirstMoment } from './support/runMoments';
 
 /** The visible caption, as opposed to the live region that screen readers announce. */
 const getVisibleCaption = (page: Page): Locator => page.locator('[data-caption]');

@@ -3,8 +3,8 @@
  * it as a link and exiting it.
  */
 import type { Locator, Page } from 'playwright/test';
-import { ConclavePage, parseNodeId } from './support/conclave';
-import { expect, SLOW, test } from './support/test';
+import { ConclavePage, parseNodeId } from './support/conclavePage';
+import { expect, SLOW, test } from './support/fixtures';
 
 test.use({ speedFactor: 6, contextOptions: { reducedMotion: 'reduce' } });
 

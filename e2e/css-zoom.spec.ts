@@ -1,8 +1,8 @@
 /** Pointer input on elements that are scaled with CSS `zoom`, under both ways in which browsers report their geometry. */
 import type { Locator, Page } from 'playwright/test';
-import { ConclavePage } from './support/conclave';
-import { findFirstMoment } from './support/moments';
-import { expect, SLOW, slowUnless, test } from './support/test';
+import { ConclavePage } from './support/conclavePage';
+import { findFirstMoment } from './support/runMoments';
+import { expect, SLOW, slowUnless, test } from './support/fixtures';
 
 test.use({ viewport: { width: 1024, height: 768 } });
 

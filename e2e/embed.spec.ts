@@ -6,10 +6,10 @@ import type { FrameLocator, Page } from 'playwright/test';
 import { algorithmRegistry } from '../src/algorithms/registry';
 import type { Scenario } from '../src/scenario/types';
 import { workloadKinds } from '../src/workloads/registry';
-import { ConclavePage } from './support/conclave';
-import { createShareLink, findFirstMoment } from './support/moments';
-import { serveHtmlPage, serveBuiltApp } from './support/site';
-import { expect, LONG, SLOW, test } from './support/test';
+import { ConclavePage } from './support/conclavePage';
+import { createShareLink, findFirstMoment } from './support/runMoments';
+import { serveHtmlPage, serveBuiltApp } from './support/testServers';
+import { expect, LONG, SLOW, test } from './support/fixtures';
 
 /** These tests start two more local servers on other ports. */
 test.use({ tolerated: [/^request left: http:\/\/127\.0\.0\.1:/] });

@@ -4,12 +4,12 @@ import { fileURLToPath } from 'node:url';
 import AxeBuilder from '@axe-core/playwright';
 import type { Download, Page } from 'playwright/test';
 import { runnerImport } from 'vite';
-import type { LibraryEntry } from '../src/scenario/library';
+import type { LibraryEntry } from '../src/scenario/scenarioLibrary';
 import { MAX_PLAYBACK_SPEED } from '../src/scenario/limits';
-import { ConclavePage } from './support/conclave';
-import { createShareLink } from './support/moments';
-import { findStateMoment } from './support/states';
-import { expect, LONG, SLOW, test } from './support/test';
+import { ConclavePage } from './support/conclavePage';
+import { createShareLink } from './support/runMoments';
+import { findStateMoment } from './support/clusterStates';
+import { expect, LONG, SLOW, test } from './support/fixtures';
 
 async function openAt(page: Page, state: 'election' | 'crashed'): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);

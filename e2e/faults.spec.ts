@@ -3,8 +3,8 @@
  * share link replays it exactly.
  */
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
 import type { MenuItemName } from './support/menus';
 import {
   selectMenuPathByMouse,
@@ -14,8 +14,8 @@ import {
   openNodeMenuByKeyboard,
   openNodeMenuByMouse,
 } from './support/menus';
-import { expectReplay } from './support/replay';
-import { findStateMoment } from './support/states';
+import { expectReplay } from './support/expectReplay';
+import { findStateMoment } from './support/clusterStates';
 
 type ExpectedCommand = Readonly<Record<string, unknown>>;
 

@@ -2,8 +2,8 @@
  * Tests the first ten seconds of a visit: the initial view, crashing the leader and electing a new
  * one.
  */
-import { expect, SLOW, slowUnless, test } from './support/test';
-import { ConclavePage } from './support/conclave';
+import { expect, SLOW, slowUnless, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
 
 test("the first frame shows a playing cluster with a leader", async ({
   page,
@@ -87,7 +87,7 @@ test("the suggestion button crashes the leader, and playback at Auto speed elect
 
 test("clicking a message opens its card", async ({ page }) => {
   const conclave = new ConclavePage(page);
-  const { findStateMoment } = await import('./support/states');
+  const { findStateMoment } = await import('./support/clusterStates');
   const { fragment } = await findStateMoment('election', 'raft', 5);
   await conclave.open(fragment);
   const pill = conclave.stage.getByText('RequestVote', { exact: true }).first();

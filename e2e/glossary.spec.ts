@@ -4,9 +4,9 @@
  */
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { getSelfDeclaredLeaders, findFirstMoment } from './support/moments';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { getSelfDeclaredLeaders, findFirstMoment } from './support/runMoments';
 
 /** Opens a run with two leaders, whose caption contains glossary terms. */
 async function openPartitionedRun(

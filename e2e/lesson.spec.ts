@@ -3,8 +3,8 @@
  * the end of each scene, and the user's previous run is restored afterward.
  */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
 
 /** A high speed keeps the test short. */
 const show = { pace: 1000 };

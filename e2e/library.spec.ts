@@ -3,9 +3,9 @@
  * descriptions.
  */
 import type { Scenario } from '../src/scenario/types';
-import { expect, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { createShareLink } from './support/moments';
+import { expect, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { createShareLink } from './support/runMoments';
 
 test("finds a scenario by category, search and command palette, and shows its name in the header and tab", async ({
   page,

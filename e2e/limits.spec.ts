@@ -1,7 +1,7 @@
 /** A run that would exhaust memory stops at a limit, and the page says so. */
-import { ConclavePage } from './support/conclave';
-import { createShareLink } from './support/moments';
-import { expect, LONG, test } from './support/test';
+import { ConclavePage } from './support/conclavePage';
+import { createShareLink } from './support/runMoments';
+import { expect, LONG, test } from './support/fixtures';
 
 test('a message storm stops at the limit of messages in flight', LONG, async ({ page }) => {
   test.setTimeout(180_000);

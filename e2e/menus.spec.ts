@@ -3,10 +3,10 @@
  * the window, and that the node menu is complete.
  */
 import type { Locator, Page } from 'playwright/test';
-import { expect, SLOW, slowUnless, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { createShareLink } from './support/moments';
-import { findStateMoment } from './support/states';
+import { expect, SLOW, slowUnless, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { createShareLink } from './support/runMoments';
+import { findStateMoment } from './support/clusterStates';
 
 interface Box {
   readonly x: number;

@@ -5,10 +5,10 @@
 import type { Page } from 'playwright/test';
 import { scenarios } from '../src/algorithms/bully/scenarios';
 import type { Scenario } from '../src/scenario/types';
-import { ConclavePage } from './support/conclave';
-import { findStateMoment } from './support/states';
-import { findFirstStep } from './support/steps';
-import { expect, SLOW, test } from './support/test';
+import { ConclavePage } from './support/conclavePage';
+import { findStateMoment } from './support/clusterStates';
+import { findFirstStep } from './support/findStep';
+import { expect, SLOW, test } from './support/fixtures';
 
 async function openChecks(page: Page, fragment: string): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);

@@ -2,10 +2,10 @@
  * Tests the Events panel: mouse and keyboard use, filters, long runs and scrolling during playback.
  */
 import type { Locator, Page } from 'playwright/test';
-import { ConclavePage } from './support/conclave';
-import { createOneHourLink, seekToEndOfHour } from './support/hour';
-import { findStateMoment } from './support/states';
-import { expect, SLOW, test } from './support/test';
+import { ConclavePage } from './support/conclavePage';
+import { createOneHourLink, seekToEndOfHour } from './support/longRun';
+import { findStateMoment } from './support/clusterStates';
+import { expect, SLOW, test } from './support/fixtures';
 
 async function openEvents(page: Page, fragment: string): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);

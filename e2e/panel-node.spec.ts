@@ -1,9 +1,9 @@
 /** Tests the Node panel: variables and their changes, timers, the inbox and what happens next. */
 import type { Locator, Page } from 'playwright/test';
 import type { Scenario } from '../src/scenario/types';
-import { ConclavePage } from './support/conclave';
-import { hasAppliedRule, findFirstStep } from './support/steps';
-import { expect, SLOW, test } from './support/test';
+import { ConclavePage } from './support/conclavePage';
+import { hasAppliedRule, findFirstStep } from './support/findStep';
+import { expect, SLOW, test } from './support/fixtures';
 
 const CRASH: Scenario = {
   v: 2,

@@ -1,9 +1,9 @@
 /** Tests the parameter form: applying changes live or with a restart, validation and undo. */
 import type { Page } from 'playwright/test';
 import { algorithmRegistry } from '../src/algorithms/registry';
-import { ConclavePage } from './support/conclave';
-import { findStateMoment } from './support/states';
-import { expect, SLOW, test } from './support/test';
+import { ConclavePage } from './support/conclavePage';
+import { findStateMoment } from './support/clusterStates';
+import { expect, SLOW, test } from './support/fixtures';
 
 async function openSettings(page: Page, state: 'rest' | 'election' = 'rest'): Promise<ConclavePage> {
   await page.emulateMedia({ reducedMotion: 'reduce' });

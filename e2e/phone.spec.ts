@@ -1,7 +1,7 @@
 /** Tests the main workflows on a phone, using only touch. */
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { findStateMoment } from './support/states';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { findStateMoment } from './support/clusterStates';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

@@ -1,7 +1,7 @@
 /** Tests printing: the cluster, caption, title and link fit on one page in the light theme. */
-import { decodeLink } from '../src/scenario/link';
-import { ConclavePage } from './support/conclave';
-import { expect, test } from './support/test';
+import { decodeLink } from '../src/scenario/shareLink';
+import { ConclavePage } from './support/conclavePage';
+import { expect, test } from './support/fixtures';
 
 test.use({ colorScheme: 'dark', runsIdleCallbacks: true });
 

@@ -3,10 +3,10 @@
  * etcd's own leader and the elected candidate.
  */
 import type { Locator } from 'playwright/test';
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { findFirstMoment } from './support/moments';
-import { getServiceSettings } from './support/services';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { findFirstMoment } from './support/runMoments';
+import { getServiceSettings } from './support/serviceScenarios';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -3,11 +3,11 @@
  * output.
  */
 import AxeBuilder from '@axe-core/playwright';
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { DESKTOP_MIN_SIZES, PHONE_MIN_SIZES, checkLayout } from './support/geometry';
-import { findStateMoment } from './support/states';
-import { TimelinePage } from './support/timeline';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { DESKTOP_MIN_SIZES, PHONE_MIN_SIZES, checkLayout } from './support/layoutChecks';
+import { findStateMoment } from './support/clusterStates';
+import { TimelinePage } from './support/timelinePage';
 
 /** Extracts the time from a text such as "n1. 1,086.1 ms: n1 receives AppendEntries from n3". */
 function parseTimeMs(text: string): number {

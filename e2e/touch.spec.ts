@@ -2,10 +2,10 @@
  * Tests touch gestures in the cluster view: tap, long press, pinch, two-finger pan and tap to zoom.
  */
 import type { CDPSession, Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { createShareLink } from './support/moments';
-import { findStateMoment } from './support/states';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { createShareLink } from './support/runMoments';
+import { findStateMoment } from './support/clusterStates';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 

@@ -2,11 +2,11 @@
  * Tests that a link keeps the view settings: position, speed, message mode, selection, timeline
  * range and node positions.
  */
-import { expect, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { createShareLink } from './support/moments';
+import { expect, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { createShareLink } from './support/runMoments';
 import type { ViewHints } from '../src/scenario/types';
-import { TimelinePage } from './support/timeline';
+import { TimelinePage } from './support/timelinePage';
 
 const VIEW: ViewHints = {
   at: 120,

@@ -1,9 +1,9 @@
 /** Tests zooming and panning by wheel, keyboard and drag, and that they do not affect the run. */
 import type { Page } from 'playwright/test';
-import { expect, SLOW, test } from './support/test';
-import { ConclavePage } from './support/conclave';
-import { createShareLink } from './support/moments';
-import { findStateMoment } from './support/states';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { createShareLink } from './support/runMoments';
+import { findStateMoment } from './support/clusterStates';
 
 /** Returns the smallest rendered font size in the cluster view, in CSS px. */
 function getSmallestFontSize(conclave: ConclavePage): Promise<number> {

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../src/algorithms/registry';
-import { isCompleteAlgorithm } from '../src/algorithms/testing/complete';
+import { isCompleteAlgorithm } from '../src/algorithms/testing/completeAlgorithms';
 import { ROOT } from './lib/project.mjs';
 
 const listPages = (folder: string): string[] =>

@@ -36,7 +36,7 @@ const runLongUnitTests = () =>
       'related',
       '--run',
       '--reporter=dot',
-      'src/lib/testing/amount.ts',
+      'src/lib/testing/testDepth.ts',
       ...LONG_TESTS,
     ],
     { env: { CONCLAVE_WHOLE: '1' } },

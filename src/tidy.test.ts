@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, normalize, relative } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { COMPLETE_ALGORITHMS } from './algorithms/testing/complete';
+import { COMPLETE_ALGORITHMS } from './algorithms/testing/completeAlgorithms';
 
 const ROOT = join(import.meta.dirname, '..');
 const IGNORED =

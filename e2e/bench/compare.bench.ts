@@ -2,11 +2,11 @@
  * Measures the frame cost of two and three compared clusters relative to a single one, and whether
  * two fit in one frame.
  */
-import { ConclavePage } from '../support/conclave';
-import { createShareLink } from '../support/moments';
-import { expect, test } from '../support/test';
-import type { FrameStats } from './frames';
-import { measureBestOfThree, reportBenchmarkResult, installFrameTimer } from './frames';
+import { ConclavePage } from '../support/conclavePage';
+import { createShareLink } from '../support/runMoments';
+import { expect, test } from '../support/fixtures';
+import type { FrameStats } from './frameTiming';
+import { measureBestOfThree, reportBenchmarkResult, installFrameTimer } from './frameTiming';
 
 /** The frame budget at 60 fps. */
 const FRAME_MS = 1000 / 60;

@@ -6,11 +6,11 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import type { Browser, Page } from 'playwright/test';
 import { preview } from 'vite';
-import { ConclavePage } from '../support/conclave';
-import { expect, test } from '../support/test';
-import { TimelinePage } from '../support/timeline';
-import { buildBaselinePage } from './bare';
-import { reportBenchmarkResult } from './frames';
+import { ConclavePage } from '../support/conclavePage';
+import { expect, test } from '../support/fixtures';
+import { TimelinePage } from '../support/timelinePage';
+import { buildBaselinePage } from './baselinePage';
+import { reportBenchmarkResult } from './frameTiming';
 
 const LOADS = 9;
 const MAX_KB = 320;

@@ -3,12 +3,12 @@
  * 500 messages.
  */
 import type { Scenario } from '../../src/scenario/types';
-import { ConclavePage } from '../support/conclave';
-import { createShareLink, findFirstMoment } from '../support/moments';
-import { SERVICE_ALGORITHMS, getServiceSettings } from '../support/services';
-import { expect, test } from '../support/test';
-import type { FrameStats } from './frames';
-import { measureBestOfThree, reportBenchmarkResult, installFrameTimer } from './frames';
+import { ConclavePage } from '../support/conclavePage';
+import { createShareLink, findFirstMoment } from '../support/runMoments';
+import { SERVICE_ALGORITHMS, getServiceSettings } from '../support/serviceScenarios';
+import { expect, test } from '../support/fixtures';
+import type { FrameStats } from './frameTiming';
+import { measureBestOfThree, reportBenchmarkResult, installFrameTimer } from './frameTiming';
 
 /** Reports all results before asserting any of them. */
 function checkFrameGoals(

@@ -4,12 +4,12 @@
  */
 import type { Page } from 'playwright/test';
 import type { Scenario } from '../../src/scenario/types';
-import { ConclavePage } from '../support/conclave';
-import { findFirstMoment } from '../support/moments';
-import { expect, test } from '../support/test';
-import { TimelinePage } from '../support/timeline';
-import type { FrameStats } from './frames';
-import { measureFrames, reportBenchmarkResult, installFrameTimer } from './frames';
+import { ConclavePage } from '../support/conclavePage';
+import { findFirstMoment } from '../support/runMoments';
+import { expect, test } from '../support/fixtures';
+import { TimelinePage } from '../support/timelinePage';
+import type { FrameStats } from './frameTiming';
+import { measureFrames, reportBenchmarkResult, installFrameTimer } from './frameTiming';
 
 const FRAMES = 240;
 const EVENTS = 100_000;

@@ -7,7 +7,7 @@ import type { EngineRequest } from './answer';
 import { answer } from './answer';
 
 export { answer };
-export { describeCheckpointMismatch } from '../../src/tests/golden/quarters';
+export { describeCheckpointMismatch } from '../../src/tests/golden/checkpoints';
 export { toComparableRecording, formatDivergence, findFirstDivergence } from '../../src/session/divergence';
 
 /** The `workerData` value that identifies the script's worker thread. */

@@ -3,11 +3,11 @@
  * screenshot matrix and the docs images.
  */
 import type { Page } from 'playwright/test';
-import { expect } from '../support/test';
-import { ConclavePage } from '../support/conclave';
-import type { ClusterState } from '../support/states';
-import type { RunMoment } from '../support/moments';
-import { findStateIfReachable, findStateMoment } from '../support/states';
+import { expect } from '../support/fixtures';
+import { ConclavePage } from '../support/conclavePage';
+import type { ClusterState } from '../support/clusterStates';
+import type { RunMoment } from '../support/runMoments';
+import { findStateIfReachable, findStateMoment } from '../support/clusterStates';
 import { algorithmRegistry } from '../../src/algorithms/registry';
 
 export const SCREENSHOT_FOLDER = 'shots';

@@ -2,10 +2,10 @@
  * Takes screenshots of the timeline in a steady state, an election and a partition, at several
  * sizes.
  */
-import { ConclavePage } from '../support/conclave';
-import { TimelinePage } from '../support/timeline';
-import { test } from '../support/test';
-import type { ClusterState } from '../support/states';
+import { ConclavePage } from '../support/conclavePage';
+import { TimelinePage } from '../support/timelinePage';
+import { test } from '../support/fixtures';
+import type { ClusterState } from '../support/clusterStates';
 import type { Viewport } from './picture';
 import { ALGORITHMS, SCREENSHOT_FOLDER, showStateIfReachable, formatViewport, THEMES, emulateTheme } from './picture';
 

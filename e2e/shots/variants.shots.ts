@@ -3,8 +3,8 @@
  * different.
  */
 import { loadAlgorithm } from '../../src/algorithms/registry';
-import { findStateMoment } from '../support/states';
-import { test } from '../support/test';
+import { findStateMoment } from '../support/clusterStates';
+import { test } from '../support/fixtures';
 import type { Viewport } from './picture';
 import { ALGORITHMS, getScreenshotPath, showMoment, formatViewport, THEMES, emulateTheme } from './picture';
 

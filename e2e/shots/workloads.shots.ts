@@ -2,9 +2,9 @@
  * Takes screenshots of every workload, with its extra nodes and messages, in a steady state and
  * during an election.
  */
-import { WORKLOAD_ALGORITHM_PAIRS } from '../support/services';
-import { findStateMoment } from '../support/states';
-import { test } from '../support/test';
+import { WORKLOAD_ALGORITHM_PAIRS } from '../support/serviceScenarios';
+import { findStateMoment } from '../support/clusterStates';
+import { test } from '../support/fixtures';
 import { getScreenshotPath, showMoment, VIEWPORTS, formatViewport, THEMES, emulateTheme } from './picture';
 
 for (const [kind, algorithm] of WORKLOAD_ALGORITHM_PAIRS) {

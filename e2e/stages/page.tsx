@@ -1,21 +1,21 @@
 /** A test page with two cluster views, each with its own run, leader bar and playback controls. */
 import '../../src/styles/theme.css';
-import '../../src/ui/app/chrome.css';
-import '../../src/styles/strip.css';
+import '../../src/ui/app/layout.css';
+import '../../src/styles/leaderBar.css';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { narrationTexts } from '../../src/narration/texts';
+import { narrationTexts } from '../../src/narration/narrationTexts';
 import type { Scenario } from '../../src/scenario/types';
 import { createSession } from '../../src/session/createSession';
 import type { App } from '../../src/ui/state/context/app';
 import { AppContext } from '../../src/ui/state/context/app';
-import { PlaybackBar } from '../../src/ui/features/playback/Transport';
-import { composeApp } from '../../src/ui/app/compose';
+import { PlaybackBar } from '../../src/ui/features/playback/PlaybackBar';
+import { composeApp } from '../../src/ui/app/composeApp';
 import { loadAlgorithmWithProperties } from '../../src/ui/state/persistence/loadAlgorithm';
-import { initPageTranslations } from '../../src/ui/app/setup';
-import { seekToFirstLeader } from '../../src/ui/state/persistence/opening';
+import { initPageTranslations } from '../../src/ui/app/i18nSetup';
+import { seekToFirstLeader } from '../../src/ui/state/persistence/createRunAccess';
 import { Stage } from '../../src/ui/features/stage/Stage';
-import { LeaderBar } from '../../src/ui/features/leader-bar/Strip';
+import { LeaderBar } from '../../src/ui/features/leader-bar/LeaderBar';
 
 const SCENARIOS: readonly Scenario[] = [
   { v: 2, algorithm: 'raft', nodes: 5, seed: '7' },

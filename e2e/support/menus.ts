@@ -1,7 +1,7 @@
 /** Helpers for using action menus by mouse and by keyboard. */
 import type { Locator, Page } from 'playwright/test';
-import type { ConclavePage } from './conclave';
-import { expect } from './test';
+import type { ConclavePage } from './conclavePage';
+import { expect } from './fixtures';
 
 /** An exact name, or a pattern for an item whose name contains varying numbers. */
 export type MenuItemName = string | RegExp;

@@ -4,13 +4,13 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { AnyMessage, FieldKind, ProtocolLayer, LayerState, Step } from '../engine/protocol';
-import { freezeDeep } from '../engine/testing/freeze';
-import { sampleTestCases } from '../lib/testing/amount';
+import { freezeDeep } from '../engine/testing/freezeDeep';
+import { sampleTestCases } from '../lib/testing/testDepth';
 import { getPropertyCategory } from '../properties/category';
 import { loadProperties } from '../properties/registry';
-import { isCompleteAlgorithm } from './testing/complete';
-import { createFaultFreeRunSpec, allVariants, listVariantScenarios, runToCompletion, createPresetRunSpec, createFaultyRunSpec, listParamVariations } from './testing/variants';
-import { getAlgorithmPresets, hasOwnScenarios, getTextsWithPresets } from '../scenario/examples';
+import { isCompleteAlgorithm } from './testing/completeAlgorithms';
+import { createFaultFreeRunSpec, allVariants, listVariantScenarios, runToCompletion, createPresetRunSpec, createFaultyRunSpec, listParamVariations } from './testing/conformanceRuns';
+import { getAlgorithmPresets, hasOwnScenarios, getTextsWithPresets } from '../scenario/algorithmPresets';
 
 describe.each(sampleTestCases(allVariants).map((one) => [one.name, one] as const))('%s', (_, one) => {
   const { algorithm } = one;

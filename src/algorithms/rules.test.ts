@@ -4,11 +4,11 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { RuleCondition, RuleConditionTable, Step } from '../engine/protocol';
-import { sampleTestCases } from '../lib/testing/amount';
+import { sampleTestCases } from '../lib/testing/testDepth';
 import { doesRuleApply } from '../sdk/conditions';
-import { isCompleteAlgorithm } from './testing/complete';
-import type { VariantUnderTest } from './testing/variants';
-import { exerciseAllRules, allVariants, runToCompletion, createFaultyRunSpec } from './testing/variants';
+import { isCompleteAlgorithm } from './testing/completeAlgorithms';
+import type { VariantUnderTest } from './testing/conformanceRuns';
+import { exerciseAllRules, allVariants, runToCompletion, createFaultyRunSpec } from './testing/conformanceRuns';
 
 /** Pairs of a rule ID and the function that evaluates its conditions. */
 type GuardEntries = readonly (readonly [string, RuleConditionTable[string]])[];

@@ -1,7 +1,7 @@
 /** The parsed arguments of a subcommand, and validation of option values. */
-import { parseTypedNumber, getAmbiguousNumberReadings } from '../scenario/figure';
-import { findClosestWord } from '../scenario/nearest';
-import { createUsageError } from './exit';
+import { parseTypedNumber, getAmbiguousNumberReadings } from '../scenario/parseTypedNumber';
+import { findClosestWord } from '../scenario/fuzzyMatch';
+import { createUsageError } from './exitCodes';
 
 export interface CliArgs {
   /** The positional arguments. */

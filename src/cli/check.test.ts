@@ -6,8 +6,8 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
 import type { SwarmReport, NamedCounts } from '../fuzz/swarm';
 import type { CliIo } from './io';
-import { runCommandLine } from './command';
-import * as pool from './pool';
+import { runCommandLine } from './program';
+import * as pool from './workerPool';
 
 const LABELS: Record<string, string> = {
   crash: 'Internal error',

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { loadScenarioLink } from '../scenario/load';
+import { loadScenarioLink } from '../scenario/loadScenario';
 import { listLanAddresses, resolveStartContent, renderQrCode } from './classroom';
 import { createProcessIo } from './io';
 

@@ -6,16 +6,16 @@ import type { NetworkInterfaceInfo } from 'node:os';
 import { encode } from 'uqr';
 import type { LoadedLesson } from '../lessons/index';
 import { readLessonText, loadLessonCatalog } from '../lessons/index';
-import { looksLikeLessonLink } from '../lessons/link';
-import { parseJsonFile } from '../scenario/document';
-import { findLibraryEntry, loadScenarioLibrary } from '../scenario/library';
-import { encodeLink } from '../scenario/link';
-import { looksLikeScenarioLink } from '../scenario/load';
+import { looksLikeLessonLink } from '../lessons/lessonLink';
+import { parseJsonFile } from '../scenario/parseJsonText';
+import { findLibraryEntry, loadScenarioLibrary } from '../scenario/scenarioLibrary';
+import { encodeLink } from '../scenario/shareLink';
+import { looksLikeScenarioLink } from '../scenario/loadScenario';
 import type { Result, Scenario } from '../scenario/types';
 import { getCurrentVersions } from '../scenario/versions';
-import { createInvalidInputError } from './exit';
+import { createInvalidInputError } from './exitCodes';
 import type { CliIo } from './io';
-import { createNotFoundError, openLessonSource, openScenarioSource, readIfExists } from './source';
+import { createNotFoundError, openLessonSource, openScenarioSource, readIfExists } from './inputSource';
 
 export { createProcessIo } from './io';
 

@@ -1,10 +1,10 @@
 /** Tests the `compare` and `sweep` subcommands, from arguments to exit code. */
 import { describe, expect, it } from 'vitest';
-import type { Comparison } from '../lab/compare';
-import type { MetricDistribution } from '../lab/measures';
+import type { Comparison } from '../lab/clusterComparison';
+import type { MetricDistribution } from '../lab/statistics';
 import type { Summary } from '../session/summary';
 import type { CliIo } from './io';
-import { runCommandLine } from './command';
+import { runCommandLine } from './program';
 
 const CRASH = [{ atMs: 500, do: 'crash', node: 'leader' }];
 const FILES: { readonly [name: string]: object } = {

@@ -3,25 +3,25 @@
  * first. Prints a `lab` report for each cluster, with a share link in every row.
  */
 import type { Algorithm } from '../engine/protocol';
-import type { CompareRow, ClusterReport, Comparison } from '../lab/compare';
-import { runComparison, buildScenarioForRow, applySharedFaults } from '../lab/compare';
-import type { LoadedScenario } from '../scenario/load';
+import type { CompareRow, ClusterReport, Comparison } from '../lab/clusterComparison';
+import { runComparison, buildScenarioForRow, applySharedFaults } from '../lab/clusterComparison';
+import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Scenario } from '../scenario/types';
 import { MAX_COMPARED_CLUSTERS } from '../scenario/limits';
-import { looksLikeScenarioLink } from '../scenario/load';
-import { encodeLink } from '../scenario/link';
-import { validateScenario } from '../scenario/schema';
+import { looksLikeScenarioLink } from '../scenario/loadScenario';
+import { encodeLink } from '../scenario/shareLink';
+import { validateScenario } from '../scenario/validateScenario';
 import { getCurrentVersions } from '../scenario/versions';
-import { findReachableLeader, makeStartReachable } from '../session/comparedStart';
+import { findReachableLeader, makeStartReachable } from '../session/comparisonSetup';
 import type { CliArgs } from './args';
-import type { ExitCode } from './exit';
+import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printOutput } from './output';
 import { summarizeComparison } from './summaries';
-import { EXIT_CODES, createInvalidInputError, createUsageError } from './exit';
-import { formatOutcomes, formatRunFraction, formatStoppedRuns, parseBatchRunOptions, createJobRunner } from './manyRuns';
-import { printJsonWithRows } from './rows';
-import { openScenarioSource } from './source';
+import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
+import { formatOutcomes, formatRunFraction, formatStoppedRuns, parseBatchRunOptions, createJobRunner } from './batchRuns';
+import { printJsonWithRows } from './jsonRows';
+import { openScenarioSource } from './inputSource';
 
 /**
  * Throws if the faults of the first scenario refer to something that this cluster does not have.

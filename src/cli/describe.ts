@@ -4,7 +4,7 @@
  */
 import type { Algorithm, ParamSpec, ProtocolLayer, Preset } from '../engine/protocol';
 import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
-import { COMMAND_NAMES } from '../scenario/commandShape';
+import { COMMAND_NAMES } from '../scenario/commandSchema';
 import {
   getActionNames,
   supportsInitialState,
@@ -12,21 +12,21 @@ import {
   getLiveParams,
   getParamBounds,
   getTimerNames,
-} from '../scenario/fitting';
+} from '../scenario/algorithmCompatibility';
 import { listAlgorithmVariants } from '../scenario/variants';
-import { matchIgnoringCase } from '../scenario/nearest';
+import { matchIgnoringCase } from '../scenario/fuzzyMatch';
 import type { Property } from '../properties/types';
 import { loadProperties } from '../properties/registry';
 import { WORKLOAD_LAYER } from '../workloads/withWorkload';
 import { loadWorkload, workloadKinds } from '../workloads/registry';
 import type { CliArgs } from './args';
-import type { ExitCode } from './exit';
+import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printOutput } from './output';
 import { formatUnknownName } from './args';
-import { formatSection, formatTable, wrapText } from './text';
-import { getAlgorithmPresets, getTextsWithPresets } from '../scenario/examples';
-import { EXIT_CODES, createUsageError } from './exit';
+import { formatSection, formatTable, wrapText } from './textFormat';
+import { getAlgorithmPresets, getTextsWithPresets } from '../scenario/algorithmPresets';
+import { EXIT_CODES, createUsageError } from './exitCodes';
 
 type Texts = { readonly [key: string]: string };
 

@@ -3,8 +3,8 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { packScenarioFragment } from '../scenario/link';
-import { runCommandLine } from './command';
+import { packScenarioFragment } from '../scenario/shareLink';
+import { runCommandLine } from './program';
 import { createFileGuard } from './fileGuard';
 import { createProcessIo } from './io';
 

@@ -1,9 +1,9 @@
 /** Tests the `grade` subcommand with answers from a file or stdin, and with JSON and CSV output. */
 import { beforeAll, expect, it } from 'vitest';
-import { GRADING_TEST_LESSON, createClassSubmissions } from '../lessons/testing/answers';
-import type { ClassSubmissions } from '../lessons/testing/answers';
+import { GRADING_TEST_LESSON, createClassSubmissions } from '../lessons/testing/sampleAnswers';
+import type { ClassSubmissions } from '../lessons/testing/sampleAnswers';
 import type { CliIo } from './io';
-import { runCommandLine } from './command';
+import { runCommandLine } from './program';
 
 let submissions: ClassSubmissions;
 beforeAll(async () => {

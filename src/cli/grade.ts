@@ -1,20 +1,20 @@
 /** `grade`: finds a class's answers in a file and grades each by replaying its run. */
-import { formatAnswersCsv, formatAnswersFile, prefixAnswerLinks } from '../lessons/answersTable';
+import { formatAnswersCsv, formatAnswersFile, prefixAnswerLinks } from '../lessons/answersCsv';
 import type { GradedAnswer, GradingJob } from '../lessons/grading';
 import { startGrading as gradeAnswers } from '../lessons/grading';
 import { MAX_ANSWERS_FILE_BYTES } from '../lessons/limits';
 import { decodeAnswersFile } from '../lessons/submissions/encoding';
-import { truncateWithEllipsis } from '../scenario/problems';
+import { truncateWithEllipsis } from '../scenario/validationProblems';
 import type { CliArgs } from './args';
-import type { ExitCode } from './exit';
+import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printOutput } from './output';
 import { startProgress } from './progress';
-import { formatCount, formatTable } from './text';
-import { EXIT_CODES, formatProblem, createInvalidInputError, createUsageError } from './exit';
-import { parseBaseUrl } from './links';
-import { readInputBytes, openLessonSource } from './source';
-import { writeLines } from './written';
+import { formatCount, formatTable } from './textFormat';
+import { EXIT_CODES, formatProblem, createInvalidInputError, createUsageError } from './exitCodes';
+import { parseBaseUrl } from './shareLinks';
+import { readInputBytes, openLessonSource } from './inputSource';
+import { writeLines } from './outputFiles';
 
 const SKIPPED_LINES_SHOWN = 20;
 

@@ -6,8 +6,8 @@ import { open } from 'node:fs/promises';
 import { isAbsolute, join } from 'node:path';
 import type { FileGuard, OutputOptions } from './fileGuard';
 import { createFileGuard } from './fileGuard';
-import type { LineWriter } from './sink';
-import { openAtomicWriter } from './sink';
+import type { LineWriter } from './atomicFileWriter';
+import { openAtomicWriter } from './atomicFileWriter';
 
 export type { LineWriter };
 

@@ -11,11 +11,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bundle } from '../../scripts/lib/bundle.mjs';
 import { findParallel } from '../../scripts/lib/gnuParallel.mjs';
 import { ROOT } from '../../scripts/lib/project.mjs';
-import type { LabReport } from '../lab/measures';
+import type { LabReport } from '../lab/statistics';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/summary';
 import type { CliIo } from './io';
-import { runCommandLine } from './command';
+import { runCommandLine } from './program';
 
 const CRASH = {
   v: 2,
@@ -301,7 +301,7 @@ describe('lab on threads', () => {
       chmodSync(join(folder, 'command'), 0o755);
       const page = readFileSync(join(ROOT, 'docs/experiments.md'), 'utf8');
       const [run = '', again = '', merge = ''] = (/```bash\n(seq [^`]*)```/.exec(page)?.[1] ?? '')
-        .replaceAll('conclave', './command')
+        .replaceAll('conclave', './program')
         .replaceAll('examples/leader-crash.json', 'scenario.json')
         .replaceAll('100000', '90')
         .replaceAll('40', '3')

@@ -3,20 +3,20 @@
  * statistics. The results do not depend on the number of workers.
  */
 import type { StoppedRun } from '../lab/batch';
-import type { LabReportFile } from '../lab/merge';
+import type { LabReportFile } from '../lab/mergeShards';
 import { formatLabCsv } from '../lab/csv';
-import { runLab } from '../lab/lab';
-import { getDefaultElectionSelection } from '../lab/selection';
-import { getTimingPeriodsMs, withRandomFaultOffset } from '../lab/vary';
+import { runLab } from '../lab/runLab';
+import { getDefaultElectionSelection } from '../lab/electionSelection';
+import { getTimingPeriodsMs, withRandomFaultOffset } from '../lab/faultOffset';
 import { loadProperties } from '../properties/registry';
 import { getCurrentVersions } from '../scenario/versions';
 import type { CliArgs } from './args';
-import type { ExitCode } from './exit';
+import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printOutput } from './output';
 import { summarizeLab } from './summaries';
-import type { BatchRunOptions } from './manyRuns';
-import { EXIT_CODES, createUsageError } from './exit';
+import type { BatchRunOptions } from './batchRuns';
+import { EXIT_CODES, createUsageError } from './exitCodes';
 import {
   parseElectionOption,
   formatOutcomes,
@@ -24,11 +24,11 @@ import {
   formatStoppedRuns,
   parseBatchRunOptions,
   createJobRunner,
-} from './manyRuns';
-import { printJsonWithRows } from './rows';
+} from './batchRuns';
+import { printJsonWithRows } from './jsonRows';
 import { applyRunOptions } from './run';
-import { openScenarioSource } from './source';
-import { openOutput } from './written';
+import { openScenarioSource } from './inputSource';
+import { openOutput } from './outputFiles';
 
 /**
  * `--shard i/n` selects the i-th of n seed ranges. The ranges differ in size by at most one run.

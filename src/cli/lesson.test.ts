@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { CliIo } from './io';
 import { encodeLessonLink } from '../lessons/index';
 import type { Lesson } from '../lessons/index';
-import { runCommandLine } from './command';
+import { runCommandLine } from './program';
 
 const LESSON = {
   v: 1,

@@ -2,19 +2,19 @@
  * The `lesson` subcommand: plays every scene of a lesson headlessly and checks that it behaves as
  * its author intended.
  */
-import type { SceneReport } from '../lessons/report';
-import { createSceneReport } from '../lessons/report';
+import type { SceneReport } from '../lessons/sceneReport';
+import { createSceneReport } from '../lessons/sceneReport';
 import { readSolutions } from '../lessons/solutions';
 import type { TaskSolutions } from '../lessons/solutions';
 import type { LoadedLesson } from '../lessons/index';
-import { parseJsonFile } from '../scenario/document';
+import { parseJsonFile } from '../scenario/parseJsonText';
 import type { CliArgs } from './args';
-import type { ExitCode } from './exit';
+import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printOutput } from './output';
-import { EXIT_CODES, createInvalidInputError } from './exit';
-import { openLessonSource, readValidatedText } from './source';
-import { formatCount, wrapText } from './text';
+import { EXIT_CODES, createInvalidInputError } from './exitCodes';
+import { openLessonSource, readValidatedText } from './inputSource';
+import { formatCount, wrapText } from './textFormat';
 
 async function loadSolutions(path: string, lesson: LoadedLesson, io: CliIo): Promise<TaskSolutions> {
   const document = parseJsonFile(await readValidatedText(path, io));

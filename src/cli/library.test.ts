@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Scenario, TraceEvent } from './library';
-import { getProgramName, replaceProgramName } from './called';
+import { getProgramName, replaceProgramName } from './programName';
 import { Refused, run } from './library';
 
 const SCENARIO: Scenario = {

@@ -5,11 +5,11 @@
 import type { Problem, Scenario } from '../scenario/types';
 import type { Summary } from '../session/summary';
 import { loadProperties } from '../properties/registry';
-import { loadScenarioDocument, loadScenarioLink, loadScenarioText, looksLikeScenarioLink } from '../scenario/load';
-import { validateScenario } from '../scenario/schema';
+import { loadScenarioDocument, loadScenarioLink, loadScenarioText, looksLikeScenarioLink } from '../scenario/loadScenario';
+import { validateScenario } from '../scenario/validateScenario';
 import { runToEnd } from '../session/runToEnd';
 import { buildRunSummary } from '../session/summary';
-import { formatProblem } from './exit';
+import { formatProblem } from './exitCodes';
 import type { TraceEvent } from '../session/traceEvents';
 import { iterateTraceEvents } from '../session/traceEvents';
 

@@ -1,14 +1,14 @@
 /** `list`: the IDs of the built-in scenarios and lessons. */
 import { loadLessonCatalog } from '../lessons/index';
-import { loadScenarioLibrary } from '../scenario/library';
-import { matchIgnoringCase } from '../scenario/nearest';
+import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
+import { matchIgnoringCase } from '../scenario/fuzzyMatch';
 import type { CliArgs } from './args';
 import { formatUnknownName } from './args';
-import type { ExitCode } from './exit';
-import { EXIT_CODES, createUsageError } from './exit';
+import type { ExitCode } from './exitCodes';
+import { EXIT_CODES, createUsageError } from './exitCodes';
 import type { CliIo } from './io';
 import { printOutput } from './output';
-import { formatSection } from './text';
+import { formatSection } from './textFormat';
 
 interface Item {
   readonly id: string;

@@ -2,14 +2,14 @@
  * The `merge` subcommand: combines the reports of `lab` shards. The result is byte-identical to the
  * report of an unsharded run.
  */
-import type { LabReportFile } from '../lab/merge';
-import { mergeShards as merged } from '../lab/merge';
+import type { LabReportFile } from '../lab/mergeShards';
+import { mergeShards as merged } from '../lab/mergeShards';
 import type { CliArgs } from './args';
-import type { ExitCode } from './exit';
+import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
-import { createUsageError } from './exit';
+import { createUsageError } from './exitCodes';
 import { printLabReport } from './lab';
-import { readInputText } from './source';
+import { readInputText } from './inputSource';
 
 /** Large enough for 200,000 runs with a long row each. */
 const REPORT_BYTES_MAX = 256 * 1024 * 1024;

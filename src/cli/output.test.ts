@@ -8,7 +8,7 @@ import type { Summary } from '../session/summary';
 import { formatProgress } from './progress';
 import { SUBCOMMANDS } from './subcommands';
 import { runCli } from './testing/runCli';
-import { formatMs } from './text';
+import { formatMs } from './textFormat';
 
 const CRASH = {
   v: 2,

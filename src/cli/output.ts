@@ -1,7 +1,7 @@
 /** Prints the result of a subcommand as JSON, as a readable summary, or both. */
 import type { CliArgs } from './args';
 import type { CliIo } from './io';
-import { getOutputWidth, stripControlCharacters } from './text';
+import { getOutputWidth, stripControlCharacters } from './textFormat';
 
 export interface Output {
   /** The value to print, or a function that prints it. */

@@ -1,6 +1,6 @@
 /** The progress bar of long jobs. It is drawn only on a terminal. */
 import type { CliIo } from './io';
-import { formatNumber } from './text';
+import { formatNumber } from './textFormat';
 
 const BAR_WIDTH = 20;
 const REDRAW_MS = 100;

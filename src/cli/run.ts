@@ -1,25 +1,25 @@
 /** The `run` subcommand: runs a scenario or share link to its end and prints the summary. */
 import type { Scenario } from '../scenario/types';
-import type { LoadedScenario } from '../scenario/load';
+import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Summary } from '../session/summary';
 import type { Session } from '../session/types';
 import { loadProperties } from '../properties/registry';
 import { MAX_LABEL_CODE_POINTS, MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
-import { validateScenario } from '../scenario/schema';
+import { validateScenario } from '../scenario/validateScenario';
 import { RUN_LIMIT_TEXT, isRunLimitReason } from '../session/runEnd';
 import { runToEnd } from '../session/runToEnd';
 import { getSummaryExitCode, buildRunSummary } from '../session/summary';
 import { iterateTraceEvents } from '../session/traceEvents';
 import type { CliArgs } from './args';
-import type { ExitCode } from './exit';
+import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printOutput } from './output';
 import { summarizeRun } from './summaries';
 import { parseNumberOption } from './args';
-import { EXIT_CODES, createUsageError } from './exit';
-import { verifyLinkReproduces } from './reproduced';
-import { openScenarioSource } from './source';
-import { writeLines } from './written';
+import { EXIT_CODES, createUsageError } from './exitCodes';
+import { verifyLinkReproduces } from './reproducibility';
+import { openScenarioSource } from './inputSource';
+import { writeLines } from './outputFiles';
 
 /** Applies `--seed` and `--until` to the scenario. */
 export function applyRunOptions({ scenario, algorithm }: LoadedScenario, options: CliArgs['options']): Scenario {

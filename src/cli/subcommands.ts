@@ -4,17 +4,17 @@ import type { CliArgs } from './args';
 import { runCheckCommand } from './check';
 import { runCompareCommand } from './compare';
 import { runAlgorithmsCommand, runDescribeCommand } from './describe';
-import type { ExitCode } from './exit';
+import type { ExitCode } from './exitCodes';
 import { runGradeCommand } from './grade';
 import type { CliIo } from './io';
 import { runLabCommand } from './lab';
 import { lesson } from './lesson';
-import { runLinkCommand, runOpenCommand } from './links';
+import { runLinkCommand, runOpenCommand } from './shareLinks';
 import { runListCommand } from './list';
 import { runMergeCommand } from './merge';
 import { runScenarioCommand } from './run';
 import { runSweepCommand } from './sweep';
-import { runEventsCommand, runPictureCommand } from './takeAlong';
+import { runEventsCommand, runPictureCommand } from './exportCommands';
 
 /** An argument or option in commander's syntax, and its help text. */
 export type ParameterSpec = readonly [syntax: string, help: string];

@@ -1,7 +1,7 @@
 /** Readable summaries of a scenario, of one run, and of many runs. */
-import type { LabReport, MetricDistribution } from '../lab/measures';
-import type { LabReportFile } from '../lab/merge';
-import type { ElectionSelection } from '../lab/selection';
+import type { LabReport, MetricDistribution } from '../lab/statistics';
+import type { LabReportFile } from '../lab/mergeShards';
+import type { ElectionSelection } from '../lab/electionSelection';
 import { DEFAULT_SEED } from '../scenario/defaults';
 import type { Scenario } from '../scenario/types';
 import type { Summary } from '../session/summary';
@@ -13,7 +13,7 @@ import {
   formatSection,
   formatTable,
   wrapText,
-} from './text';
+} from './textFormat';
 
 /** Longer lists are cut off. The JSON report has every entry. */
 const MAX_ROWS = 8;

@@ -3,24 +3,24 @@
  * the node count or the loss rate.
  */
 import type { Json } from '../engine/protocol';
-import type { LoadedScenario } from '../scenario/load';
+import type { LoadedScenario } from '../scenario/loadScenario';
 import type { Scenario } from '../scenario/types';
-import { runLab } from '../lab/lab';
-import { getDefaultElectionSelection } from '../lab/selection';
+import { runLab } from '../lab/runLab';
+import { getDefaultElectionSelection } from '../lab/electionSelection';
 import { withSweepValue, parseSweepValues } from '../lab/sweep';
-import { getTimingPeriodsMs, withRandomFaultOffset } from '../lab/vary';
+import { getTimingPeriodsMs, withRandomFaultOffset } from '../lab/faultOffset';
 import { MAX_TIME_MS, MIN_TIME_MS } from '../scenario/limits';
-import { validateScenario } from '../scenario/schema';
+import { validateScenario } from '../scenario/validateScenario';
 import { getCurrentVersions } from '../scenario/versions';
 import type { CliArgs } from './args';
-import type { ExitCode } from './exit';
+import type { ExitCode } from './exitCodes';
 import type { CliIo } from './io';
 import { printOutput } from './output';
 import { summarizeSweep } from './summaries';
 import { parseNumberOption } from './args';
-import { EXIT_CODES, createInvalidInputError, createUsageError } from './exit';
-import { parseElectionOption, formatOutcomes, formatStoppedRuns, parseBatchRunOptions, createJobRunner } from './manyRuns';
-import { openScenarioSource } from './source';
+import { EXIT_CODES, createInvalidInputError, createUsageError } from './exitCodes';
+import { parseElectionOption, formatOutcomes, formatStoppedRuns, parseBatchRunOptions, createJobRunner } from './batchRuns';
+import { openScenarioSource } from './inputSource';
 
 /** Each value is a full batch of runs, and a longer report would be unreadable. */
 const VALUES_MAX = 100;

@@ -1,7 +1,7 @@
 /** The CLI warns about scenarios that another version saved, and records the versions in what it writes. */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
-import { packScenarioFragment } from '../scenario/link';
+import { packScenarioFragment } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/versions';
 import { runCli } from './testing/runCli';
 

@@ -3,13 +3,13 @@
  * depends only on its job, so it does not matter which thread runs it or when.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import type { JobHandler } from '../lab/jobs';
+import type { JobHandler } from '../lab/jobHandlers';
 import type { SwarmJob } from '../fuzz/swarm';
-import { LAB_JOB_HANDLERS } from '../lab/jobs';
-import { buildCoverageReport } from '../fuzz/reachAndTeach';
+import { LAB_JOB_HANDLERS } from '../lab/jobHandlers';
+import { buildCoverageReport } from '../fuzz/coverageReport';
 import { runSwarmJob } from '../fuzz/swarm';
 import { loadProperties } from '../properties/registry';
-import { loadAlgorithmWithWorkload } from '../scenario/withWorkload';
+import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 
 async function swarm(job: SwarmJob): Promise<unknown> {
   const algorithm = await loadAlgorithmWithWorkload(job.algorithm, job.workload);

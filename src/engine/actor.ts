@@ -6,9 +6,9 @@ import { RandomStream } from '../lib/random';
 import type { RandomStreamState } from '../lib/random';
 import { toLocalTime } from './clock';
 import type { NodeClock } from './clock';
-import { compileSchema, hashTextCached } from './hashing';
-import type { CompiledSchema } from './hashing';
-import type { LayerRuleDecision } from './context';
+import { compileSchema, hashTextCached } from './messageHashing';
+import type { CompiledSchema } from './messageHashing';
+import type { LayerRuleDecision } from './handlerContext';
 import type {
   AnyMessage,
   Attempt,
@@ -20,7 +20,7 @@ import type {
   LayerState,
   Micros,
 } from './protocol';
-import type { ActorSpec, DiskSpec, RunSpec } from './spec';
+import type { ActorSpec, DiskSpec, RunSpec } from './runSpec';
 
 /** A protocol layer's message type, precompiled for sending and hashing. */
 export interface CompiledMessageType {

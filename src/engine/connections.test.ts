@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { Algorithm, Context, MessageContext, ProtocolLayer, LayerState } from './protocol';
-import { ClusterDriver, createTestSpec } from './testing/driver';
-import { createTimedCommands } from './testing/runs';
-import { toyAlgorithm } from './testing/toy';
+import { ClusterDriver, createTestSpec } from './testing/clusterDriver';
+import { createTimedCommands } from './testing/toyRuns';
+import { toyAlgorithm } from './testing/toyAlgorithm';
 
 interface State extends LayerState {
   readonly heard: string[];

@@ -2,10 +2,10 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
 import type { Step } from './protocol';
-import { ClusterDriver, createTestSpec } from './testing/driver';
-import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/runs';
-import { toyAlgorithm } from './testing/toy';
-import type { ToyState } from './testing/toy';
+import { ClusterDriver, createTestSpec } from './testing/clusterDriver';
+import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/toyRuns';
+import { toyAlgorithm } from './testing/toyAlgorithm';
+import type { ToyState } from './testing/toyAlgorithm';
 import { Trace } from './trace';
 
 describe('messages', () => {

@@ -3,11 +3,11 @@
  * chosen event happens now or at its due time, whichever is later.
  */
 import type { Actor, MessageEnvelope, TimerSlot } from './actor';
-import { findWriteEntry } from './outlook';
+import { findWriteEntry } from './pendingEvents';
 import { findMessage } from './messageCommands';
 import type { CommandAction, HeldEventKind, MessageSelector } from '../scenario/types';
-import type { SkipReason } from './missed';
-import type { CommandResult, TargetResolver } from './targets';
+import type { SkipReason } from './skipReasons';
+import type { CommandResult, TargetResolver } from './commandTargets';
 import type { QueueItem, World } from './world';
 
 type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;

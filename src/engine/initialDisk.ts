@@ -3,8 +3,8 @@
  * scenario's `initial.logs`.
  */
 import type { Actor, LayerRuntime } from './actor';
-import { LayerContext } from './context';
-import type { HandlerHost } from './context';
+import { LayerContext } from './handlerContext';
+import type { HandlerHost } from './handlerContext';
 import type { World } from './world';
 
 const ignore = (): null => null;

@@ -3,14 +3,14 @@
  * limits.
  */
 import { describe, expect, it } from 'vitest';
-import { RUN_LIMITS } from './guards';
+import { RUN_LIMITS } from './runLimits';
 import { Kernel } from './kernel';
 import type { Algorithm, ProtocolLayer } from './protocol';
-import type { CommandSpec } from './spec';
-import { ClusterDriver, createTestSpec } from './testing/driver';
-import { formatGoldenTrace } from './testing/golden';
-import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/runs';
-import { toyAlgorithm } from './testing/toy';
+import type { CommandSpec } from './runSpec';
+import { ClusterDriver, createTestSpec } from './testing/clusterDriver';
+import { formatGoldenTrace } from './testing/goldenTrace';
+import { createTimedCommands, runKernelToEnd, createFaultyToySpec } from './testing/toyRuns';
+import { toyAlgorithm } from './testing/toyAlgorithm';
 
 describe('determinism', () => {
   it('gives the same hash with and without an observer', () => {

@@ -3,14 +3,14 @@
  * only virtual time, so when and how often it is called has no effect on the run.
  */
 import { CommandExecutor } from './commands';
-import { DueItemFilter } from './due';
-import { RUN_LIMITS } from './guards';
-import type { RunLimitReason } from './guards';
-import { listInFlightMessages, findOldestSendTime, listPendingEvents } from './outlook';
+import { DueItemFilter } from './dueItemFilter';
+import { RUN_LIMITS } from './runLimits';
+import type { RunLimitReason } from './runLimits';
+import { listInFlightMessages, findOldestSendTime, listPendingEvents } from './pendingEvents';
 import type { InFlightMessage, PendingEvent, Micros, WorldView } from './protocol';
-import type { CommandSpec, RunSpec } from './spec';
-import { EventStepper } from './stepper';
-import { createCommandStream } from './targets';
+import type { CommandSpec, RunSpec } from './runSpec';
+import { EventStepper } from './eventStepper';
+import { createCommandStream } from './commandTargets';
 import { World } from './world';
 import type { QueueItem, Observer, WorldState } from './world';
 

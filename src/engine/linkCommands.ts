@@ -1,10 +1,10 @@
 /** Commands that act on network links: partitions, cuts, message blocks and link settings. */
 import type { Actor } from './actor';
-import { getDelayBounds } from './delay';
+import { getDelayBounds } from './networkDelay';
 import type { MessageBlock } from './links';
-import type { LinkSpec } from './spec';
+import type { LinkSpec } from './runSpec';
 import type { CommandAction, LinkChange, LinkRules } from '../scenario/types';
-import type { CommandResult, TargetResolver } from './targets';
+import type { CommandResult, TargetResolver } from './commandTargets';
 import type { World } from './world';
 
 type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;

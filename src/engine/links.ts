@@ -3,7 +3,7 @@
  * directed link is numbered `from * n + to` by actor index. Cuts and blocks take effect at delivery
  * time.
  */
-import type { LinkSpec, RunSpec } from './spec';
+import type { LinkSpec, RunSpec } from './runSpec';
 import type { BlockedMessages, LinkName, NodeId, Micros } from './protocol';
 
 /** Actor indices; null matches any actor. */

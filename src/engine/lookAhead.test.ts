@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from './kernel';
-import type { RunSpec } from './spec';
-import { createTestSpec } from './testing/driver';
-import { createTimedCommands, createFaultyToySpec } from './testing/runs';
-import { toyAlgorithm } from './testing/toy';
+import type { RunSpec } from './runSpec';
+import { createTestSpec } from './testing/clusterDriver';
+import { createTimedCommands, createFaultyToySpec } from './testing/toyRuns';
+import { toyAlgorithm } from './testing/toyAlgorithm';
 import { Trace } from './trace';
 
 /** Creates a single-node run, whose only events between commands come from its timer. */

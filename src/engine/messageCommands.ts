@@ -1,11 +1,11 @@
 /** Commands that drop, duplicate, delay or deliver a single message in flight. */
 import type { Actor, MessageEnvelope } from './actor';
-import { sampleDelay } from './delay';
-import type { EffectExecutor } from './effects';
-import { forEachInFlight } from './outlook';
+import { sampleDelay } from './networkDelay';
+import type { EffectExecutor } from './handlerEffects';
+import { forEachInFlight } from './pendingEvents';
 import type { CommandAction, MessageSelector } from '../scenario/types';
-import type { SkipReason } from './missed';
-import type { CommandResult, TargetResolver } from './targets';
+import type { SkipReason } from './skipReasons';
+import type { CommandResult, TargetResolver } from './commandTargets';
 import { FATE, formatMessageName } from './trace';
 import type { QueueItem, World } from './world';
 

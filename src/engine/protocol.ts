@@ -6,16 +6,16 @@
  * UI.
  */
 
-import type { CanBeNull } from '../lib/orNull';
-import type { Presentation } from './face';
-import type { SkipReason } from './missed';
+import type { CanBeNull } from '../lib/nullableFields';
+import type { Presentation } from './presentation';
+import type { SkipReason } from './skipReasons';
 import type { ParamSpec } from './paramSpec';
-import type { Fact, Step, ConditionValues, WorldView } from './record';
+import type { Fact, Step, ConditionValues, WorldView } from './runRecords';
 
-export type * from './face';
+export type * from './presentation';
 export type { SkipReason };
 export type * from './paramSpec';
-export type * from './record';
+export type * from './runRecords';
 
 /** A whole number of microseconds of virtual time, or of a node's local clock. */
 export type Micros = number;

@@ -4,19 +4,19 @@
  */
 import { RollingHash } from '../lib/hash';
 import type { HashState } from '../lib/hash';
-import { PriorityQueue } from '../lib/queue';
+import { PriorityQueue } from '../lib/priorityQueue';
 import { RandomStream } from '../lib/random';
 import type { RandomStreamState } from '../lib/random';
 import { loadActor, createActor, saveActor } from './actor';
 import type { Actor, ActorState, ExternalRequest, MessageEnvelope, TimerSlot } from './actor';
-import { HeldEvents } from './holding';
-import type { HeldEventsState } from './holding';
+import { HeldEvents } from './heldEvents';
+import type { HeldEventsState } from './heldEvents';
 import { NetworkLinks } from './links';
 import type { NetworkLinksState } from './links';
 import type { Effect, Fact, Json, RuleDecision, Leadership, Step, Micros } from './protocol';
-import type { RunSpec } from './spec';
+import type { RunSpec } from './runSpec';
 import type { Trace } from './trace';
-import { LiveWorldView } from './view';
+import { LiveWorldView } from './liveWorldView';
 
 /**
  * The kind of a queue item. This differs from `EventKind` because some items never become events.

@@ -1,11 +1,11 @@
 /** The caption under an exported image, and line wrapping for SVG text. */
 import { findDeadEnd, isScenarioEnd } from '../narration/deadEnd';
-import { getCurrentCaption, formatCaptionText } from '../narration/spoken';
-import { explainLeadershipStatus } from '../narration/standing';
-import { isNotableEvent } from '../narration/story';
+import { getCurrentCaption, formatCaptionText } from '../narration/currentCaption';
+import { explainLeadershipStatus } from '../narration/leadershipStatus';
+import { isNotableEvent } from '../narration/notableEvents';
 import { estimateTextWidth } from '../scene/fontMetrics';
 import type { RunView } from '../session/types';
-import type { ExportFormatter } from './speech';
+import type { ExportFormatter } from './formatter';
 
 export interface ImageCaption {
   /** The formatted time that the caption refers to. Empty if it describes an ongoing state. */

@@ -2,11 +2,11 @@
 import { DomUtils, parseDocument } from 'htmlparser2';
 import mermaid from 'mermaid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { EVENT_FORMAT_EXTENSIONS } from './events';
-import type { EventLogFormat } from './events';
-import { IMAGE_VIEWS } from './picture';
-import { loadScenarioLibrary } from '../scenario/library';
-import { getCandidateIds } from '../scenario/nodes';
+import { EVENT_FORMAT_EXTENSIONS } from './eventLog';
+import type { EventLogFormat } from './eventLog';
+import { IMAGE_VIEWS } from './runImage';
+import { loadScenarioLibrary } from '../scenario/scenarioLibrary';
+import { getCandidateIds } from '../scenario/nodeList';
 import * as headless from '../session/runToEnd';
 import type { Summary } from '../session/summary';
 import type { Session } from '../session/types';

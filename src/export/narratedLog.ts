@@ -1,11 +1,11 @@
 /** A run as plain text: one line per event, with its time and caption. */
-import type { KeyEventKind } from '../narration/beat';
-import { getKeyEvents } from '../narration/beats';
+import type { KeyEventKind } from '../narration/keyEvent';
+import { getKeyEvents } from '../narration/keyEventList';
 import { describeEvent } from '../narration/stepSentence';
-import { isNotableEvent } from '../narration/story';
+import { isNotableEvent } from '../narration/notableEvents';
 import type { RunView } from '../session/types';
-import type { ExportTimeRange } from './events';
-import { createExportFormatter } from './speech';
+import type { ExportTimeRange } from './eventLog';
+import { createExportFormatter } from './formatter';
 
 /** Key events that describe the whole cluster, and so add something to the caption of a single node's step. */
 const CLUSTER_EVENTS: ReadonlySet<KeyEventKind> = new Set([

@@ -4,8 +4,8 @@
  */
 import { describeEvent } from '../narration/stepSentence';
 import type { CommandRecord, RunView } from '../session/types';
-import type { EventIndexRange } from './sequence';
-import type { ExportFormatter } from './speech';
+import type { EventIndexRange } from './mermaid';
+import type { ExportFormatter } from './formatter';
 
 const PARSER_REGEX = String.raw`(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`;
 

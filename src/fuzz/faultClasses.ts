@@ -4,8 +4,8 @@
  */
 import { listVariants } from '../engine/variants';
 import type { Algorithm } from '../engine/protocol';
-import { getActionNames, supportsClientRequests, getLiveParams } from '../scenario/fitting';
-import type { TrialRandom } from './draws';
+import { getActionNames, supportsClientRequests, getLiveParams } from '../scenario/algorithmCompatibility';
+import type { TrialRandom } from './trialRandom';
 
 export const FAULT_CLASSES = [
   'crash',

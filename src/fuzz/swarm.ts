@@ -6,16 +6,16 @@ import type { Algorithm } from '../engine/protocol';
 import { listVariants } from '../engine/variants';
 import { RollingHash, hashText } from '../lib/hash';
 import type { Property } from '../properties/types';
-import { getMessageWireNames } from '../scenario/fitting';
-import { encodeLink } from '../scenario/link';
+import { getMessageWireNames } from '../scenario/algorithmCompatibility';
+import { encodeLink } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/versions';
 import type { Versions } from '../scenario/types';
-import { listCoverageGoals } from './coverage/sights';
+import { listCoverageGoals } from './coverage/coverageGoals';
 import { listFaultClasses } from './faultClasses';
-import { generateTrial, isDiskless } from './schedule';
-import type { FuzzTrial } from './schedule';
-import { runTrial } from './trial';
-import type { TrialOutcome, TrialVerdict } from './trial';
+import { generateTrial, isDiskless } from './generateTrial';
+import type { FuzzTrial } from './generateTrial';
+import { runTrial } from './runTrial';
+import type { TrialOutcome, TrialVerdict } from './runTrial';
 
 /** A range of consecutive seeds for one algorithm. Must be serializable. */
 export interface SwarmJob {

@@ -11,7 +11,7 @@ import { runToEnd } from '../session/runToEnd';
 import { buildRunSummary } from '../session/summary';
 import type { LabRow } from './batch';
 import { BatchRunner, runBatch } from './batch';
-import type { ElectionSelection } from './selection';
+import type { ElectionSelection } from './electionSelection';
 
 const CRASH: Scenario = {
   v: 2,

@@ -3,19 +3,19 @@
  * recorded, and property checks only on request. Each run goes to the scenario's end, so its hash
  * equals that of `sim run` with the same seed.
  */
-import { isRunLimitReason } from '../engine/guards';
-import type { RunLimitReason } from '../engine/guards';
+import { isRunLimitReason } from '../engine/runLimits';
+import type { RunLimitReason } from '../engine/runLimits';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Micros } from '../engine/protocol';
-import { LeadershipHistory } from '../properties/reigns';
-import type { ElectionRecord } from '../properties/reigns';
+import { LeadershipHistory } from '../properties/leadershipHistory';
+import type { ElectionRecord } from '../properties/leadershipHistory';
 import type { Property } from '../properties/types';
-import type { RunSpec } from '../engine/spec';
-import { buildRunSpec, reseedRunSpec } from '../scenario/assemble';
+import type { RunSpec } from '../engine/runSpec';
+import { buildRunSpec, reseedRunSpec } from '../scenario/buildRunSpec';
 import type { Command, Scenario } from '../scenario/types';
-import { computeElectionMetrics } from '../session/electionFigures';
-import type { ElectionMetrics as ElectionFigures } from '../session/electionFigures';
-import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderless';
+import { computeElectionMetrics } from '../session/electionMetrics';
+import type { ElectionMetrics as ElectionFigures } from '../session/electionMetrics';
+import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderlessTime';
 import { getMetricsEndUs } from '../session/runEnd';
 import { DEFAULT_HEADLESS_UNTIL_MS } from '../session/runToEnd';
 import { computeSplitBrainUs } from '../session/summary';
@@ -23,10 +23,10 @@ import type { MessageCounts } from '../session/summary';
 import type { LeadershipClaim } from '../session/types';
 import type { ElectionOutcome } from './censoring';
 import { findEndState, findElectionOutcome, listCensoredMetrics } from './censoring';
-import { PropertyEvaluator } from './claims';
-import type { SeedViolation } from './claims';
-import { selectElections } from './selection';
-import type { ElectionSelection } from './selection';
+import { PropertyEvaluator } from './propertyChecks';
+import type { SeedViolation } from './propertyChecks';
+import { selectElections } from './electionSelection';
+import type { ElectionSelection } from './electionSelection';
 import { SendLog } from './sendLog';
 
 /** A range of consecutive seeds for one worker. Must be serializable. */

@@ -2,8 +2,8 @@
  * Right-censoring: a metric that is still growing when the run ends has no value, only a lower bound. Reports call
  * such a run "never recovered" for that metric.
  */
-import type { ElectionRecord, LeadershipHistory } from '../properties/reigns';
-import type { ElectionSelection } from './selection';
+import type { ElectionRecord, LeadershipHistory } from '../properties/leadershipHistory';
+import type { ElectionSelection } from './electionSelection';
 
 export const ELECTION_OUTCOMES = [
   'elected',

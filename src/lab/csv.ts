@@ -5,7 +5,7 @@
 import { formatCsvRow } from '../lib/csv';
 import type { LabRow } from './batch';
 import { isCensored } from './censoring';
-import { countElectionMessages, listWorkloadMetrics } from './measures';
+import { countElectionMessages, listWorkloadMetrics } from './statistics';
 
 /** Returns the message types that occur in any row, in alphabetical order. */
 function listMessageTypes(rows: readonly LabRow[]): readonly string[] {

@@ -3,15 +3,15 @@
  * task is solvable but not without an action. Also checks that a broken condition is detected.
  */
 import { describe, expect, it } from 'vitest';
-import { decodeLink, encodeLink, validateDecodedLink } from '../scenario/link';
+import { decodeLink, encodeLink, validateDecodedLink } from '../scenario/shareLink';
 import { getCurrentVersions } from '../scenario/versions';
 import { FORMER_LESSON_TITLES, findLessonByTitle } from './formerTitles';
-import { readLesson } from './read';
-import type { LoadedLesson, LoadedScene } from './read';
-import { createSceneReport } from './report';
-import { loadLessonCatalog } from './library';
-import { isRunOfScene } from './sameRun';
-import { loadBuiltInSolutions, LESSON_IDS_WITH_SOLUTIONS } from './testing/solved';
+import { readLesson } from './readLesson';
+import type { LoadedLesson, LoadedScene } from './readLesson';
+import { createSceneReport } from './sceneReport';
+import { loadLessonCatalog } from './lessonCatalog';
+import { isRunOfScene } from './matchSceneRun';
+import { loadBuiltInSolutions, LESSON_IDS_WITH_SOLUTIONS } from './testing/builtInSolutions';
 import type { AnswerOption, Scene } from './types';
 
 const lessons = await loadLessonCatalog();

@@ -6,13 +6,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { loadProperties } from '../properties/registry';
-import { loadAlgorithmWithWorkload } from '../scenario/withWorkload';
+import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
 import { createSession } from '../session/createSession';
-import { RUN_METRICS, listMetricNames } from '../session/figures';
+import { RUN_METRICS, listMetricNames } from '../session/runMetrics';
 import { workloadKinds } from '../workloads/registry';
-import { BUILT_IN_PLACEHOLDER_NAMES } from './fill';
-import { readLesson } from './read';
-import { createSceneReport } from './report';
+import { BUILT_IN_PLACEHOLDER_NAMES } from './placeholders';
+import { readLesson } from './readLesson';
+import { createSceneReport } from './sceneReport';
 import { readSolutions } from './solutions';
 import type { Lesson, Scene } from './types';
 

@@ -1,5 +1,5 @@
 /** Answers and solutions files name lessons and tasks by title, so those saved before a rename carry the old title. */
-import type { LoadedScene } from './read';
+import type { LoadedScene } from './readLesson';
 
 /**
  * Maps the former title of each renamed built-in lesson to its ID. Lessons without a task are

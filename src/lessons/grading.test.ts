@@ -3,13 +3,13 @@
  * known solutions are accepted.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { packScenarioFragment, unpackScenarioFragment } from '../scenario/link';
+import { packScenarioFragment, unpackScenarioFragment } from '../scenario/shareLink';
 import type { Command, LinkContent } from '../scenario/types';
 import { startGrading, findAnsweredLessonTitle } from './grading';
 import type { GradedAnswer, GradingJob } from './grading';
-import { readLesson } from './read';
-import type { LoadedLesson, LoadedScene } from './read';
-import { GRADING_TEST_LESSON, createAnswerLink, createClassSubmissions } from './testing/answers';
+import { readLesson } from './readLesson';
+import type { LoadedLesson, LoadedScene } from './readLesson';
+import { GRADING_TEST_LESSON, createAnswerLink, createClassSubmissions } from './testing/sampleAnswers';
 import type { Lesson } from './types';
 
 function gradeAll(lesson: LoadedLesson, text: string): GradingJob {

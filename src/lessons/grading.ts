@@ -3,21 +3,21 @@
  * not trusted: replaying the run determines which task it belongs to, which actions were taken and
  * whether they solve the task.
  */
-import { migrateBullyEventCounts } from '../scenario/bullyVersion1';
-import { decodeLink, validateDecodedLink } from '../scenario/link';
-import type { DecodedLink } from '../scenario/link';
+import { migrateBullyEventCounts } from '../scenario/migrateBullyV1';
+import { decodeLink, validateDecodedLink } from '../scenario/shareLink';
+import type { DecodedLink } from '../scenario/shareLink';
 import type { Result } from '../scenario/types';
 import { hasDifferentVersions } from '../scenario/versions';
-import { parseWorkloadKind } from '../scenario/withWorkload';
+import { parseWorkloadKind } from '../scenario/loadWorkload';
 import { findTaskByTitle } from './formerTitles';
-import type { TaskState } from './judge';
+import type { TaskState } from './sceneProgress';
 import { MAX_GRADED_ANSWERS, MAX_EVENTS_PER_ANSWER } from './limits';
-import type { LoadedLesson } from './read';
-import { isRunOfScene } from './sameRun';
-import { readSubmissions } from './submissions/read';
+import type { LoadedLesson } from './readLesson';
+import { isRunOfScene } from './matchSceneRun';
+import { readSubmissions } from './submissions/readSubmissions';
 import type { Submission } from './submissions/types';
-import { TaskReplayer } from './taskRun';
-import type { IncrementalWork } from './taskRun';
+import { TaskReplayer } from './taskReplayer';
+import type { IncrementalWork } from './taskReplayer';
 
 /** The result of replaying one answer against its task. */
 export interface GradingResult {

@@ -27,16 +27,16 @@
  * parsers.
  */
 export type { Lesson, Scene, Question, AnswerOption, Task, SceneBoundary, SceneView } from './types';
-export type { LoadedLesson, LoadedScene } from './read';
-export { convertUserCommandsToScript, loadSceneScenario, readLesson, readLessonText } from './read';
-export { loadComparisonRuns } from './beside';
-export { encodeLessonLink, readLessonLink } from './link';
-export { parseLessonSchema } from './shape';
-export type { SceneDryRun, UnreachedSceneBoundary } from './rehearsal';
-export { startSceneDryRun } from './rehearsal';
+export type { LoadedLesson, LoadedScene } from './readLesson';
+export { convertUserCommandsToScript, loadSceneScenario, readLesson, readLessonText } from './readLesson';
+export { loadComparisonRuns } from './comparisonRuns';
+export { encodeLessonLink, readLessonLink } from './lessonLink';
+export { parseLessonSchema } from './lessonSchema';
+export type { SceneDryRun, UnreachedSceneBoundary } from './sceneDryRun';
+export { startSceneDryRun } from './sceneDryRun';
 export type { GoalResult } from '../session/goals';
-export type { TaskState } from './judge';
-export { evaluateAnswerOptions, findSceneEnd, seekToPosition, evaluateTask } from './judge';
-export { fillPlaceholders, getAvailablePlaceholders, escapeUnknownPlaceholders } from './fill';
-export type { CatalogLesson } from './library';
-export { loadLessonCatalog } from './library';
+export type { TaskState } from './sceneProgress';
+export { evaluateAnswerOptions, findSceneEnd, seekToPosition, evaluateTask } from './sceneProgress';
+export { fillPlaceholders, getAvailablePlaceholders, escapeUnknownPlaceholders } from './placeholders';
+export type { CatalogLesson } from './lessonCatalog';
+export { loadLessonCatalog } from './lessonCatalog';

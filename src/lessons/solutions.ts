@@ -2,12 +2,12 @@
  * Reads a solutions document, which maps scene titles to the timed user commands that solve their
  * tasks. Solutions are kept in a separate file so that sharing a lesson does not reveal them.
  */
-import { isJsonObject, copyAsPlainJson } from '../scenario/plain';
-import { formatAlternatives, createProblem, quoteValue, failWithProblems, failWithProblem } from '../scenario/problems';
-import { validateScenario } from '../scenario/schema';
+import { isJsonObject, copyAsPlainJson } from '../scenario/plainJson';
+import { formatAlternatives, createProblem, quoteValue, failWithProblems, failWithProblem } from '../scenario/validationProblems';
+import { validateScenario } from '../scenario/validateScenario';
 import type { Command, Problem, Result } from '../scenario/types';
 import { findTaskByTitle } from './formerTitles';
-import type { LoadedLesson } from './read';
+import type { LoadedLesson } from './readLesson';
 
 /** Solution commands by scene title. */
 export type TaskSolutions = ReadonlyMap<string, readonly Command[]>;

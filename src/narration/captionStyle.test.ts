@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
 import { listVariants } from '../engine/variants';
 import { workloadRegistry } from '../workloads/registry';
-import { splitSentences } from './spoken';
-import { narrationTexts } from './texts';
+import { splitSentences } from './currentCaption';
+import { narrationTexts } from './narrationTexts';
 
 /** Keys of an algorithm's or a workload's texts that are captions, as opposed to labels and help. */
 const CAPTION_KEY = /(?:^|[.:])(?:say|quiet|awaits|under|stranded)\./;

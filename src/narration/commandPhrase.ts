@@ -3,20 +3,20 @@
  * partitioned, or why nothing happened. Immediate consequences are mentioned only if they change
  * the leader.
  */
-import { SKIP_REASONS } from '../engine/missed';
+import { SKIP_REASONS } from '../engine/skipReasons';
 import type { NodeId, Phrase, Micros } from '../engine/protocol';
 import type { CommandAction } from '../scenario/types';
 import type { RunView } from '../session/types';
-import { createAttemptPhrase } from './attempts';
-import { KEY_EVENT_KINDS, createKeyEventDescription } from './beat';
-import type { KeyEventDescription } from './beat';
-import { getRunHistory } from './chronicle';
-import { describeChooseCommand, describeClockCommand, describeHoldCommand, describeMessageCommand, describeSetCommand, createPhraseForNodes } from './manualPhrase';
-import { getPartitionSides } from '../lib/groups';
-import { findNewLeaderClaims } from './happening';
-import type { CommandFact, FactSummary } from './happening';
-import { describeLeaderConflict } from './rivals';
-import { formatNameList, formatCommaList, createNarrationPhrase, formatSimulationTime, markAsTranslationKey } from './words';
+import { createAttemptPhrase } from './attemptPhrase';
+import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
+import type { KeyEventDescription } from './keyEvent';
+import { getRunHistory } from './runHistory';
+import { describeChooseCommand, describeClockCommand, describeHoldCommand, describeMessageCommand, describeSetCommand, createPhraseForNodes } from './advancedCommandPhrase';
+import { getPartitionSides } from '../lib/partitionSides';
+import { findNewLeaderClaims } from './factSummary';
+import type { CommandFact, FactSummary } from './factSummary';
+import { describeLeaderConflict } from './leaderConflict';
+import { formatNameList, formatCommaList, createNarrationPhrase, formatSimulationTime, markAsTranslationKey } from './phraseFormat';
 
 /** Describes a command that has fired, including one that had no effect. */
 export function describeCommand(run: RunView, command: CommandFact, summary: FactSummary): KeyEventDescription {

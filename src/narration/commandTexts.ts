@@ -2,7 +2,7 @@
  * English caption templates for commands. Sentences about clocks, link rules and holds are built
  * from clauses. Every combination is generated up front, so that each key used at run time exists.
  */
-import { formatNameList } from './words';
+import { formatNameList } from './phraseFormat';
 
 type Texts = { [key: string]: string };
 

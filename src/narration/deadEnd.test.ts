@@ -9,9 +9,9 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithm as ring } from '../algorithms/ring/index';
 import type { Command, Scenario } from '../scenario/types';
 import { findDeadEnd, DEAD_END_ATTEMPT_COUNT } from './deadEnd';
-import { RecordedRun, createTestScenario } from './testing/record';
-import { createTestTranslator } from './testing/plainly';
-import { formatPhrase } from './words';
+import { RecordedRun, createTestScenario } from './testing/recordedRun';
+import { createTestTranslator } from './testing/testTranslator';
+import { formatPhrase } from './phraseFormat';
 
 function createRun(commands: readonly Command[], more: Partial<Scenario> = {}): RecordedRun {
   const { untilMs: _until, ...open } = createTestScenario(raft, { commands });

@@ -5,14 +5,14 @@
  */
 import type { NodeId, Phrase } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { getRunHistory } from './chronicle';
-import type { DeadEnd } from './lacking';
-import { findNodeBlockedOnDisk, findMissingQuorum, findLastCrashedNode } from './lacking';
-import { explainWhyNodeLeads } from './standing';
-import { isRoutineMessage } from './story';
-import { formatNameList, createNarrationPhrase } from './words';
+import { getRunHistory } from './runHistory';
+import type { DeadEnd } from './missingQuorum';
+import { findNodeBlockedOnDisk, findMissingQuorum, findLastCrashedNode } from './missingQuorum';
+import { explainWhyNodeLeads } from './leadershipStatus';
+import { isRoutineMessage } from './notableEvents';
+import { formatNameList, createNarrationPhrase } from './phraseFormat';
 
-export type { DeadEnd } from './lacking';
+export type { DeadEnd } from './missingQuorum';
 
 /** Number of failed attempts within one election after which the election counts as a dead end. */
 export const DEAD_END_ATTEMPT_COUNT = 8;

@@ -6,14 +6,14 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { algorithm as bully } from '../algorithms/bully/index';
 import type { Algorithm, Phrase, Step } from '../engine/protocol';
-import { toyAlgorithm } from '../engine/testing/toy';
+import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import type { Scenario } from '../scenario/types';
 import type { RunView } from '../session/types';
 import { describeStep, describeEvent } from './stepSentence';
-import { findSentenceErrors } from './testing/claims';
-import { RecordedRun, createTestScenario } from './testing/record';
-import { createTestTranslator } from './testing/plainly';
-import { formatPhrase } from './words';
+import { findSentenceErrors } from './testing/sentenceErrors';
+import { RecordedRun, createTestScenario } from './testing/recordedRun';
+import { createTestTranslator } from './testing/testTranslator';
+import { formatPhrase } from './phraseFormat';
 
 /** A scenario that produces every kind of event and every message outcome. */
 const FAULTY_SCENARIO: Partial<Scenario> = {

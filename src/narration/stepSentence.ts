@@ -4,13 +4,13 @@
  */
 import type { Fact, NodeId, Phrase, SendRecord, Step } from '../engine/protocol';
 import type { RunView } from '../session/types';
-import { createAttemptPhrase } from './attempts';
-import { getRunHistory } from './chronicle';
+import { createAttemptPhrase } from './attemptPhrase';
+import { getRunHistory } from './runHistory';
 import { describeCommand } from './commandPhrase';
-import { summarizeFacts } from './happening';
-import { formatCaptionMessageName } from './messageWord';
-import { createNarrationPhrase, markAsTranslationKey } from './words';
-import type { PhraseValues } from './words';
+import { summarizeFacts } from './factSummary';
+import { formatCaptionMessageName } from './captionMessageName';
+import { createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
+import type { PhraseValues } from './phraseFormat';
 
 export function describeStep(step: Step, run: RunView): Phrase {
   return findRuleSentence(step, run) ?? findNoOpSentence(step, run) ?? describeGenerically(step, run);

@@ -3,7 +3,7 @@
  * and generic steps. A generic sentence combines a cause, an optional change and an optional send,
  * under the key `step_<cause>_<change>_<send>`.
  */
-import { formatNameList } from './words';
+import { formatNameList } from './phraseFormat';
 
 /** Templates for messages that are dropped, or queued on arrival. */
 const messageTexts = {

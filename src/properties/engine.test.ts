@@ -4,14 +4,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
-import { createRunFacts } from '../algorithms/bully/tests/runs';
+import { createRunFacts } from '../algorithms/bully/tests/runScenario';
 import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, NodeView, Step, WorldView } from '../engine/protocol';
-import type { RunSpec } from '../engine/spec';
-import { toyAlgorithm } from '../engine/testing/toy';
+import type { RunSpec } from '../engine/runSpec';
+import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { Trace } from '../engine/trace';
-import { buildRunSpec } from '../scenario/assemble';
+import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Command, Scenario } from '../scenario/types';
 import { properties } from './engine';
 import type { Violation, Checker, RunInfo } from './types';

@@ -4,9 +4,9 @@
  * (E8), equal hashes (E9) and rule conditions (E10).
  */
 import { cleanRestart } from './engine/crashes';
-import { noDeliveryWhenUnreachable, messageConservation, deliveryMatchesSend } from './engine/mail';
+import { noDeliveryWhenUnreachable, messageConservation, deliveryMatchesSend } from './engine/messageDelivery';
 import { holdsRespected } from './engine/holds';
-import { fifoOrder, monotonicTime } from './engine/order';
+import { fifoOrder, monotonicTime } from './engine/eventOrder';
 import { pausedNodeIsIdle } from './engine/pauses';
 import type { Property } from './types';
 

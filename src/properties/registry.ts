@@ -35,7 +35,7 @@ const cache = new Map<string, readonly Property[]>();
  */
 async function loadWorkloadProperties(kind: string) {
   const [{ hideWorkloadFromProperties }, { properties, messages = [] }] = await Promise.all([
-    import('./withoutWorkload'),
+    import('./hideWorkload'),
     loadPropertiesModule(kind),
   ]);
   return {

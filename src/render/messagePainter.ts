@@ -3,11 +3,11 @@
  * ticks and dots of one style share a path, so 500 messages cost only a few DOM writes.
  */
 import type { MessageDropMark, MessageMark, Scene } from '../scene/types';
-import { buildRemainingRoutePath, buildMessageDotPath, buildMessageTrailPath, buildMessageTickPath } from './dotPaths';
-import type { SvgElementFactory, CachedSvgElement } from './elements';
-import { SvgElementPool, appendSvgChild, roundToTenth } from './elements';
-import { STATUS_ICON_PATHS, buildMessageDropPath } from './paths';
-import { buildMessagePillPath, buildPillIconPath, getPillTextOffset } from './pillPaths';
+import { buildRemainingRoutePath, buildMessageDotPath, buildMessageTrailPath, buildMessageTickPath } from './messageDotPaths';
+import type { SvgElementFactory, CachedSvgElement } from './svgElements';
+import { SvgElementPool, appendSvgChild, roundToTenth } from './svgElements';
+import { STATUS_ICON_PATHS, buildMessageDropPath } from './stageSvgPaths';
+import { buildMessagePillPath, buildPillIconPath, getPillTextOffset } from './messagePillPaths';
 
 const n = roundToTenth;
 

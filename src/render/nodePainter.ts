@@ -2,14 +2,14 @@
  * Paints nodes: disc, glyph, number and status badges. Timer rings and vote rings have their own
  * painters. Each node is a button whose accessible name is supplied by the caller.
  */
-import { MIN_RADIUS_FOR_GLYPH_AND_PLATE, isNumberPlateVisible } from '../scene/ornaments';
+import { MIN_RADIUS_FOR_GLYPH_AND_PLATE, isNumberPlateVisible } from '../scene/nodeDecorations';
 import type { NodeMark, Scene } from '../scene/types';
-import type { SvgElementFactory, CachedSvgElement } from './elements';
-import { appendSvgChild, roundToTenth } from './elements';
-import { NODE_KIND_ICON_PATHS } from './nodePaths';
-import { ROLE_ICON_PATHS, PAUSE_ICON_PATH, STATUS_ICON_PATHS } from './paths';
-import { TimerRingPainter } from './ringPainter';
-import { VoteRingPainter, getVoteRingWidth } from './votesPainter';
+import type { SvgElementFactory, CachedSvgElement } from './svgElements';
+import { appendSvgChild, roundToTenth } from './svgElements';
+import { NODE_KIND_ICON_PATHS } from './nodeIconPaths';
+import { ROLE_ICON_PATHS, PAUSE_ICON_PATH, STATUS_ICON_PATHS } from './stageSvgPaths';
+import { TimerRingPainter } from './timerRingPainter';
+import { VoteRingPainter, getVoteRingWidth } from './voteRingPainter';
 
 const n = roundToTenth;
 /** Discs with a smaller radius (px) omit the generic server glyph. */

@@ -9,12 +9,12 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { Kernel } from '../engine/kernel';
 import type { Fact, Step } from '../engine/protocol';
 import { Trace } from '../engine/trace';
-import { buildRunSpec } from './assemble';
-import { COMMAND_NAMES } from './commandShape';
-import { EVENT_CONDITION_NAMES } from './conditionShape';
-import { validateScenario } from './schema';
-import { strictScenarioSchema } from './shape';
-import { fullStubAlgorithm } from './testing/toy';
+import { buildRunSpec } from './buildRunSpec';
+import { COMMAND_NAMES } from './commandSchema';
+import { EVENT_CONDITION_NAMES } from './conditionSchema';
+import { validateScenario } from './validateScenario';
+import { strictScenarioSchema } from './scenarioSchema';
+import { fullStubAlgorithm } from './testing/stubAlgorithms';
 import type { Command, Scenario } from './types';
 
 const PAGE = readFileSync(join(import.meta.dirname, '../../docs/scenarios.md'), 'utf8');

@@ -1,7 +1,7 @@
 /** Tests that handwritten and pasted scenarios load, and that syntax errors name their cause. */
 import { describe, expect, it } from 'vitest';
-import { parseJsonFile } from './document';
-import { loadScenarioText } from './load';
+import { parseJsonFile } from './parseJsonText';
+import { loadScenarioText } from './loadScenario';
 
 const CRASH = '{ "atMs": 1000, "do": "crash", "node": "leader" }';
 const RAFT = `{ "v": 2, "algorithm": "raft", "nodes": 5, "commands": [${CRASH}] }`;

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseJsonText } from './jsonParser';
-import { getPropertyTestRuns, getPropertyTestTimeoutMs } from './testing/scenarios';
+import { getPropertyTestRuns, getPropertyTestTimeoutMs } from './testing/arbitraryScenarios';
 
 const RUNS = { seed: 3, numRuns: getPropertyTestRuns(1000), markInterruptAsFailure: true };
 

@@ -7,8 +7,8 @@ import type { Json } from '../engine/protocol';
 import { describeSyntaxError, LEADING_ZERO } from './jsonSyntaxErrors';
 import type { ExpectedToken, JsonSyntaxError } from './jsonSyntaxErrors';
 import { MAX_JSON_DEPTH, PROTOTYPE_POLLUTION_KEYS, MAX_LIST_ITEMS, MAX_OBJECT_KEYS } from './limits';
-import { formatJsonPath, createProblem, quoteValue, failWithProblems } from './problems';
-import type { PathSegment } from './problems';
+import { formatJsonPath, createProblem, quoteValue, failWithProblems } from './validationProblems';
+import type { PathSegment } from './validationProblems';
 import type { Problem, Result } from './types';
 
 /** Spaces that come along when text is copied from a web page or an email. */

@@ -1,5 +1,5 @@
 /** Turns a token that the JSON parser rejected into a message that names the likely mistake. */
-import { quoteValue } from './problems';
+import { quoteValue } from './validationProblems';
 
 export interface JsonSyntaxError {
   readonly offset: number;

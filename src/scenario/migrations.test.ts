@@ -3,7 +3,7 @@
  * input and are idempotent.
  */
 import { describe, expect, it } from 'vitest';
-import type { JsonObject } from './plain';
+import type { JsonObject } from './plainJson';
 import type { AlgorithmMigration, SchemaMigration } from './migrations';
 import { migrateAlgorithm, migrateSchema, withDefaultParam } from './migrations';
 

@@ -5,10 +5,10 @@
  */
 import type { Json } from '../engine/protocol';
 import type { Result } from './types';
-import { migrateFormatV1ToV2 } from './fromVersion1';
-import type { JsonObject } from './plain';
-import { isJsonObject } from './plain';
-import { quoteValue, failWithProblem } from './problems';
+import { migrateFormatV1ToV2 } from './migrateFormatV1';
+import type { JsonObject } from './plainJson';
+import { isJsonObject } from './plainJson';
+import { quoteValue, failWithProblem } from './validationProblems';
 
 /** The current scenario format version. */
 export const SCHEMA_VERSION = 2;

@@ -4,12 +4,12 @@
  * command would affect all nodes. Such a command is marked instead, and the engine skips it.
  */
 import type { Json, NodeId } from '../engine/protocol';
-import { TARGET_ROLES, STORE_LEADER_ROLE } from './fields';
+import { TARGET_ROLES, STORE_LEADER_ROLE } from './valueSchemas';
 import { MAX_REPORTED_PROBLEMS } from './limits';
-import { isJsonObject } from './plain';
-import type { JsonObject } from './plain';
-import { createProblem, quoteValue } from './problems';
-import type { PathSegment } from './problems';
+import { isJsonObject } from './plainJson';
+import type { JsonObject } from './plainJson';
+import { createProblem, quoteValue } from './validationProblems';
+import type { PathSegment } from './validationProblems';
 import type { Command, Problem, Scenario } from './types';
 
 const TARGET_KEY = /^(nodes?|from|to|links?|groups?|targets?)$/i;

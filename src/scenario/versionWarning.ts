@@ -2,7 +2,7 @@
  * Warns that a saved scenario may no longer run as it did when it was saved. Shared by the web app
  * and the CLI.
  */
-import type { LoadedScenario } from './load';
+import type { LoadedScenario } from './loadScenario';
 import type { Problem } from './types';
 import { getCurrentVersions } from './versions';
 

@@ -4,7 +4,7 @@
  */
 import type { Algorithm } from '../engine/protocol';
 import type { Scenario, Versions } from './types';
-import { ENGINE_VERSION } from '../engine/spec';
+import { ENGINE_VERSION } from '../engine/runSpec';
 
 /** Returns the versions to record in a newly created link or file. */
 export function getCurrentVersions(algorithm: Algorithm): Versions {

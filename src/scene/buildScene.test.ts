@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { buildLegend } from './legend';
 import type { Session } from '../session/types';
 import { buildScene, createSceneCache } from './buildScene';
-import { CRASH_AND_PARTITION_SCENARIO, createTestSession, createTestViewOptions } from './testing/runs';
+import { CRASH_AND_PARTITION_SCENARIO, createTestSession, createTestViewOptions } from './testing/fixtures';
 
 /** All tests share one cache, as the scenes of a real stage do. */
 const cache = createSceneCache();

@@ -4,25 +4,25 @@
  * only values that would be recomputed identically.
  */
 import type { NodeId, NodeView, Decoration } from '../engine/protocol';
-import { getRunHistory } from '../narration/chronicle';
-import { getCoordinationServers } from '../narration/service';
+import { getRunHistory } from '../narration/runHistory';
+import { getCoordinationServers } from '../narration/coordinationService';
 import type { RunView } from '../session/types';
 import { getOwn } from '../lib/getOwn';
-import { chooseNodeLayout, getClusterTopology } from './arrangement';
-import { buildMessageDropMarks } from './breakMarks';
+import { chooseNodeLayout, getClusterTopology } from './chooseLayout';
+import { buildMessageDropMarks } from './messageDropMarks';
 import type { MessageMarkCache } from './messageMarks';
 import { getCurrentNetworkRules } from './networkRules';
-import { placeNodeLabels } from './labels';
-import type { LabelPlacement } from './labels';
-import { MessagePathCache } from './flightPaths';
-import { addConnectionMarks, buildRingEdges } from './lines';
+import { placeNodeLabels } from './labelPlacement';
+import type { LabelPlacement } from './labelPlacement';
+import { MessagePathCache } from './messagePaths';
+import { addConnectionMarks, buildRingEdges } from './connectionMarks';
 import { buildLinkMarks } from './linkMarks';
 import { buildMessageMarks } from './messageMarks';
 import { createNodeMarkContext, buildNodeMark, getNodeDecorations } from './nodeMarks';
 import type { NodeMarkContext } from './nodeMarks';
-import { interpolateNodePositions } from './positions';
-import type { ClusterTopology, NodeLayout } from './positions';
-import { previewPartitionStroke } from './stroke';
+import { interpolateNodePositions } from './nodeLayout';
+import type { ClusterTopology, NodeLayout } from './nodeLayout';
+import { previewPartitionStroke } from './partitionTool';
 import type {
   PartitionTintMark,
   LinkMark,
@@ -34,7 +34,7 @@ import type {
   ConnectionMark,
   StageZoom,
 } from './types';
-import { getLabelLayoutForZoomStep, getLabelAreaForZoomStep, getZoomStep, applyZoomToLayout } from './zoom';
+import { getLabelLayoutForZoomStep, getLabelAreaForZoomStep, getZoomStep, applyZoomToLayout } from './stageZoom';
 
 /** A node layout, with the inputs that it was computed from. */
 interface CachedLayout {

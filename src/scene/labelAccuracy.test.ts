@@ -1,13 +1,13 @@
 /** The legend and the counters on nodes describe what is drawn, for every algorithm and workload. */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../algorithms/registry';
-import { isFullTestRun, sampleTestCases } from '../lib/testing/amount';
+import { isFullTestRun, sampleTestCases } from '../lib/testing/testDepth';
 import type { Scenario } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildScene } from './buildScene';
 import { buildLegend } from './legend';
-import { formatLegendEntry } from './legendWords';
-import { createTestSession, createTestViewOptions } from './testing/runs';
+import { formatLegendEntry } from './legendText';
+import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { Scene } from './types';
 
 const translate = (session: Session, key: string): string =>

@@ -6,10 +6,10 @@ import { describe, expect, it } from 'vitest';
 import { buildLegend } from './legend';
 import { buildScene } from './buildScene';
 import { findSegmentIntersection, distance, isBoxWithinBounds, doBoxesOverlap } from './geometry';
-import { getSceneBoundingBoxes } from './geometryOf';
-import { findFirstGapCrossing } from './tear';
-import { findLayoutProblems } from './testing/faults';
-import { createTestSession, createTestViewOptions } from './testing/runs';
+import { getSceneBoundingBoxes } from './boundingBoxes';
+import { findFirstGapCrossing } from './partitionGap';
+import { findLayoutProblems } from './testing/layoutProblems';
+import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
 const STAGES = [
   { name: 'desktop', width: 1280, height: 500, reserveRight: 360 },

@@ -7,9 +7,9 @@ import type { Presentation } from '../engine/protocol';
 import type { RunView } from '../session/types';
 import { buildScene } from './buildScene';
 import { distance } from './geometry';
-import { findLayoutProblems } from './testing/faults';
-import { createTestSession, createTestViewOptions } from './testing/runs';
-import { overrideProperties } from './testing/seenAs';
+import { findLayoutProblems } from './testing/layoutProblems';
+import { createTestSession, createTestViewOptions } from './testing/fixtures';
+import { overrideProperties } from './testing/overrideProperties';
 import type { Scene } from './types';
 
 const STAGES = [

@@ -2,7 +2,7 @@
  * Finds the kinds of mark in a scene, so that the legend explains exactly those. Returns legend
  * keys and any algorithm-specific text keys. The UI translates them.
  */
-import { isNumberPlateVisible } from './ornaments';
+import { isNumberPlateVisible } from './nodeDecorations';
 import type { LegendKey } from './legendKey';
 import type { MessageMark, NodeMark, NodeRingMark, Scene } from './types';
 

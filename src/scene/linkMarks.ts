@@ -6,9 +6,9 @@ import type { NodeId, WorldView } from '../engine/protocol';
 import type { NetworkRules } from '../narration/networkRules';
 import { hasModifiedLinkRules } from './networkRules';
 import { trimSegment } from './geometry';
-import { areInDifferentPartitions } from './positions';
-import type { NodeLayout } from './positions';
-import { findFirstGapCrossing, findLastGapCrossing } from './tear';
+import { areInDifferentPartitions } from './nodeLayout';
+import type { NodeLayout } from './nodeLayout';
+import { findFirstGapCrossing, findLastGapCrossing } from './partitionGap';
 import type { LinkMark, Point, SceneViewOptions } from './types';
 
 /** Individually cut links are drawn even in clusters of more than 9 nodes, up to this many. */

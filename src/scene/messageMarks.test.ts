@@ -3,14 +3,14 @@
  * label, and keeps its form in flight.
  */
 import { describe, expect, it } from 'vitest';
-import { isNotableMessage } from '../narration/story';
+import { isNotableMessage } from '../narration/notableEvents';
 import type { Session } from '../session/types';
 import { buildScene, createSceneCache } from './buildScene';
-import { getSceneBoundingBoxes } from './geometryOf';
+import { getSceneBoundingBoxes } from './boundingBoxes';
 import { distanceToBox, getOverlapArea } from './geometry';
-import { createTestSession, createTestViewOptions } from './testing/runs';
+import { createTestSession, createTestViewOptions } from './testing/fixtures';
 import type { MessageMark, NodeMark, Scene, SceneViewOptions } from './types';
-import { sampleTestCases } from '../lib/testing/amount';
+import { sampleTestCases } from '../lib/testing/testDepth';
 
 /** All tests share one cache, as the scenes of a real stage do. */
 const cache = createSceneCache();

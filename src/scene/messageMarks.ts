@@ -3,23 +3,23 @@
  * information known at the playhead is used, so a mark never reveals how its message will end.
  */
 import type { NodeId, Micros } from '../engine/protocol';
-import { isNotableMessage } from '../narration/story';
+import { isNotableMessage } from '../narration/notableEvents';
 import type { InFlightMessage, RunView } from '../session/types';
-import { layoutMessageBurst, interpolateRoute } from './bursts';
-import type { MessageBurstLayout, CachedBurstLayout } from './bursts';
-import type { LabelPlacement } from './labels';
-import type { MessagePath } from './flightPaths';
-import { MessagePathCache, getPointOnPath } from './flightPaths';
-import { getInFlightAppearance, isDrawnAsTick } from './messageLooks';
-import type { MessageAppearance } from './messageLooks';
-import { MESSAGE_TICK_SIZE, getMessageDotSize, measurePill, formatPillText } from './pillSizes';
-import { getStopBehindQueue, layoutMessageQueues } from './queues';
-import type { MessageQueueLayout, WaitingMessage } from './queues';
-import type { MessageRoute } from './routes';
-import { MessageRouteFinder, getDistanceAlongRoute, createDotRoute, getDistanceToLeadingEdge, getMessageCenter, moveRouteToPath } from './routes';
-import type { NodeLayout } from './positions';
-import { getCutLinksChanges, computeMessageProgress } from './flightProgress';
-import type { CutLinksChange } from './flightProgress';
+import { layoutMessageBurst, interpolateRoute } from './messageBurstLayout';
+import type { MessageBurstLayout, CachedBurstLayout } from './messageBurstLayout';
+import type { LabelPlacement } from './labelPlacement';
+import type { MessagePath } from './messagePaths';
+import { MessagePathCache, getPointOnPath } from './messagePaths';
+import { getInFlightAppearance, isDrawnAsTick } from './messageAppearance';
+import type { MessageAppearance } from './messageAppearance';
+import { MESSAGE_TICK_SIZE, getMessageDotSize, measurePill, formatPillText } from './messagePillSizes';
+import { getStopBehindQueue, layoutMessageQueues } from './messageQueueLayout';
+import type { MessageQueueLayout, WaitingMessage } from './messageQueueLayout';
+import type { MessageRoute } from './messageRoutes';
+import { MessageRouteFinder, getDistanceAlongRoute, createDotRoute, getDistanceToLeadingEdge, getMessageCenter, moveRouteToPath } from './messageRoutes';
+import type { NodeLayout } from './nodeLayout';
+import { getCutLinksChanges, computeMessageProgress } from './messageProgress';
+import type { CutLinksChange } from './messageProgress';
 import type { Box, DetailLevel, MessageCounts, MessageDisplayForm, MessageMark, SceneViewOptions } from './types';
 
 /** Limit on the marks drawn during a message storm. All messages are still counted. */

@@ -8,7 +8,7 @@ import type { CommandAction } from '../scenario/types';
 import type { Session } from '../session/types';
 import { buildScene } from './buildScene';
 import { getBlockedMessageTypes, getEffectiveLinkRules, getCurrentNetworkRules, hasModifiedLinkRules } from './networkRules';
-import { createTestSession, createTestViewOptions } from './testing/runs';
+import { createTestSession, createTestViewOptions } from './testing/fixtures';
 
 async function runCommands(...commands: readonly CommandAction[]): Promise<Session> {
   const session = await createTestSession({ nodes: 5 });

@@ -3,7 +3,7 @@
  * by the world instead.
  */
 import type { BlockedMessages, NodeId } from '../engine/protocol';
-import { getRunHistory } from '../narration/chronicle';
+import { getRunHistory } from '../narration/runHistory';
 import type { NetworkRules } from '../narration/networkRules';
 import type { LinkRules } from '../scenario/types';
 import type { RunView } from '../session/types';

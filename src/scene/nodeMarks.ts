@@ -13,16 +13,16 @@ import type {
   Micros,
   WorldView,
 } from '../engine/protocol';
-import { getRunHistory } from '../narration/chronicle';
-import { findBlockingLease } from '../narration/obstacle';
-import { isSplitBrain } from '../narration/rivals';
-import { hasBeenLeader } from '../narration/state';
+import { getRunHistory } from '../narration/runHistory';
+import { findBlockingLease } from '../narration/obstaclePhrase';
+import { isSplitBrain } from '../narration/leaderConflict';
+import { hasBeenLeader } from '../narration/statePhrase';
 import type { RunView } from '../session/types';
-import type { NodeLabelFormat } from './labelDetail';
-import type { LabelPlacement } from './labels';
-import { buildLabelChips, buildNodeNumberPlate } from './ornaments';
-import { findDecoration, buildNodeRing } from './rings';
-import type { NodeLayout } from './positions';
+import type { NodeLabelFormat } from './labelSizes';
+import type { LabelPlacement } from './labelPlacement';
+import { buildLabelChips, buildNodeNumberPlate } from './nodeDecorations';
+import { findDecoration, buildNodeRing } from './nodeRingMarks';
+import type { NodeLayout } from './nodeLayout';
 import type {
   LogCellsMark,
   BelievedLeaderFlag,

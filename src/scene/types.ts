@@ -11,7 +11,7 @@ import type {
   RoleGlyph,
   Micros,
 } from '../engine/protocol';
-import type { NodeLabelFormat } from './labelDetail';
+import type { NodeLabelFormat } from './labelSizes';
 
 export interface Point {
   readonly x: number;

@@ -1,6 +1,6 @@
 /** Builds a complete algorithm from its handlers. See docs/adding-an-algorithm.md. */
 import type { Algorithm, ElectionChecks, ElectionMessages, Presentation, Step } from '../engine/protocol';
-import { findEffectiveLeader } from './authority';
+import { findEffectiveLeader } from './effectiveLeader';
 import { createParamResolver, createParamSpecs, inferPeriods } from './params';
 import { createPresentation } from './presentation';
 import { createProtocolLayer, mapValues } from './protocolLayer';

@@ -1,9 +1,9 @@
 /** The example in docs/adding-an-algorithm.md is real, short and correct. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { measureCoverage } from '../fuzz/reach';
-import { defineCaptionAccuracyTest } from '../narration/testing/tellAll';
-import { getAlgorithmLibraryEntries } from '../scenario/library';
+import { measureCoverage } from '../fuzz/measureCoverage';
+import { defineCaptionAccuracyTest } from '../narration/testing/captionAccuracySuite';
+import { getAlgorithmLibraryEntries } from '../scenario/scenarioLibrary';
 import { buildRunSummary } from '../session/summary';
 import { algorithm } from './testing/heartbeat';
 import { listViolations, runScenario } from './testing/runScenario';

@@ -1,9 +1,9 @@
 /** Tests that commands at 0 ms, which run before the nodes start, still have their usual effect. */
 import { describe, expect, it } from 'vitest';
-import { supportsInitialState, supportsClientRequests } from '../scenario/fitting';
+import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
 import { getSummaryExitCode, buildRunSummary } from './summary';
 import type { Summary } from './summary';
-import { loadVariants, runDocument } from './testing/documents';
+import { loadVariants, runDocument } from './testing/runDocument';
 
 const variants = await loadVariants();
 const variantsWithInitialLeader = variants.filter(({ algorithm }) => supportsInitialState(algorithm));

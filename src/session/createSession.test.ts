@@ -4,10 +4,10 @@
  */
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
-import { toyAlgorithm } from '../engine/testing/toy';
-import { buildRunSpec } from '../scenario/assemble';
+import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
+import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
-import { ENGINE_VERSION } from '../engine/spec';
+import { ENGINE_VERSION } from '../engine/runSpec';
 import { createSession } from './createSession';
 import type { Session } from './types';
 

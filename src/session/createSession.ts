@@ -11,17 +11,17 @@ import type {
   Micros,
   WorldView,
 } from '../engine/protocol';
-import type { RunSpec } from '../engine/spec';
+import type { RunSpec } from '../engine/runSpec';
 import { getLoadedProperties } from '../properties/registry';
-import { LeadershipHistory } from '../properties/reigns';
+import { LeadershipHistory } from '../properties/leadershipHistory';
 import type { PropertyResult, Property } from '../properties/types';
-import { buildRunSpec, buildCommandSpecs } from '../scenario/assemble';
-import { getScenarioShiftUs } from '../scenario/shift';
+import { buildRunSpec, buildCommandSpecs } from '../scenario/buildRunSpec';
+import { getScenarioShiftUs } from '../scenario/commandTimeShift';
 import { getCurrentVersions } from '../scenario/versions';
 import type { Command, CommandAction, LinkContent, Scenario } from '../scenario/types';
 import { CommandLog, createManualCommand, findFirstChangeUs, countScriptedCommands, splitCommandsAtEvent } from './commandLog';
-import { StepDetailsCache } from './details';
-import { RunRecorder, getRunDelayBounds } from './recorder';
+import { StepDetailsCache } from './stepDetails';
+import { RunRecorder, getRunDelayBounds } from './runRecorder';
 import { ReplayKernel } from './replay';
 import type {
   ActionResult,

@@ -4,7 +4,7 @@
  */
 import { Kernel } from '../engine/kernel';
 import type { Effect, Step, Micros } from '../engine/protocol';
-import type { RunSpec } from '../engine/spec';
+import type { RunSpec } from '../engine/runSpec';
 import { Trace } from '../engine/trace';
 import type { Session, TraceView } from './types';
 

@@ -3,9 +3,9 @@
  * bounded number of events.
  */
 import { describe, expect, it } from 'vitest';
-import { getAuxiliaryNodeIds } from '../scenario/assemble';
+import { getAuxiliaryNodeIds } from '../scenario/buildRunSpec';
 import { MAX_NODES, MIN_TIME_MS } from '../scenario/limits';
-import { loadVariants, openDocument } from './testing/documents';
+import { loadVariants, openDocument } from './testing/runDocument';
 
 /** A few seconds of work with all properties checked. */
 const MAX_EVENTS = 200_000;

@@ -10,13 +10,13 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
 import { Trace } from '../engine/trace';
 import type { Command, CommandAction, Scenario } from '../scenario/types';
-import { createManualCommandAtMs, sortCommandsByTime, moveCommandTo } from './byHand';
+import { createManualCommandAtMs, sortCommandsByTime, moveCommandTo } from './manualCommands';
 import { createSession } from './createSession';
 import { KeyframeStore } from './keyframes';
 import { ReplayKernel } from './replay';
-import { SessionModel } from './testing/listModel';
+import { SessionModel } from './testing/sessionModel';
 import type { Session } from './types';
-import { isFullTestRun } from '../lib/testing/amount';
+import { isFullTestRun } from '../lib/testing/testDepth';
 
 /** Total number of sequences across both algorithms. */
 const SEQUENCES = isFullTestRun ? 1500 : 500;

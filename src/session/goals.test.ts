@@ -3,12 +3,12 @@
  * the run grows. Goals that can be decided only at the end are reported at the end.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { loadScenarioDocument } from '../scenario/load';
-import { findLibraryEntry } from '../scenario/library';
+import { loadScenarioDocument } from '../scenario/loadScenario';
+import { findLibraryEntry } from '../scenario/scenarioLibrary';
 import { loadProperties } from '../properties/registry';
 import type { Goal } from '../scenario/types';
 import { createSession } from './createSession';
-import { RUN_METRICS, getMetricAt, listMetricNames, getMetricOverRange } from './figures';
+import { RUN_METRICS, getMetricAt, listMetricNames, getMetricOverRange } from './runMetrics';
 import { isAwaitableGoal, evaluateGoal, watchGoal } from './goals';
 import { buildRunSummary } from './summary';
 import type { Playhead, Session } from './types';

@@ -4,13 +4,13 @@
  * once reached, but `not` and `atMost` can be decided only at the end of the range.
  */
 import type { Micros } from '../engine/protocol';
-import { msToUs } from '../scenario/assemble';
+import { msToUs } from '../scenario/buildRunSpec';
 import type { EventCondition, MetricGoal, Goal, StateCondition } from '../scenario/types';
-import { findFirstMatch, getConditionNodes } from './conditions';
-import { isCumulativeMetric, getMetricAt, getMetricOverRange } from './figures';
-import type { MetricSource } from './figures';
-import type { ConditionSource } from './instants';
-import { findStateRanges } from './lasting';
+import { findFirstMatch, getConditionNodes } from './eventConditions';
+import { isCumulativeMetric, getMetricAt, getMetricOverRange } from './runMetrics';
+import type { MetricSource } from './runMetrics';
+import type { ConditionSource } from './eventConditionKinds';
+import { findStateRanges } from './lastingStates';
 import type { Playhead, RunView } from './types';
 
 /** The run data needed to evaluate goals. */

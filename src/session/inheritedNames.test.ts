@@ -1,18 +1,18 @@
 /** Names that users choose may coincide with members of `Object.prototype`. No lookup may find those. */
 import { describe, expect, it } from 'vitest';
 import { GOLDEN_SCENARIOS } from '../tests/golden/scenarios';
-import { sampleTestCases } from '../lib/testing/amount';
-import { getKeyEvents } from '../narration/beats';
-import { describeClusterState } from '../narration/state';
+import { sampleTestCases } from '../lib/testing/testDepth';
+import { getKeyEvents } from '../narration/keyEventList';
+import { describeClusterState } from '../narration/statePhrase';
 import { describeEvent } from '../narration/stepSentence';
-import { formatPhrase } from '../narration/words';
-import { supportsInitialState, supportsClientRequests } from '../scenario/fitting';
-import { findLibraryEntry } from '../scenario/library';
-import { loadScenarioDocument } from '../scenario/load';
+import { formatPhrase } from '../narration/phraseFormat';
+import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
+import { findLibraryEntry } from '../scenario/scenarioLibrary';
+import { loadScenarioDocument } from '../scenario/loadScenario';
 import { buildScene } from '../scene/buildScene';
-import { createTestViewOptions } from '../scene/testing/runs';
+import { createTestViewOptions } from '../scene/testing/fixtures';
 import { getSummaryExitCode, buildRunSummary } from './summary';
-import { loadVariants, openDocument, runDocument } from './testing/documents';
+import { loadVariants, openDocument, runDocument } from './testing/runDocument';
 import type { Session } from './types';
 
 const variants = await loadVariants();

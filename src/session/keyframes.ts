@@ -4,7 +4,7 @@
  * dropped and the spacing doubles.
  */
 import type { KernelSnapshot } from '../engine/kernel';
-import type { PropertyMonitorMark } from '../properties/monitor';
+import type { PropertyMonitorMark } from '../properties/propertyMonitor';
 
 export const MAX_KEYFRAMES = 512;
 export const INITIAL_KEYFRAME_SPACING = 256;

@@ -6,11 +6,11 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
-import type { PropertyMonitorMark } from '../properties/monitor';
+import type { PropertyMonitorMark } from '../properties/propertyMonitor';
 import { loadProperties, getLoadedProperties } from '../properties/registry';
-import { buildRunSpec } from '../scenario/assemble';
+import { buildRunSpec } from '../scenario/buildRunSpec';
 import { MAX_KEYFRAMES } from './keyframes';
-import { RunRecorder } from './recorder';
+import { RunRecorder } from './runRecorder';
 
 const MINUTE_US = 60_000_000;
 

@@ -5,8 +5,8 @@
 import { Kernel } from '../engine/kernel';
 import type { KernelSnapshot } from '../engine/kernel';
 import type { Step } from '../engine/protocol';
-import type { CommandSpec } from '../engine/spec';
-import type { RunRecorder } from './recorder';
+import type { CommandSpec } from '../engine/runSpec';
+import type { RunRecorder } from './runRecorder';
 
 /**
  * A no-op observer. It makes handlers work on copies, so a state that has been displayed is never

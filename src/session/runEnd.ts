@@ -1,9 +1,9 @@
 /** Describes why a run ended, and determines the time up to which its metrics are computed. */
 import type { Micros } from '../engine/protocol';
-import { getRunEndUs } from '../scenario/shift';
+import { getRunEndUs } from '../scenario/commandTimeShift';
 import type { RunEnd, RunView } from './types';
 
-export { RUN_LIMIT_TEXT, isRunLimitReason } from '../engine/guards';
+export { RUN_LIMIT_TEXT, isRunLimitReason } from '../engine/runLimits';
 
 const END_REASON_TEXT: Readonly<Record<RunEnd['reason'], string>> = {
   until: 'the scenario reached its end time',

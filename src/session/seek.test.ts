@@ -6,17 +6,17 @@
 import { expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Fact, InFlightMessage, PendingEvent } from '../engine/protocol';
-import type { RunSpec } from '../engine/spec';
+import type { RunSpec } from '../engine/runSpec';
 import { Trace } from '../engine/trace';
 import { GOLDEN_SCENARIOS } from '../tests/golden/scenarios';
 import { RandomStream } from '../lib/random';
-import { buildRunSpec } from '../scenario/assemble';
+import { buildRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
-import { loadScenarioDocument } from '../scenario/load';
+import { loadScenarioDocument } from '../scenario/loadScenario';
 import { createSession } from './createSession';
-import { serializeWorld } from './testing/oracle';
+import { serializeWorld } from './testing/freshRunOracle';
 import type { Session } from './types';
-import { isFullTestRun } from '../lib/testing/amount';
+import { isFullTestRun } from '../lib/testing/testDepth';
 
 const PAIRS = isFullTestRun ? 1000 : 200;
 const TIMES_EACH = Math.ceil(PAIRS / GOLDEN_SCENARIOS.length);

@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../algorithms/bully/index';
 import { algorithm as raft } from '../algorithms/raft/index';
 import type { Algorithm } from '../engine/protocol';
-import { toyAlgorithm } from '../engine/testing/toy';
+import { toyAlgorithm } from '../engine/testing/toyAlgorithm';
 import { loadProperties } from '../properties/registry';
 import type { Scenario } from '../scenario/types';
 import { runToEnd } from './runToEnd';

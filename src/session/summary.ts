@@ -8,12 +8,12 @@ import type { Scenario, Versions } from '../scenario/types';
 import { getCurrentVersions } from '../scenario/versions';
 import type { CommandRecord, LeadershipPeriod, RunEnd, LeadershipClaim, Session, TraceView } from './types';
 import { DEFAULT_SEED } from '../scenario/defaults';
-import { isRunLimitReason } from '../engine/guards';
-import { SKIP_REASONS } from '../engine/missed';
-import { describeCommandOutcome } from './did';
-import { computeElectionMetrics } from './electionFigures';
-import type { ElectionMetrics } from './electionFigures';
-import { findLeaderlessSpans, sumSpansInRange } from './leaderless';
+import { isRunLimitReason } from '../engine/runLimits';
+import { SKIP_REASONS } from '../engine/skipReasons';
+import { describeCommandOutcome } from './describeCommand';
+import { computeElectionMetrics } from './electionMetrics';
+import type { ElectionMetrics } from './electionMetrics';
+import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
 import { countProtocolMessages } from './protocolMessages';
 import { getRunMetricsEndUs, describeEndReason } from './runEnd';
 

@@ -21,8 +21,8 @@ import type {
   Micros,
   WorldView,
 } from '../engine/protocol';
-import type { RunLimitReason } from '../engine/guards';
-import type { SkipReason } from '../engine/missed';
+import type { RunLimitReason } from '../engine/runLimits';
+import type { SkipReason } from '../engine/skipReasons';
 import type { PropertyResult } from '../properties/types';
 import type { Command, CommandAction, LinkContent, Scenario } from '../scenario/types';
 

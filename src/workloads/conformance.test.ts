@@ -7,12 +7,12 @@ import { algorithmRegistry } from '../algorithms/registry';
 import { listVariants } from '../engine/variants';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, Phrase } from '../engine/protocol';
-import type { RunSpec } from '../engine/spec';
-import { freezeDeep } from '../engine/testing/freeze';
+import type { RunSpec } from '../engine/runSpec';
+import { freezeDeep } from '../engine/testing/freezeDeep';
 import { Trace } from '../engine/trace';
-import { buildRunSpec } from '../scenario/assemble';
-import { getMessageWireNames } from '../scenario/fitting';
-import { loadScenarioDocument } from '../scenario/load';
+import { buildRunSpec } from '../scenario/buildRunSpec';
+import { getMessageWireNames } from '../scenario/algorithmCompatibility';
+import { loadScenarioDocument } from '../scenario/loadScenario';
 import { withWorkload } from './withWorkload';
 import { loadWorkload, workloadKinds } from './registry';
 

@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { Kernel } from '../engine/kernel';
 import type { Algorithm, Fact, LeaderBeliefChange, ProtocolLayer } from '../engine/protocol';
-import { createTestSpec } from '../engine/testing/driver';
+import { createTestSpec } from '../engine/testing/clusterDriver';
 import { loadAlgorithm } from '../algorithms/registry';
 
 interface ProbeState {

@@ -5,7 +5,7 @@
  * README.md lists the guarantees and limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findEffectiveLeader } from '../../sdk/authority';
+import { findEffectiveLeader } from '../../sdk/effectiveLeader';
 import { buildGuards, buildPseudocode } from '../../sdk/ruleTable';
 import { presentation } from './presentation/visuals';
 import { garciaMolinaPresentation } from './presentation/garcia-molina/visuals';

@@ -4,7 +4,7 @@
  * and client handlers. README.md lists the guarantees and their limits.
  */
 import type { Algorithm } from '../../engine/protocol';
-import { findActiveMaster } from './protocol/authority';
+import { findActiveMaster } from './protocol/activeMaster';
 import { presentation } from './presentation/visuals';
 import { ELECTION_MESSAGES } from './protocol/messages';
 import { createClientNodes, paramSpecs, resolveParams } from './protocol/params';

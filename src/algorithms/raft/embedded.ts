@@ -5,8 +5,8 @@
  * and presentation that a host needs.
  */
 /* oxlint-disable conclave/no-restricted-syntax -- tables are made from tables: the order of their keys decides no run */
-import { getEmbeddedStep, getEmbeddedWorld } from '../../engine/inside';
-import type { LayerEmbedding } from '../../engine/inside';
+import { getEmbeddedStep, getEmbeddedWorld } from '../../engine/embeddedView';
+import type { LayerEmbedding } from '../../engine/embeddedView';
 import type {
   Presentation,
   RuleConditionTable,
@@ -17,14 +17,14 @@ import type {
   PseudocodeRule,
   WorldView,
 } from '../../engine/protocol';
-import { getItem } from '../../lib/list';
-import { membershipRules } from './presentation/changingRules';
+import { getItem } from '../../lib/persistentList';
+import { membershipRules } from './presentation/membershipRules';
 import { presentation } from './presentation/visuals';
 import { resolveParams } from './protocol/params';
 import { raftLayer } from './protocol/layer';
-import { readRules } from './presentation/readsRules';
-import { onRequest } from './protocol/replication';
-import { qualifyRaftLeaderInCaption } from '../shared/headOfServers';
+import { readRules } from './presentation/readRules';
+import { onRequest } from './protocol/leaderReplication';
+import { qualifyRaftLeaderInCaption } from '../shared/raftLeaderCaptions';
 import { buildGuards } from '../../sdk/ruleTable';
 import { pseudocodeRules, ruleTable } from './presentation/rules';
 import { snapshotMessageStyles, snapshotRules } from './presentation/snapshotRules';

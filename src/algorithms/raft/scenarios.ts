@@ -5,13 +5,13 @@
  */
 import { buildPresetTexts, buildPresets } from '../../sdk/presetTable';
 import type { PresetTable } from '../../sdk/presetTable';
-import { checkQuorumScenarios } from './scenarios/contact';
-import { diskFaultScenarios } from './scenarios/disks';
-import { membershipScenarios } from './scenarios/members';
+import { checkQuorumScenarios } from './scenarios/checkQuorum';
+import { diskFaultScenarios } from './scenarios/diskFaults';
+import { membershipScenarios } from './scenarios/membership';
 import { preVoteScenarios } from './scenarios/preVote';
 import { readScenarios } from './scenarios/reads';
 import { tickTimerScenarios } from './scenarios/ticks';
-import { leadershipTransferScenarios } from './scenarios/transfer';
+import { leadershipTransferScenarios } from './scenarios/leadershipTransfer';
 
 const ALL_NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 

@@ -4,7 +4,7 @@
  * `changRobertsLayer`. README.md lists the guarantees and limits.
  */
 import type { Algorithm, VariantOverrides, ProtocolLayer } from '../../engine/protocol';
-import { findEffectiveLeader } from '../../sdk/authority';
+import { findEffectiveLeader } from '../../sdk/effectiveLeader';
 import { buildGuards, buildPseudocode } from '../../sdk/ruleTable';
 import type { RuleTable } from '../../sdk/ruleTable';
 import {

@@ -3,8 +3,8 @@
  * role changes and commits to the layer above, and adds calls to propose and read transactions. The
  * standalone algorithm does not use this module.
  */
-import { getEmbeddedStep, getEmbeddedWorld } from '../../engine/inside';
-import type { LayerEmbedding } from '../../engine/inside';
+import { getEmbeddedStep, getEmbeddedWorld } from '../../engine/embeddedView';
+import type { LayerEmbedding } from '../../engine/embeddedView';
 import type {
   AnyMessage,
   Presentation,
@@ -18,7 +18,7 @@ import type {
   PseudocodeRule,
   WorldView,
 } from '../../engine/protocol';
-import { slice } from '../../lib/list';
+import { slice } from '../../lib/persistentList';
 import { buildGuards } from '../../sdk/ruleTable';
 import { presentation } from './presentation/visuals';
 import { fleLayer } from './protocol/layer';

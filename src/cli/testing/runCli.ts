@@ -1,5 +1,5 @@
 /** Runs the CLI in this thread, with its input files in memory. For tests only. */
-import { runCommandLine } from '../command';
+import { runCommandLine } from '../program';
 import type { CliIo } from '../io';
 
 export interface CliResult {

@@ -5,7 +5,7 @@
 import type { Fact, Step } from '../../engine/protocol';
 import type { RunInfo } from '../../properties/types';
 import type { Scenario } from '../../scenario/types';
-import type { ObservedRun } from '../observed';
+import type { ObservedRun } from '../observedRun';
 
 /**
  * A fault and its expected effect, which must appear in the faulty runs and never in the control

@@ -1,7 +1,7 @@
 /** Shorthands for the lists of mutants. */
 import type { Mutant, WorkloadMutant } from './types';
-import { mutateElectionLayer, mutateVariants } from './wrap';
-import type { LayerMutation } from './wrap';
+import { mutateElectionLayer, mutateVariants } from './mutationHelpers';
+import type { LayerMutation } from './mutationHelpers';
 
 interface MutantOptions {
   /** Prepended to every ID. */

@@ -2,9 +2,9 @@
  * English texts for the condition editor, loaded with it. Option labels come from the tables that
  * define the conditions.
  */
-import { RUN_METRICS } from '../../session/figures';
-import { EVENT_CONDITIONS } from '../../session/instants';
-import { LASTING_STATES } from '../../session/lasting';
+import { RUN_METRICS } from '../../session/runMetrics';
+import { EVENT_CONDITIONS } from '../../session/eventConditionKinds';
+import { LASTING_STATES } from '../../session/lastingStates';
 
 interface ConditionLabels {
   readonly any: string;

@@ -2,7 +2,7 @@
  * English texts needed for the first render. Keys are flat, and the prefix before the dot names the
  * UI area.
  */
-import { EVENT_SYMBOL_STYLES } from '../../narration/beat';
+import { EVENT_SYMBOL_STYLES } from '../../narration/keyEvent';
 
 const markerNames = Object.fromEntries(
   Object.entries(EVENT_SYMBOL_STYLES).map(([symbol, { name }]) => [`strip.${symbol}`, name]),

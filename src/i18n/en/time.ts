@@ -1,8 +1,8 @@
 /**
  * English texts for "Go to", breakpoints, the loop and the leader bar legend. Loaded on first use.
  */
-import { EVENT_SYMBOL_LEGEND } from '../../narration/signMeanings';
-import { EVENT_CONDITIONS } from '../../session/instants';
+import { EVENT_SYMBOL_LEGEND } from '../../narration/eventSymbolLegend';
+import { EVENT_CONDITIONS } from '../../session/eventConditionKinds';
 
 /**
  * Labels for breakpoint conditions. The `stops.does` form follows a node name in the condition

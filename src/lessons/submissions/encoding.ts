@@ -1,6 +1,6 @@
 /** Decodes files of answers. Links are ASCII, so a wrongly guessed encoding can misspell a name but not change a grade. */
-import { decodeTextFile } from '../../scenario/bytes';
-import { createProblem, failWithProblem } from '../../scenario/problems';
+import { decodeTextFile } from '../../scenario/decodeTextFile';
+import { createProblem, failWithProblem } from '../../scenario/validationProblems';
 import type { Result } from '../../scenario/types';
 import { MAX_ANSWERS_FILE_BYTES } from '../limits';
 

@@ -1,6 +1,6 @@
 /** Converts HTML to plain text and tables. Share links in `href` attributes become part of the text. */
 import { Parser } from 'htmlparser2';
-import { containsShareLink, hasAlphanumeric, restoreRewrittenLinks } from './links';
+import { containsShareLink, hasAlphanumeric, restoreRewrittenLinks } from './findLinks';
 import type { TableRows } from './types';
 
 export type HtmlBlock = string | TableRows;

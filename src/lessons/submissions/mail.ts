@@ -1,7 +1,7 @@
 /** Reads emails: an mbox, .eml files one after another, or messages copied from an email client. */
-import type { PastedLink } from '../../scenario/pasted';
+import type { PastedLink } from '../../scenario/pastedLinks';
 import { containsHtml, convertHtmlToText } from './html';
-import { collapseSpaces, findSubmittedLinks, containsShareLink, restoreRewrittenLinks } from './links';
+import { collapseSpaces, findSubmittedLinks, containsShareLink, restoreRewrittenLinks } from './findLinks';
 import type { MimePart } from './mime';
 import { decodeMimeBody, decodeMimeHeader, getContentTypeParameter, parseMimeHeaders, parseMimePart } from './mime';
 import type { LinkScan, Submissions } from './types';

@@ -1,6 +1,6 @@
 /** Reads a table with one student per row. Every student gets at least one submission. */
-import { findHeaderRow, findNameColumns } from './header';
-import { collapseSpaces, findSubmittedLinks, containsShareLink, hasAlphanumeric } from './links';
+import { findHeaderRow, findNameColumns } from './tableHeader';
+import { collapseSpaces, findSubmittedLinks, containsShareLink, hasAlphanumeric } from './findLinks';
 import type { TableRows, LinkScan, Submissions } from './types';
 
 /** Returns a unique name for every column. */

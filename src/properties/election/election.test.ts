@@ -8,11 +8,11 @@ import {
   wrapMessageHandler,
   wrapTimerHandler,
   withMutatedLayer,
-} from '../../fuzz/mutation/wrap';
-import type { LayerMutation } from '../../fuzz/mutation/wrap';
-import { generateTrial } from '../../fuzz/schedule';
-import { runTrial } from '../../fuzz/trial';
-import { isFullTestRun } from '../../lib/testing/amount';
+} from '../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../fuzz/mutation/mutationHelpers';
+import { generateTrial } from '../../fuzz/generateTrial';
+import { runTrial } from '../../fuzz/runTrial';
+import { isFullTestRun } from '../../lib/testing/testDepth';
 import type { Scenario } from '../../scenario/types';
 import { algorithm as heartbeat } from '../../sdk/testing/heartbeat';
 import { listProperties, listViolations, runScenario } from '../../sdk/testing/runScenario';

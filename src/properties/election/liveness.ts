@@ -5,7 +5,7 @@
  * hide a later bug.
  */
 import type { Fact, Micros, NodeView, Step, WorldView } from '../../engine/protocol';
-import { createRewindableValue, createStatefulChecker } from '../history';
+import { createRewindableValue, createStatefulChecker } from '../rewindable';
 import type { Violation, Checker, FaultStats, Property, RunInfo } from '../types';
 import { QuietPeriod } from './quietPeriod';
 import type { LivenessModel } from './quietPeriod';

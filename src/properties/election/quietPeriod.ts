@@ -3,8 +3,8 @@
  * network, so every generic liveness property applies only after such a quiet period.
  */
 import type { Fact, Micros, NodeId, NodeView, Step, WorldView } from '../../engine/protocol';
-import { createRewindableValue, createRewindableMap } from '../history';
-import type { Rewindable } from '../history';
+import { createRewindableValue, createRewindableMap } from '../rewindable';
+import type { Rewindable } from '../rewindable';
 
 /** The timing and fault model of a liveness property. The functions receive the resolved parameters. */
 export interface LivenessModel {

@@ -3,8 +3,8 @@
  * unless the disk was wiped.
  */
 import type { Fact, NodeId, LayerState, Step } from '../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../history';
-import type { RewindableMap, Rewindable } from '../history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindable';
+import type { RewindableMap, Rewindable } from '../rewindable';
 import type { Violation, Property } from '../types';
 
 interface Timer {

@@ -4,10 +4,10 @@
  */
 import type { Fact, NodeId, Step, TimerView, Micros } from '../../engine/protocol';
 import type { HeldEventKind } from '../../scenario/types';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../history';
-import type { RewindableValue, RewindableMap } from '../history';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../rewindable';
+import type { RewindableValue, RewindableMap } from '../rewindable';
 import type { Violation, Property } from '../types';
-import { createInboxTracker } from './book';
+import { createInboxTracker } from './sendLog';
 
 interface CheckerState {
   readonly kinds: RewindableValue<readonly HeldEventKind[]>;

@@ -3,8 +3,8 @@
  * are FIFO.
  */
 import type { Fact, LinkName, NodeId, Step, Micros } from '../../engine/protocol';
-import { createRewindableValue, createRewindableMap } from '../history';
-import type { Rewindable } from '../history';
+import { createRewindableValue, createRewindableMap } from '../rewindable';
+import type { Rewindable } from '../rewindable';
 import type { RunInfo } from '../types';
 
 export interface LinkRuleTracker {

@@ -3,9 +3,9 @@
  * its inbox when it resumes.
  */
 import type { Fact, NodeId, Step } from '../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../rewindable';
 import type { Violation, Property } from '../types';
-import { createResumeOrderChecker } from './resumes';
+import { createResumeOrderChecker } from './resumeOrder';
 
 /** Timers that have become due wait in the inbox like messages. */
 function countOverdueTimers(step: Step, node: NodeId): number {

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { TimelineMessageIndex } from './messageIndex';
-import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/runs';
+import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
 const MS = 1000;
 

@@ -5,7 +5,7 @@
  */
 import type { AnyMessage, MessageStyle } from '../../engine/protocol';
 import type { InFlightMessage, RunView } from '../../session/types';
-import { getMessageAppearance, getSentMessageAppearance } from '../messageLooks';
+import { getMessageAppearance, getSentMessageAppearance } from '../messageAppearance';
 import { formatMessageLabel } from '../../narration/messageName';
 
 /** A kind of message as the user sees it, such as a granted or a rejected vote. */

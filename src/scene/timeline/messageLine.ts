@@ -7,9 +7,9 @@ import type { TimelineMessageIndex } from './messageIndex';
 import type { MessageKindRegistry } from './messageKinds';
 import type { TimelineMessageLine, MessageLineEnd, TimelinePlotArea } from './types';
 import type { RunView } from '../../session/types';
-import { DEFAULT_CUT_FRACTION } from '../tear';
-import type { CutLinksChange } from '../flightProgress';
-import { computeMessageProgress } from '../flightProgress';
+import { DEFAULT_CUT_FRACTION } from '../partitionGap';
+import type { CutLinksChange } from '../messageProgress';
+import { computeMessageProgress } from '../messageProgress';
 
 interface Sources {
   readonly run: RunView;

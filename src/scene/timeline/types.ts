@@ -1,9 +1,9 @@
 /** Types for the timeline's display list and view settings. */
-import type { EventSymbol, EventSymbolStyle } from '../../narration/beat';
+import type { EventSymbol, EventSymbolStyle } from '../../narration/keyEvent';
 import type { TimelineMessageKind } from './messageKinds';
-import type { TimelineNodeStatus } from './spans';
+import type { TimelineNodeStatus } from './nodeStatusHistory';
 import type { Micros } from '../../engine/protocol';
-import type { TimeWindow } from './window';
+import type { TimeWindow } from './timeWindow';
 
 /** The timeline's size and the bounds of its plot area, in px. */
 export interface TimelinePlotArea {

@@ -4,7 +4,7 @@
  * bounded time. `X`: the scenario is rejected. `?`: theory does not say whether there is a leader.
  */
 import { findInFolder } from '../../lib/findInFolder';
-import { ALGORITHM_AND_WORKLOAD_IDS } from '../subjects';
+import { ALGORITHM_AND_WORKLOAD_IDS } from '../testTargets';
 
 /** The row order of every list of expected results. */
 const ROW_IDS: readonly string[] = ['minority-crash', 'majority-crash', 'crash-restart', 'disk-lost']

@@ -5,7 +5,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { isCompleteAlgorithm } from '../../algorithms/testing/complete';
+import { isCompleteAlgorithm } from '../../algorithms/testing/completeAlgorithms';
 import { matchesExpectedResult, getExpectedResult, findDeviationReason, reasons } from './expected';
 import { formatResultCode, measureFaultCell } from './measure';
 import type { FaultTableColumn, FaultMeasurement } from './measure';
@@ -13,9 +13,9 @@ import { FAULT_TABLE_ROWS } from '../../lab/faultRows';
 import type { FaultTableRow } from '../../lab/faultRows';
 import { GENERATED_TABLE_MARKER, parseFaultTable, getCellKey } from '../../lab/faultTable';
 import type { FaultTableCells } from '../../lab/faultTable';
-import { formatFaultTable } from './table';
+import { formatFaultTable } from './markdownTable';
 import { loadFaultTableColumns } from './columns';
-import { isDeepTestRun, sampleTestCases } from '../../lib/testing/amount';
+import { isDeepTestRun, sampleTestCases } from '../../lib/testing/testDepth';
 
 const isUpdate = process.env['UPDATE_FAULTS'] === '1';
 const PAGE = new URL('../../../docs/faults.md', import.meta.url);

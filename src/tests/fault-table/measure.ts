@@ -7,13 +7,13 @@ import { selectVariant } from '../../engine/variants';
 import { Kernel } from '../../engine/kernel';
 import type { Algorithm, Fact, Json, LeadershipRule, NodeId, Micros } from '../../engine/protocol';
 import type { Property } from '../../properties/types';
-import { buildRunSpec } from '../../scenario/assemble';
-import { supportsClientRequests } from '../../scenario/fitting';
-import { getCandidateIds } from '../../scenario/nodes';
-import { validateScenario } from '../../scenario/schema';
+import { buildRunSpec } from '../../scenario/buildRunSpec';
+import { supportsClientRequests } from '../../scenario/algorithmCompatibility';
+import { getCandidateIds } from '../../scenario/nodeList';
+import { validateScenario } from '../../scenario/validateScenario';
 import type { Scenario } from '../../scenario/types';
-import { SelfBeliefTracker } from '../../fuzz/coverage/facts';
-import { ObservedRun } from '../../fuzz/observed';
+import { SelfBeliefTracker } from '../../fuzz/coverage/runQueries';
+import { ObservedRun } from '../../fuzz/observedRun';
 import type { FaultTableRow, StableCluster } from '../../lab/faultRows';
 
 /** One column of the table: an algorithm variant and its properties. */

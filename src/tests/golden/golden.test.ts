@@ -7,15 +7,15 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Fact } from '../../engine/protocol';
 import { Kernel } from '../../engine/kernel';
-import { ENGINE_VERSION } from '../../engine/spec';
-import type { RunSpec } from '../../engine/spec';
+import { ENGINE_VERSION } from '../../engine/runSpec';
+import type { RunSpec } from '../../engine/runSpec';
 import { Trace } from '../../engine/trace';
 import type { Observer } from '../../engine/world';
 import { RandomStream } from '../../lib/random';
 import { loadProperties } from '../../properties/registry';
-import { buildRunSpec } from '../../scenario/assemble';
-import { encodeLink } from '../../scenario/link';
-import { loadScenarioLink } from '../../scenario/load';
+import { buildRunSpec } from '../../scenario/buildRunSpec';
+import { encodeLink } from '../../scenario/shareLink';
+import { loadScenarioLink } from '../../scenario/loadScenario';
 import { getCurrentVersions as versionsNow } from '../../scenario/versions';
 import { createSession } from '../../session/createSession';
 import {
@@ -26,12 +26,12 @@ import {
 } from '../../session/divergence';
 import type { RecordedRun } from '../../session/divergence';
 import type { Session } from '../../session/types';
-import { COMPLETE_SUBJECTS } from '../subjects';
+import { COMPLETE_SUBJECTS } from '../testTargets';
 import { loadGoldenSpec } from './goldenRuns';
-import type { HashCheckpoints } from './quarters';
-import { describeCheckpointMismatch, getCheckpointEvents, computeCheckpoints } from './quarters';
+import type { HashCheckpoints } from './checkpoints';
+import { describeCheckpointMismatch, getCheckpointEvents, computeCheckpoints } from './checkpoints';
 import { GOLDEN_SCENARIOS } from './scenarios';
-import { sampleTestCases } from '../../lib/testing/amount';
+import { sampleTestCases } from '../../lib/testing/testDepth';
 
 const FILE = new URL('./golden-hashes.json', import.meta.url);
 

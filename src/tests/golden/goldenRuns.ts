@@ -2,13 +2,13 @@
  * Runs the golden scenarios and computes their hashes. Uses no file or browser APIs, so it works in
  * any JavaScript engine.
  */
-import type { RunSpec } from '../../engine/spec';
-import { buildRunSpec } from '../../scenario/assemble';
-import { loadScenarioDocument } from '../../scenario/load';
+import type { RunSpec } from '../../engine/runSpec';
+import { buildRunSpec } from '../../scenario/buildRunSpec';
+import { loadScenarioDocument } from '../../scenario/loadScenario';
 import type { RecordedRun } from '../../session/divergence';
 import { recordRun } from '../../session/divergence';
-import type { HashCheckpoints } from './quarters';
-import { computeCheckpoints } from './quarters';
+import type { HashCheckpoints } from './checkpoints';
+import { computeCheckpoints } from './checkpoints';
 import type { GoldenScenario } from './scenarios';
 import { GOLDEN_SCENARIOS } from './scenarios';
 

@@ -4,8 +4,8 @@
  */
 import { findInFolder } from '../../lib/findInFolder';
 import type { Scenario } from '../../scenario/types';
-import { ALGORITHM_AND_WORKLOAD_IDS } from '../subjects';
-import type { GoldenScenarioTemplate } from './troubles';
+import { ALGORITHM_AND_WORKLOAD_IDS } from '../testTargets';
+import type { GoldenScenarioTemplate } from './clusterScenarios';
 
 /** A scenario with a unique name, such as `raft: slow disks` or `payments on raft: a key`. */
 export interface GoldenScenario {

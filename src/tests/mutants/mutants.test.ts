@@ -8,17 +8,17 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm, algorithmRegistry } from '../../algorithms/registry';
-import { COMPLETE_ALGORITHMS } from '../../algorithms/testing/complete';
+import { COMPLETE_ALGORITHMS } from '../../algorithms/testing/completeAlgorithms';
 import { Kernel } from '../../engine/kernel';
 import type { Algorithm } from '../../engine/protocol';
 import { loadProperties } from '../../properties/registry';
-import { buildRunSpec } from '../../scenario/assemble';
+import { buildRunSpec } from '../../scenario/buildRunSpec';
 import type { Scenario } from '../../scenario/types';
-import { MUTANT_TABLE_HEADER, ALL_MUTANTS, formatMutantColumns, formatMutantRow, getSeedBudget } from './collection';
-import { engineMutants } from './engine';
-import { TrialCache, searchForMutant } from './hunt';
+import { MUTANT_TABLE_HEADER, ALL_MUTANTS, formatMutantColumns, formatMutantRow, getSeedBudget } from './allMutants';
+import { engineMutants } from './engineMutants';
+import { TrialCache, searchForMutant } from './mutantSearch';
 import type { Mutant } from '../../fuzz/mutation/types';
-import { isDeepTestRun, sampleTestCases } from '../../lib/testing/amount';
+import { isDeepTestRun, sampleTestCases } from '../../lib/testing/testDepth';
 
 const isUpdate = process.env['UPDATE_MUTANTS'] === '1';
 const README = new URL('./README.md', import.meta.url);

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../algorithms/registry';
 import { Kernel } from '../../engine/kernel';
 import type { Algorithm } from '../../engine/protocol';
-import { buildRunSpec } from '../../scenario/assemble';
+import { buildRunSpec } from '../../scenario/buildRunSpec';
 
 const SEEDS = 2000;
 const LO_US = 150_000;

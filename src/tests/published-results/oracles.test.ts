@@ -5,8 +5,8 @@
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import type { Oracle } from './list';
-import { ALL_ORACLES } from './list';
+import type { Oracle } from './allOracles';
+import { ALL_ORACLES } from './allOracles';
 
 const SRC = fileURLToPath(new URL('../../', import.meta.url));
 const PAGE = new URL('../../../docs/figures.md', import.meta.url);

@@ -8,11 +8,11 @@ import type { Algorithm } from '../../engine/protocol';
 import { algorithm as bully } from '../../algorithms/bully/index';
 import { algorithm as raft } from '../../algorithms/raft/index';
 import { algorithm as ring } from '../../algorithms/ring/index';
-import { getAlgorithmLibraryEntries } from '../../scenario/library';
+import { getAlgorithmLibraryEntries } from '../../scenario/scenarioLibrary';
 import type { Scenario } from '../../scenario/types';
 import type { LabRow } from '../../lab/batch';
 import { runBatch } from '../../lab/batch';
-import { buildLabReport } from '../../lab/measures';
+import { buildLabReport } from '../../lab/statistics';
 
 function fromLibrary(algorithm: Algorithm, id: string): Scenario {
   const opened = getAlgorithmLibraryEntries(algorithm)

@@ -6,7 +6,7 @@ import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../state/context/app';
-import { Button } from '../components/Press';
+import { Button } from '../components/Button';
 
 export interface CrashPageProps {
   /** Tries to render the page again. */

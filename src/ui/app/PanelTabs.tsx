@@ -10,7 +10,7 @@ import { useStore } from 'zustand';
 import { useApp } from '../state/context/app';
 import { isLessonPanelOpen, isEditingLesson } from '../state/stores/lessonStore';
 import { SectionBoundary } from '../components/ErrorBoundary';
-import { LessonDock, Panels, WritingDock } from './lazyParts';
+import { LessonDock, Panels, WritingDock } from './lazyComponents';
 
 export function PanelTab(): ReactNode {
   const { stores } = useApp();

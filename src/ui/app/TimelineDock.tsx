@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../state/context/app';
 import { SectionBoundary } from '../components/ErrorBoundary';
-import { Timeline } from './lazyParts';
+import { Timeline } from './lazyComponents';
 import './timelineDock.css';
 
 export function TimelineTab(): ReactNode {

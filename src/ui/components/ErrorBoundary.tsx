@@ -6,8 +6,8 @@
 import type { ReactNode } from 'react';
 import { Component, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { resetFailedLazyComponents } from './lazyPart';
-import { Button } from './Press';
+import { resetFailedLazyComponents } from './lazyComponent';
+import { Button } from './Button';
 
 interface Props {
   readonly children: ReactNode;

@@ -9,7 +9,7 @@ import { presentation } from './presentation/visuals';
 import { computeMetrics } from './metrics';
 import { createPaymentNodes, paramSpecs, resolveParams } from './protocol/params';
 import { scenarios } from './scenarios';
-import { bankLayer, databaseLayer } from './protocol/resources';
+import { bankLayer, databaseLayer } from './protocol/bankAndDatabase';
 import { guards, rules } from './presentation/rules';
 import { serverLayer } from './protocol/server';
 

@@ -1,8 +1,8 @@
 /** Register metrics: completed operations, stale reads, latency and unavailability. */
 import type { NodeId, WorldView } from '../../engine/protocol';
-import { toArray } from '../../lib/list';
-import { findNonLinearizableReads } from '../../lib/linearize';
-import type { RegisterOperation } from '../../lib/linearize';
+import { toArray } from '../../lib/persistentList';
+import { findNonLinearizableReads } from '../../lib/linearizability';
+import type { RegisterOperation } from '../../lib/linearizability';
 import type { UserState } from './protocol/types';
 
 /**

@@ -4,7 +4,7 @@
  */
 import type { Step } from '../../../engine/protocol';
 import type { RunInfo } from '../../../properties/types';
-import { RoleTracker, hasAppliedRule, createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/lookouts';
+import { RoleTracker, hasAppliedRule, createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/observers';
 import type { CoverageObserver, AlgorithmCoverage } from '../../../fuzz/coverage/types';
 
 /** True if the highest node restarts in this step while another node is the leader. */

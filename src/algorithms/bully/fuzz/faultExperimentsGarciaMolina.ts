@@ -11,7 +11,7 @@ import {
   countStepDowns,
   getSelfDeclaredLeaders,
   hadSplitBrain,
-} from '../../../fuzz/coverage/facts';
+} from '../../../fuzz/coverage/runQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** IDs of the properties that must hold under any fault. */

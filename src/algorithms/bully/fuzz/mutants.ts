@@ -5,8 +5,8 @@
 import type { Context, MessageContext } from '../../../engine/protocol';
 import { garciaMolinaMutants } from './mutantsGarciaMolina';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { overrideContext, wrapHandlerContexts, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
-import type { LayerMutation } from '../../../fuzz/mutation/wrap';
+import { overrideContext, wrapHandlerContexts, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 const MESSAGE_TYPES = ['ELECTION', 'OK', 'COORDINATOR', 'PING', 'PONG'];

@@ -4,8 +4,8 @@
  */
 import type { NodeId, LayerState } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapHandlerContexts, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
-import type { LayerMutation } from '../../../fuzz/mutation/wrap';
+import { castState, overrideContext, wrapHandlerContexts, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 /** The fields of a node's state that the mutants read or modify. */

@@ -10,9 +10,9 @@ import {
   createEqualsCondition,
   HAS_INITIAL_LEADER,
   NO_INITIAL_LEADER,
-} from '../../shared/conditions';
-import { appliesRule } from '../../shared/deviations';
-import { createPingRules } from '../../shared/pingingRules';
+} from '../../shared/ruleConditions';
+import { appliesRule } from '../../shared/stepPredicates';
+import { createPingRules } from '../../shared/pingRules';
 import type { BullyParams, BullyState } from '../protocol/types';
 
 type BullyStep = RuleContext<BullyState, BullyParams>;

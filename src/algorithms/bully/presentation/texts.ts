@@ -1,5 +1,5 @@
 /** The English labels and help texts of textbook Bully. Step captions are in the rule table. */
-import { electionReasonTexts } from './electedBy';
+import { electionReasonTexts } from './electionReason';
 
 const labels = {
   'role.leader': 'leader',

@@ -10,8 +10,8 @@ import type {
   Decoration,
   LayerState,
 } from '../../../engine/protocol';
-import { appliesRule } from '../../shared/deviations';
-import { getElectionReason } from './electedBy';
+import { appliesRule } from '../../shared/stepPredicates';
+import { getElectionReason } from './electionReason';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { getCommonCaptionValues, bullyRules } from './rules';
 import { englishTexts } from './texts';

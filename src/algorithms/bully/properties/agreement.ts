@@ -4,11 +4,11 @@
  * node). Beliefs are read from the simulator's global state.
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { Violation, Property, RunInfo } from '../../../properties/types';
 import { ASSUMPTIONS_TEXT, checkAssumptions, findUnmetAssumptionWithinGroup, createAssumptionTracker } from './assumptions';
-import { getMaxDetectionUs, findHighestLiveNode, isElectionMessageType, getMaxConvergenceUs } from './view';
-import type { AnyBullyParams } from './view';
+import { getMaxDetectionUs, findHighestLiveNode, isElectionMessageType, getMaxConvergenceUs } from './stateAccessors';
+import type { AnyBullyParams } from './stateAccessors';
 
 /** Kinds of facts after which the cluster needs time to converge again. */
 const DISRUPTIVE_FACTS: readonly Fact['fact'][] = ['crashed', 'up', 'paused', 'resumed', 'links'];

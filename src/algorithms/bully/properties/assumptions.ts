@@ -4,11 +4,11 @@
  */
 import type { BullyParams, GarciaMolinaState } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
-import { createRewindableValue, createRewindableMap } from '../../../properties/history';
-import type { Rewindable } from '../../../properties/history';
+import { createRewindableValue, createRewindableMap } from '../../../properties/rewindable';
+import type { Rewindable } from '../../../properties/rewindable';
 import type { AssumptionStatus, FaultStats } from '../../../properties/types';
-import { isElectionMessageType, isGarciaMolinaVariant, getNodeTransition } from './view';
-import type { AnyBullyParams } from './view';
+import { isElectionMessageType, isGarciaMolinaVariant, getNodeTransition } from './stateAccessors';
+import type { AnyBullyParams } from './stateAccessors';
 
 export const ASSUMPTIONS_TEXT =
   'Every reply arrives before its timeout, no messages are lost, the network is not partitioned, clocks run at the same rate, and no node pauses for long.';

@@ -4,12 +4,12 @@
  * the Garcia-Molina variant, and the rest to both.
  */
 import { partitionAgreementProperty, stableAgreementProperty, timelyAgreementProperty } from './agreement';
-import { nodeRulesProperty } from './conduct';
-import { messageCountProperty } from './counts';
-import { allNodesNormalProperty, callCountProperty, sameCoordinatorProperty } from './original';
-import { leaderOverlapProperty } from './overlap';
-import { garciaMolinaProceduresProperty } from './procedures';
-import { restrictToVariant } from './view';
+import { nodeRulesProperty } from './nodeRules';
+import { messageCountProperty } from './messageCounts';
+import { allNodesNormalProperty, callCountProperty, sameCoordinatorProperty } from './garciaMolinaGuarantees';
+import { leaderOverlapProperty } from './leaderOverlap';
+import { garciaMolinaProceduresProperty } from './garciaMolinaProcedures';
+import { restrictToVariant } from './stateAccessors';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

@@ -3,7 +3,7 @@
  * if none replies. Start reading at `startElection`.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { stopPinging, startPinging } from '../../shared/pinging';
+import { stopPinging, startPinging } from '../../shared/pingFailureDetector';
 import { startWait } from './deadline';
 import type { BullyContext, BullyMessageContext, BullyState, CoordinatorMessage } from './types';
 

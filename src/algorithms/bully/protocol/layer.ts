@@ -1,11 +1,11 @@
 /** Maps each message and timer of textbook Bully to its handler. Start reading here. */
 import type { ProtocolLayer } from '../../../engine/protocol';
 import { MESSAGE_SCHEMAS } from './messages';
-import { onPing, onPong } from '../../shared/pinging';
+import { onPing, onPong } from '../../shared/pingFailureDetector';
 import { deferTimeout } from './deadline';
-import { onPingTimer, onSuspect } from './detection';
+import { onPingTimer, onSuspect } from './failureDetection';
 import { onCoordinator, onCoordWait, onElection, onOk, onOkWait } from './election';
-import { onInitialState, onStart } from './starting';
+import { onInitialState, onStart } from './startup';
 import { copyState, createState } from './state';
 import type { BullyMessages, BullyParams, BullyState, BullyTimer } from './types';
 

@@ -1,7 +1,7 @@
 /** Golden scenarios for both Bully variants: the shared fault scenarios and Bully-specific ones. */
-import { GOLDEN_COMMAND_SCENARIOS } from '../../../tests/golden/handTroubles';
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
-import { GOLDEN_CLUSTER_SCENARIOS } from '../../../tests/golden/troubles';
+import { GOLDEN_COMMAND_SCENARIOS } from '../../../tests/golden/commandScenarios';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
+import { GOLDEN_CLUSTER_SCENARIOS } from '../../../tests/golden/clusterScenarios';
 import { garciaMolinaGoldenScenarios } from './goldenScenariosGarciaMolina';
 
 /** Scenarios that exercise Bully's own options, messages, timers and parameters. */

@@ -1,5 +1,5 @@
 /** Golden scenarios that exercise the calls, states and timers of the Garcia-Molina variant. */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 export const garciaMolinaGoldenScenarios: readonly GoldenScenarioTemplate[] = [
   {

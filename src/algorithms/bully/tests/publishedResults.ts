@@ -1,5 +1,5 @@
 /** Published results for the Bully algorithm that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   { id: 'O-B1', what: 'ELECTION messages: m(m + 1)/2' },

@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import { startPreset } from './runs';
-import { getAlgorithmPresets } from '../../../scenario/examples';
+import { startPreset } from './runScenario';
+import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 const EXPECTED_VIOLATIONS: { readonly [preset: string]: readonly string[] } = {
   'slow-answer': ['B3', 'B6'],

@@ -3,9 +3,9 @@
  * behavior shows up as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Scenario } from '../../../scenario/types';
-import { startScenario } from './runs';
+import { startScenario } from './runScenario';
 
 const base = { v: 2, algorithm: 'bully', nodes: 3, seed: '7' } as const;
 

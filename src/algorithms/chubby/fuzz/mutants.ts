@@ -3,7 +3,7 @@
  * handling.
  */
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
-import type { getClientTransition, getReplicaTransition } from '../properties/view';
+import type { getClientTransition, getReplicaTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castState,
@@ -12,8 +12,8 @@ import {
   withoutPersistence,
   wrapMessageHandler,
   wrapTimerHandler,
-} from '../../../fuzz/mutation/wrap';
-import type { LayerMutation } from '../../../fuzz/mutation/wrap';
+} from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type After<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<

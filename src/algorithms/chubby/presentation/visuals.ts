@@ -17,7 +17,7 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
-import { findActiveMaster } from '../protocol/authority';
+import { findActiveMaster } from '../protocol/activeMaster';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { readDurations, ruleTable } from './rules';
 import { en } from './texts';

@@ -1,8 +1,8 @@
 /** Chubby's client property: a client that cannot trust its session makes no calls (C5). */
 import type { Step } from '../../../engine/protocol';
-import { createViolation, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createStatefulChecker } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { getClientTransition, getLocalTime } from './view';
+import { getClientTransition, getLocalTime } from './stateAccessors';
 
 const CALL_TYPES: readonly string[] = ['ACQUIRE', 'SET_CONTENTS', 'RELEASE'];
 

@@ -4,8 +4,8 @@
  */
 import type { ChubbyParams, SequencedCall } from '../protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
-import type { RewindableValue } from '../../../properties/history';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import type { RewindableValue } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
 import {
   DURABILITY_ASSUMPTION,
@@ -16,7 +16,7 @@ import {
   getParams,
   getReplicaTransition,
   getSentMessages,
-} from './view';
+} from './stateAccessors';
 
 /** The range of lock generations seen in the replies of one ballot. */
 interface GenerationRange {

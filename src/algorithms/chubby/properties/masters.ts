@@ -4,9 +4,9 @@
  */
 import type { ChubbyParams, ReplicaState } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { FaultStats, Property } from '../../../properties/types';
-import { DURABILITY_ASSUMPTION, explainClockDrift, explainDiskWipe, isActiveMaster, hasValidLease, getLocalTime, getReplicaTransition } from './view';
+import { DURABILITY_ASSUMPTION, explainClockDrift, explainDiskWipe, isActiveMaster, hasValidLease, getLocalTime, getReplicaTransition } from './stateAccessors';
 
 export const oneMasterPerEpoch: Property = {
   id: 'M1',

@@ -3,10 +3,10 @@
  * Start reading here, then the voting handlers.
  */
 import type { Json, ProtocolLayer } from '../../../engine/protocol';
-import * as changing from './changing';
+import * as changing from './databaseUpdates';
 import * as client from './client';
 import { INTER_REPLICA_MESSAGES, MESSAGES_TO_CLIENTS, MESSAGES_TO_REPLICAS } from './messages';
-import * as renewing from './renewing';
+import * as renewing from './renewalAndReplication';
 import { onInitialState } from './initialState';
 import * as sessions from './sessions';
 import { copyClient, copyReplica, initClient, initReplica } from './state';

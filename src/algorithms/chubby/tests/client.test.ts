@@ -1,6 +1,6 @@
 /** A client's requests stay bounded while replicas disagree about the master. */
 import { describe, expect, it } from 'vitest';
-import { runDocument } from './runs';
+import { runDocument } from './runScenario';
 
 /** The master restarts, so that the other replicas keep naming it while it redirects every call. */
 function playMasterRestart(network: object) {

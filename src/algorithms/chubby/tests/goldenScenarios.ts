@@ -2,7 +2,7 @@
  * Golden scenarios for Chubby-specific faults in leases, sessions and the lock, including client
  * failures.
  */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 const FAST_PARAMS = {
   leaseMs: 600,

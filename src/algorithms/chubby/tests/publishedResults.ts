@@ -1,5 +1,5 @@
 /** Published results for Chubby and leases that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   { id: 'O-L1', what: 'lease safety condition: T_h (1 + ρ) ≤ T_g (1 - ρ)' },

@@ -1,9 +1,9 @@
 /** Each Chubby scenario behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import { runDocument } from './runs';
-import type { ChubbyTestRun } from './runs';
-import { getAlgorithmPresets } from '../../../scenario/examples';
+import { runDocument } from './runScenario';
+import type { ChubbyTestRun } from './runScenario';
+import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 function runPreset(id: string): ChubbyTestRun {
   return runDocument(getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario);

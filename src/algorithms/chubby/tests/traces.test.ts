@@ -3,9 +3,9 @@
  * readable diff. `npx vitest run -u` updates them.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Command, Scenario } from '../../../scenario/types';
-import { runScenario } from './runs';
+import { runScenario } from './runScenario';
 
 function createScenario(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {

@@ -1,5 +1,5 @@
 /** Consul coverage goals that random trials rarely reach, each with a scenario that reaches it. */
-import { createRejectedPreVoteScenario, createStalePreVoteScenario, createInheritedEntryScenario } from '../../../fuzz/coverage/raftInside';
+import { createRejectedPreVoteScenario, createStalePreVoteScenario, createInheritedEntryScenario } from '../../../fuzz/coverage/embeddedRaftScenarios';
 import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
 import { createCrashDuringElectionScenario, createLockLossNotificationScenario } from './faultExperiments';
 

@@ -3,10 +3,10 @@
  * tokens.
  */
 import type { Algorithm } from '../../../engine/protocol';
-import type { getClientTransition, getServerTransition } from '../properties/view';
+import type { getClientTransition, getServerTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, wrapMessageHandler } from '../../../fuzz/mutation/wrap';
-import type { LayerMutation } from '../../../fuzz/mutation/wrap';
+import { castState, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<

@@ -1,6 +1,6 @@
 /** Differences from real Consul that can change the outcome of a run. */
 import type { Deviation } from '../../../engine/protocol';
-import { blocksOnDisk, findNewFacts, wipesLog } from '../../shared/deviations';
+import { blocksOnDisk, findNewFacts, wipesLog } from '../../shared/stepPredicates';
 import type { ConsulParams } from '../protocol/types';
 
 export const deviations: readonly Deviation[] = [

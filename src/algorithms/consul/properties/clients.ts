@@ -4,9 +4,9 @@
  */
 import type { ConsulParams } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
-import { findSelfBelievedLeaders, getClientTransition, describeDiskLoss, isStartOrRestart, getLocalTimeUs, getConsulParams, getSentMessages } from './view';
+import { findSelfBelievedLeaders, getClientTransition, describeDiskLoss, isStartOrRestart, getLocalTimeUs, getConsulParams, getSentMessages } from './stateAccessors';
 
 export const validSessionProperty: Property = {
   id: 'K5',

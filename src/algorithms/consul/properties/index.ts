@@ -4,7 +4,7 @@
  */
 import { eventualLeaderProperty, singleLeaderProperty, validSessionProperty } from './clients';
 import { noEarlySessionExpiryProperty, lockDelayProperty, consistentDatabasesProperty, increasingTokenProperty } from './servers';
-import { embedProperties, createRaftEmbedding } from '../../../properties/embedded';
+import { embedProperties, createRaftEmbedding } from '../../../properties/embeddedProperties';
 import { properties as raft } from '../../raft/properties';
 import type { Property } from '../../../properties/types';
 

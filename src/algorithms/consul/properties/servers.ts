@@ -4,10 +4,10 @@
  */
 import type { ServerState } from '../protocol/types';
 import type { NodeId, LayerState, Step, Micros } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
-import type { RewindableMap } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import type { RewindableMap } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, isStartOrRestart, getLocalTimeUs, getConsulParams, getSentMessages, getServerTransition } from './view';
+import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, isStartOrRestart, getLocalTimeUs, getConsulParams, getSentMessages, getServerTransition } from './stateAccessors';
 
 export const consistentDatabasesProperty: Property = {
   id: 'K1',

@@ -2,7 +2,7 @@
  * Golden scenarios for Consul, covering sessions, the lock, and crashes of both the elected leader
  * and the Raft leader.
  */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 const SHORT_TIMEOUTS = {
   ttlMs: 1000,

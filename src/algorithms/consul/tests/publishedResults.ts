@@ -1,5 +1,5 @@
 /** Published results and test cases for Consul that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   {

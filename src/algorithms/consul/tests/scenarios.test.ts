@@ -1,10 +1,10 @@
 /** Checks that each Consul preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { countMaxConcurrentLeaders } from '../../shared/testing/playing';
+import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';
-import { runScenarioDocument } from './runs';
-import type { ConsulTestRun } from './runs';
-import { getAlgorithmPresets } from '../../../scenario/examples';
+import { runScenarioDocument } from './runScenario';
+import type { ConsulTestRun } from './runScenario';
+import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 /** Runs a preset with optional parameter overrides. */
 function runPreset(id: string, overrides: object = {}): ConsulTestRun {

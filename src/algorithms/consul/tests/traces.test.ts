@@ -3,9 +3,9 @@
  * behavior change appears as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Command } from '../../../scenario/types';
-import { runScenarioDocument } from './runs';
+import { runScenarioDocument } from './runScenario';
 
 const TRACES: readonly (readonly [string, readonly Command[], number, number])[] = [
   ['first-lock', [], 700, 1],

@@ -1,7 +1,7 @@
 /**
  * Coverage goals for etcd that random trials rarely reach, each with a scenario that reaches it.
  */
-import { createRejectedPreVoteScenario, createStalePreVoteScenario, createInheritedEntryScenario } from '../../../fuzz/coverage/raftInside';
+import { createRejectedPreVoteScenario, createStalePreVoteScenario, createInheritedEntryScenario } from '../../../fuzz/coverage/embeddedRaftScenarios';
 import type { AlgorithmCoverage } from '../../../fuzz/coverage/types';
 import { createCrashDuringElectionScenario, createLateProclaimScenario } from './faultExperiments';
 

@@ -5,8 +5,8 @@
  */
 import type { Command, Scenario } from '../../../scenario/types';
 import type { Micros } from '../../../engine/protocol';
-import type { ObservedRun } from '../../../fuzz/observed';
-import { SelfBeliefTracker, violatesProperty, isLeaderless, getSelfDeclaredLeaders } from '../../../fuzz/coverage/facts';
+import type { ObservedRun } from '../../../fuzz/observedRun';
+import { SelfBeliefTracker, violatesProperty, isLeaderless, getSelfDeclaredLeaders } from '../../../fuzz/coverage/runQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** Properties that hold in every etcd fault experiment. */

@@ -3,10 +3,10 @@
  * sessions.
  */
 import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
-import type { getClientTransition, getEtcdParams, getServerTransition } from '../properties/view';
+import type { getClientTransition, getEtcdParams, getServerTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler, withMutatedLayer } from '../../../fuzz/mutation/wrap';
-import type { LayerMutation } from '../../../fuzz/mutation/wrap';
+import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler, withMutatedLayer } from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<

@@ -1,7 +1,7 @@
 /** Differences from real etcd that can change the outcome of a run. */
 import type { Deviation, Step } from '../../../engine/protocol';
 import type { RaftState } from '../../raft/protocol/types';
-import { appliesRule, wipesLog } from '../../shared/deviations';
+import { appliesRule, wipesLog } from '../../shared/stepPredicates';
 import type { ClientState } from '../protocol/types';
 
 /** True if a lease expires on a Raft leader after the first term. */

@@ -4,8 +4,8 @@
  */
 import type { ClientState, EtcdParams, LeaseKeepAliveReply, RangeReply } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
-import type { RewindableValue } from '../../../properties/history';
+import { createViolation, createRewindableValue, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import type { RewindableValue } from '../../../properties/rewindable';
 import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
 import {
   findSelfBelievedLeaders,
@@ -16,7 +16,7 @@ import {
   getEtcdParams,
   getReplicaIds,
   getClientState,
-} from './view';
+} from './stateAccessors';
 import type { NodeTransition } from '../../../properties/steps';
 
 /**

@@ -5,10 +5,10 @@
 import type { Command, Database } from '../protocol/types';
 import type { RaftState } from '../../raft/protocol/types';
 import type { NodeId, Step, Micros } from '../../../engine/protocol';
-import { getItem } from '../../../lib/list';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
+import { getItem } from '../../../lib/persistentList';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, hasKey, getFirstKeyRevision, getLocalTimeUs, getSentMessages, getServerTransition } from './view';
+import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, hasKey, getFirstKeyRevision, getLocalTimeUs, getSentMessages, getServerTransition } from './stateAccessors';
 import type { StoreState } from '../protocol/types';
 import type { NodeTransition } from '../../../properties/steps';
 

@@ -1,7 +1,7 @@
 /**
  * Golden scenarios for etcd, covering leases, the queue, and failures of both clients and servers.
  */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 const SHORT_LEASES = { ttlMs: 3000, keepAliveMs: 800 };
 

@@ -1,5 +1,5 @@
 /** Published results and test cases for etcd that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   { id: 'O-L16', what: 'etcd: no lease is shorter than 1.5 election timeouts' },

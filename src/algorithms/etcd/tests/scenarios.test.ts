@@ -1,11 +1,11 @@
 /** Checks that each etcd preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { countMaxConcurrentLeaders } from '../../shared/testing/playing';
+import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import type { Scenario } from '../../../scenario/types';
 import { algorithm } from '../index';
-import { runScenarioDocument } from './runs';
-import type { EtcdTestRun } from './runs';
-import { getAlgorithmPresets } from '../../../scenario/examples';
+import { runScenarioDocument } from './runScenario';
+import type { EtcdTestRun } from './runScenario';
+import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 /** Runs a preset with optional parameter overrides. */
 function runPreset(id: string, params: Scenario['params'] = {}): EtcdTestRun {

@@ -3,9 +3,9 @@
  * behavior change appears as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Command, Scenario } from '../../../scenario/types';
-import { runScenario } from './runs';
+import { runScenario } from './runScenario';
 
 function createScenario(replicas: number, commands: readonly Command[]): Scenario {
   return {

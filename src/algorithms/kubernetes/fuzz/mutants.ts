@@ -3,10 +3,10 @@
  * versions.
  */
 import type { Algorithm, Context, MessageContext } from '../../../engine/protocol';
-import type { getCandidateTransition, getServerTransition } from '../properties/view';
+import type { getCandidateTransition, getServerTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
-import type { LayerMutation } from '../../../fuzz/mutation/wrap';
+import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type StateAfterStep<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<

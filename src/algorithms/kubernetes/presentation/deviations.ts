@@ -1,6 +1,6 @@
 /** Detects the differences from client-go that can change the outcome of a run. */
 import type { Deviation, Fact, Step } from '../../../engine/protocol';
-import { appliesRule, findNewFacts } from '../../shared/deviations';
+import { appliesRule, findNewFacts } from '../../shared/stepPredicates';
 import type { CandidateState, KubernetesParams } from '../protocol/types';
 
 /**

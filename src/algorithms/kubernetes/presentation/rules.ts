@@ -5,7 +5,7 @@
 import type { Json, ConditionValues } from '../../../engine/protocol';
 import { buildPseudocode } from '../../../sdk/ruleTable';
 import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
-import { getNodeFromIdentity } from '../protocol/electing';
+import { getNodeFromIdentity } from '../protocol/candidate';
 import type { CandidateState, KubernetesParams, ServerState } from '../protocol/types';
 
 const TRY_ACQUIRE_SOURCE = 'client-go, leaderelection.go: tryAcquireOrRenew';

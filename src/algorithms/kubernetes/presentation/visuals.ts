@@ -17,7 +17,7 @@ import type {
 } from '../../../engine/protocol';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { deviations } from './deviations';
-import { isLeaseHolder, getNodeFromIdentity } from '../protocol/electing';
+import { isLeaseHolder, getNodeFromIdentity } from '../protocol/candidate';
 import { API_SERVER_ID, getMaxRetryInterval } from '../protocol/params';
 import { ruleTable } from './rules';
 import { englishTexts } from './texts';

@@ -4,9 +4,9 @@
  */
 import type { GetReply, KubernetesParams, WriteReply } from '../protocol/types';
 import type { NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { FaultStats, Property } from '../../../properties/types';
-import { getCandidateTransition, explainDiskWipe, getLocalTime, getParams } from './view';
+import { getCandidateTransition, explainDiskWipe, getLocalTime, getParams } from './stateAccessors';
 
 const isStartOrRestart = ({ event }: Step): boolean => event.kind === 'start' || event.kind === 'restart';
 

@@ -3,7 +3,7 @@
  * only states and messages and do not depend on the handlers.
  */
 import { eventualLeaderProperty, singleLeaderProperty, stepsDownByDeadlineProperty, waitsForLeaseExpiryProperty } from './candidates';
-import { compareAndSwapProperty, leaderTransitionsProperty } from './record';
+import { compareAndSwapProperty, leaderTransitionsProperty } from './leaseRecord';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

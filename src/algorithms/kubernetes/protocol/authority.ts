@@ -4,7 +4,7 @@
  * lease.
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
-import { getNodeFromIdentity } from './electing';
+import { getNodeFromIdentity } from './candidate';
 import { API_SERVER_ID } from './params';
 import type { CandidateState, ServerStore } from './types';
 

@@ -3,10 +3,10 @@
  * handlers. Start reading here, then continue with the candidate's handlers.
  */
 import type { Json, ProtocolLayer } from '../../../engine/protocol';
-import * as electing from './electing';
+import * as electing from './candidate';
 import { CANDIDATE_MESSAGES, SERVER_MESSAGES } from './messages';
 import { API_SERVER_ID } from './params';
-import * as server from './server';
+import * as server from './apiServer';
 import type {
   CandidateContext,
   CandidateMessageContext,

@@ -2,7 +2,7 @@
  * Golden scenarios with faults specific to Kubernetes: lost and released leases, and an API server
  * outage.
  */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {

@@ -1,5 +1,5 @@
 /** The published numbers and test cases that Kubernetes leader election is checked against. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   {

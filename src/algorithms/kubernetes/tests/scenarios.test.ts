@@ -1,10 +1,10 @@
 /** Checks that each Kubernetes preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { countMaxConcurrentLeaders } from '../../shared/testing/playing';
+import { countMaxConcurrentLeaders } from '../../shared/testing/serviceTestRun';
 import { algorithm } from '../index';
-import { runScenarioDocument } from './runs';
-import type { KubernetesTestRun } from './runs';
-import { getAlgorithmPresets } from '../../../scenario/examples';
+import { runScenarioDocument } from './runScenario';
+import type { KubernetesTestRun } from './runScenario';
+import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 function runPreset(id: string): KubernetesTestRun {
   return runScenarioDocument(getAlgorithmPresets(algorithm).find((one) => one.id === id)?.scenario);

@@ -3,9 +3,9 @@
  * any change in behavior shows up as a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Command } from '../../../scenario/types';
-import { runScenarioDocument } from './runs';
+import { runScenarioDocument } from './runScenario';
 
 const TRACES: readonly (readonly [string, readonly Command[], number])[] = [
   ['first-lease', [], 1200],

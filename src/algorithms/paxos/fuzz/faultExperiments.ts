@@ -9,9 +9,9 @@ import {
   countStepDowns,
   isLeaderless,
   hadSplitBrain,
-} from '../../../fuzz/coverage/facts';
+} from '../../../fuzz/coverage/runQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
-import { leaseFaultExperiments } from './faultExperimentsLease';
+import { leaseFaultExperiments } from './leaseFaultExperiments';
 
 /** Properties that only a wiped disk can violate. */
 const SAFETY_PROPERTIES = ['P1', 'P2', 'P3', 'P4', 'P5', 'P6'];

@@ -4,9 +4,9 @@
  */
 import type { AnyMessage, Context, MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import type { LayerMutation } from '../../../fuzz/mutation/wrap';
-import { overrideContext, withoutPersistence, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
-import { leaseMutants } from './mutantsLease';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
+import { overrideContext, withoutPersistence, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import { leaseMutants } from './leaseMutants';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 const SINGLE_AND_MULTI = ['single', 'multi'];

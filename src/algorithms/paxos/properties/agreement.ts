@@ -3,10 +3,10 @@
  * chosen values.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
-import { createChosenValueTracker } from './count';
-import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, getConsensusVariant, getInitiallyChosenValue, getLearnedValues, formatValue, getSentProposals, getSentMessages } from './view';
+import { createChosenValueTracker } from './chosenValueTracker';
+import { DURABLE_DISK_ASSUMPTION, describeDiskLoss, getConsensusVariant, getInitiallyChosenValue, getLearnedValues, formatValue, getSentProposals, getSentMessages } from './stateAccessors';
 
 const CONSISTENCY = 'Lamport, Paxos Made Simple, section 2.1: the safety requirements';
 

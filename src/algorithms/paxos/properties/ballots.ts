@@ -3,10 +3,10 @@
  * ballot below an accepted one.
  */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { Violation, Property, RunInfo } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, getAcceptedProposals, describeDiskLoss, getConsensusVariant, formatValue, getPersistedPromise, getSentProposals, getSentMessages } from './view';
-import type { SlotProposal } from './view';
+import { DURABLE_DISK_ASSUMPTION, getAcceptedProposals, describeDiskLoss, getConsensusVariant, formatValue, getPersistedPromise, getSentProposals, getSentMessages } from './stateAccessors';
+import type { SlotProposal } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
 export const oneValuePerBallotProperty: Property = {

@@ -4,11 +4,11 @@
  */
 import type { MultiParams, MultiState, SingleParams, SingleState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
-import type { RewindableValue, RewindableMap } from '../../../properties/history';
+import { createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import type { RewindableValue, RewindableMap } from '../../../properties/rewindable';
 import type { Violation, Checker, FaultStats, Property, RunInfo } from '../../../properties/types';
-import { findLargestLiveGroup, isDisturbed, getMaxRoundTripUs, findTimingInterference, findQuorumProblem } from './quiet';
-import { getConsensusVariant } from './view';
+import { findLargestLiveGroup, isDisturbed, getMaxRoundTripUs, findTimingInterference, findQuorumProblem } from './livenessAssumptions';
+import { getConsensusVariant } from './stateAccessors';
 
 /** A leader must be elected within this many of the longest retry timeouts. */
 const MAX_TIMEOUTS_WITHOUT_LEADER = 50;

@@ -4,10 +4,10 @@
  */
 import type { SingleState, MultiState } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
-import type { RewindableMap } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import type { RewindableMap } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, getAcceptedProposals, getPersistedAcceptedBallot, describeDiskLoss, getConsensusVariant, getPersistedPromise, getSentMessages } from './view';
+import { DURABLE_DISK_ASSUMPTION, getAcceptedProposals, getPersistedAcceptedBallot, describeDiskLoss, getConsensusVariant, getPersistedPromise, getSentMessages } from './stateAccessors';
 
 /** The highest ballot for which each node has sent a Promise or Accepted message. */
 type AnnouncedBallots = RewindableMap<NodeId, number>;

@@ -3,7 +3,7 @@
  * a ballot.
  */
 import type { ElectionMessages } from '../../../engine/protocol';
-import { idOrNull, textOrNull } from '../../../lib/orNull';
+import { idOrNull, textOrNull } from '../../../lib/nullableFields';
 
 /** `b` is the rejected ballot, and `maxBal` is the ballot that the acceptor has promised. */
 const NACK = { b: 'int', maxBal: 'int' } as const;

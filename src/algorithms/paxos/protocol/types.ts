@@ -7,7 +7,7 @@ import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../
 import type { MultiRule } from '../presentation/multi/rules';
 import type { SingleRule } from '../presentation/single/rules';
 import type { MULTI_PAXOS_MESSAGE_SCHEMAS, SINGLE_DECREE_MESSAGE_SCHEMAS } from './messages';
-import type { PersistentList } from '../../../lib/list';
+import type { PersistentList } from '../../../lib/persistentList';
 
 /**
  * A positive integer, or 0 for none. The node at position p of n uses p, p + n, p + 2n and so on,

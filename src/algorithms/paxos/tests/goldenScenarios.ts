@@ -3,8 +3,8 @@
  * partitions and slow disks.
  */
 import type { Command } from '../../../scenario/types';
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
-import { leaseGoldenScenarios } from './goldenScenariosLease';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
+import { leaseGoldenScenarios } from './leaseGoldenScenarios';
 
 function put(atMs: number, node: string, value: string): Command {
   return { atMs, do: 'request', node, op: { put: ['x', value] } };

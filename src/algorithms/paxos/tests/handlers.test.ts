@@ -2,9 +2,9 @@
  * Tests individual steps of single-decree Paxos and Multi-Paxos where the paper is easy to misread.
  */
 import { describe, expect, it } from 'vitest';
-import { getItem, toArray } from '../../../lib/list';
-import { createCluster } from './runs';
-import type { PaxosTestRun } from './runs';
+import { getItem, toArray } from '../../../lib/persistentList';
+import { createCluster } from './runScenario';
+import type { PaxosTestRun } from './runScenario';
 
 function getAppliedRules({ steps }: PaxosTestRun, node: string): readonly string[] {
   return steps.flatMap((step) =>

@@ -1,5 +1,5 @@
 /** Published results and test cases for Paxos that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   { id: 'O-P1', what: 'an uncontested decree takes four message delays' },

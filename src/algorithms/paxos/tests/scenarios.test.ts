@@ -1,6 +1,6 @@
 /** Checks that each single-decree Paxos preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { runPreset } from './runs';
+import { runPreset } from './runScenario';
 
 describe('presets of single-decree Paxos', () => {
   it("typical: chooses one of five proposers, and all nodes learn it", () => {

@@ -4,8 +4,8 @@
  * 2,000 Paxos trials.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { generateTrial } from '../../../fuzz/schedule';
-import { runTrial } from '../../../fuzz/trial';
+import { generateTrial } from '../../../fuzz/generateTrial';
+import { runTrial } from '../../../fuzz/runTrial';
 import { loadProperties, getLoadedProperties } from '../../../properties/registry';
 import { algorithm } from '../index';
 

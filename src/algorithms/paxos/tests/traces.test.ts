@@ -3,10 +3,10 @@
  * behavior change appears as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Json } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { runScenario } from './runs';
+import { runScenario } from './runScenario';
 
 type Params = { readonly [name: string]: Json };
 

@@ -1,6 +1,6 @@
 /** The single-decree Paxos variant: one final decision on which node is the leader. */
 import type { VariantOverrides } from '../../../engine/protocol';
-import { findEffectiveLeader } from '../../../sdk/authority';
+import { findEffectiveLeader } from '../../../sdk/effectiveLeader';
 import { resolveSingleDecreeParams, singleDecreeParamSpecs } from '../protocol/params';
 import { singleDecreePresentation } from '../presentation/single/visuals';
 import { SINGLE_ELECTION_MESSAGES } from '../protocol/messages';

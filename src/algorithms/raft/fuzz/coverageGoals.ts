@@ -4,10 +4,10 @@
  */
 import type { Json, NodeId } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
-import { RoleTracker, hasAppliedRule, createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/lookouts';
+import { RoleTracker, hasAppliedRule, createCoverageGoal, observeTwoLeaders } from '../../../fuzz/coverage/observers';
 import type { CoverageObserver, AlgorithmCoverage } from '../../../fuzz/coverage/types';
 import { createMinorityPartitionScenario } from './faultExperiments';
-import { createRequestDuringTransferScenario, createDuplicateTimeoutNowScenario } from './faultExperimentsSwitches';
+import { createRequestDuringTransferScenario, createDuplicateTimeoutNowScenario } from './optionalFeatureExperiments';
 
 const raftObserver: CoverageObserver = (_run, markReached) => {
   const roles = new RoleTracker();

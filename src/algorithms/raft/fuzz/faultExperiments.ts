@@ -4,15 +4,15 @@
  * timers.
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import type { RaftTransition } from '../properties/view';
+import type { RaftTransition } from '../properties/stateAccessors';
 import {
   violatesProperty,
   countStepDowns,
   isLeaderless,
   getSelfDeclaredLeaders,
   hadSplitBrain,
-} from '../../../fuzz/coverage/facts';
-import { optionalFeatureExperiments } from './faultExperimentsSwitches';
+} from '../../../fuzz/coverage/runQueries';
+import { optionalFeatureExperiments } from './optionalFeatureExperiments';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 type RaftState = RaftTransition['after'];

@@ -3,14 +3,14 @@
  * warns about.
  */
 import type { MessageContext, ClientOperation, LayerState } from '../../../engine/protocol';
-import { getItem, getLength, truncate } from '../../../lib/list';
+import { getItem, getLength, truncate } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../../properties/steps';
-import type { RaftTransition, getHandledMessage } from '../properties/view';
-import { withSmallerQuorum, membershipMutants } from './mutantsMembers';
-import { optionalFeatureMutants } from './mutantsSwitches';
+import type { RaftTransition, getHandledMessage } from '../properties/stateAccessors';
+import { withSmallerQuorum, membershipMutants } from './membershipMutants';
+import { optionalFeatureMutants } from './optionalFeatureMutants';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, withoutPersistence, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
-import type { LayerMutation } from '../../../fuzz/mutation/wrap';
+import { castState, overrideContext, withoutPersistence, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type RaftState = RaftTransition['after'];

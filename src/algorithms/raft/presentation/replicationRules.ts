@@ -2,7 +2,7 @@
 import type { AnyMessage, Presentation, ConditionValues } from '../../../engine/protocol';
 import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
 import { getOwn } from '../../../lib/getOwn';
-import { mayPredateRemoval } from '../protocol/progress';
+import { mayPredateRemoval } from '../protocol/peerProgress';
 import type { AppendEntries, AppendEntriesReply, RaftParams, RaftState } from '../protocol/types';
 
 const FIGURE_2 = 'Raft, Figure 2';

@@ -3,11 +3,11 @@
  * that are optional or run on request.
  */
 import { buildPseudocode } from '../../../sdk/ruleTable';
-import { membershipRules } from './changingRules';
-import { checkQuorumAndLeaseRules } from './contactRules';
+import { membershipRules } from './membershipRules';
+import { checkQuorumAndLeaseRules } from './checkQuorumRules';
 import { electionRules } from './electionRules';
 import { preVoteRules } from './preVoteRules';
-import { readRules } from './readsRules';
+import { readRules } from './readRules';
 import { replicationRules } from './replicationRules';
 import { snapshotRules } from './snapshotRules';
 import { transferRules } from './transferRules';

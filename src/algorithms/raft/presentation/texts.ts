@@ -3,11 +3,11 @@
  * rules.
  */
 import { buildCaptionTexts } from '../../../sdk/ruleTable';
-import { membershipTexts } from './changingRules';
-import { checkQuorumAndLeaseTexts } from './contactRules';
+import { membershipTexts } from './membershipRules';
+import { checkQuorumAndLeaseTexts } from './checkQuorumRules';
 import { electionTexts } from './electionRules';
 import { preVoteTexts } from './preVoteRules';
-import { readTexts } from './readsRules';
+import { readTexts } from './readRules';
 import { replicationTexts } from './replicationRules';
 import { ruleTable } from './rules';
 import { snapshotTexts } from './snapshotRules';

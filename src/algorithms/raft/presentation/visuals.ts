@@ -14,14 +14,14 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { getItem } from '../../../lib/list';
+import { getItem } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildCaptionFunctions } from '../../../sdk/ruleTable';
 import type { RuleContext } from '../../../sdk/ruleTable';
-import { wipesLog } from '../../shared/deviations';
+import { wipesLog } from '../../shared/stepPredicates';
 import { getCurrentMembers } from '../protocol/authority';
 import { getLastLogIndex } from '../protocol/log';
-import { isVoter } from '../protocol/members';
+import { isVoter } from '../protocol/membership';
 import { electionMessageStyles } from './electionRules';
 import { preVoteMessageStyles } from './preVoteRules';
 import { isHeartbeat, replicationMessageStyles } from './replicationRules';
@@ -29,7 +29,7 @@ import { ruleTable } from './rules';
 import { snapshotMessageStyles } from './snapshotRules';
 import { transferMessageStyles } from './transferRules';
 import { englishTexts } from './texts';
-import { describeClusterStatus, clusterStatusTexts } from './underLeader';
+import { describeClusterStatus, clusterStatusTexts } from './clusterStatus';
 import type {
   ServedRead,
   AppendEntriesReply,

@@ -1,11 +1,11 @@
 /** Raft properties about committed entries: R4, R5, R7, R8 and R9. */
 import type { NodeId, Step } from '../../../engine/protocol';
 import type { LogEntry, RaftLog, RaftState } from '../protocol/types';
-import { createViolation, createRewindableMap, createRewindableList, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
-import { isAfterCommit } from '../../../properties/succession';
-import type { Commit, Leadership } from '../../../properties/succession';
+import { createViolation, createRewindableMap, createRewindableList, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import { isAfterCommit } from '../../../properties/leaderCompleteness';
+import type { Commit, Leadership } from '../../../properties/leaderCompleteness';
 import type { Violation, Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './durability';
+import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isEventful } from './subscription';
 import {
   getLogEntry,
@@ -17,8 +17,8 @@ import {
   isSameEntry,
   countQuorum,
   getRaftTransition,
-} from './view';
-import type { RaftTransition } from './view';
+} from './stateAccessors';
+import type { RaftTransition } from './stateAccessors';
 
 /** Returns the leader's transition if it advances its commit index in this step, otherwise null. */
 function getCommittingLeader(step: Step): RaftTransition | null {

@@ -1,11 +1,11 @@
 /** Raft properties about elections and votes: R1, R6 and R10. */
 import type { NodeId, Step } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { Violation, Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './durability';
+import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isEventful } from './subscription';
-import { getHandledMessage, isMajority, getNewLeader, getDurableState, getSentMessages, countQuorum, getRaftTransition } from './view';
-import type { RaftTransition } from './view';
+import { getHandledMessage, isMajority, getNewLeader, getDurableState, getSentMessages, countQuorum, getRaftTransition } from './stateAccessors';
+import type { RaftTransition } from './stateAccessors';
 
 export const electionSafetyProperty: Property = {
   id: 'R1',

@@ -9,12 +9,12 @@ import {
   appliesOnlyCommittedProperty,
   stateMachineSafetyProperty,
 } from './commits';
-import { messageCountProperty } from './counts';
+import { messageCountProperty } from './messageCounts';
 import { electionRestrictionProperty, electionSafetyProperty, oneVotePerTermProperty } from './elections';
 import { livenessProperty } from './liveness';
 import { leaderAppendOnlyProperty, logMatchingProperty } from './logs';
-import { safeMembershipChangeProperty, latestConfigurationProperty } from './members';
-import { checkQuorumProperty, preVoteProperty } from './preVote';
+import { safeMembershipChangeProperty, latestConfigurationProperty } from './membership';
+import { checkQuorumProperty, preVoteProperty } from './preVoteAndCheckQuorum';
 import { noStaleReadsProperty } from './reads';
 import { snapshotConsistencyProperty } from './snapshots';
 import type { Property } from '../../../properties/types';

@@ -5,12 +5,12 @@
  */
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
 import type { RaftParams, RaftState } from '../protocol/types';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
-import type { RewindableMap } from '../../../properties/history';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import type { RewindableMap } from '../../../properties/rewindable';
 import type { AssumptionStatus, Violation, FaultStats, Property } from '../../../properties/types';
 import { getOwn } from '../../../lib/getOwn';
 import { isEventful } from './subscription';
-import { getNewLeader, getRaftTransition } from './view';
+import { getNewLeader, getRaftTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
 /** A leader must be elected within this many maximum election timeouts. */

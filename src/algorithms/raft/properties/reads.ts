@@ -4,10 +4,10 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { RaftParams } from '../protocol/types';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { AssumptionStatus, FaultStats, Property } from '../../../properties/types';
-import { explainBrokenSafetyAssumption } from './durability';
-import { getRaftTransition } from './view';
+import { explainBrokenSafetyAssumption } from './safetyAssumptions';
+import { getRaftTransition } from './stateAccessors';
 
 /** A lease is safe as long as no clock runs more than 10% faster than another. */
 const MAX_CLOCK_RATIO = { of: 11, to: 10 } as const;

@@ -3,11 +3,11 @@
  * with the snapshot.
  */
 import type { KeyValueStore, ActiveConfiguration } from '../protocol/types';
-import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './durability';
+import { SAFETY_ASSUMPTIONS, explainBrokenSafetyAssumption } from './safetyAssumptions';
 import { isEventful } from './subscription';
-import { getLogEntry, getRaftTransition } from './view';
+import { getLogEntry, getRaftTransition } from './stateAccessors';
 
 const serializeSorted = (value: { readonly [key: string]: unknown }): string =>
   Object.keys(value)

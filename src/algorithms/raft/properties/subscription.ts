@@ -1,7 +1,7 @@
 /** Lets Raft's checkers skip idle heartbeats, which are nearly all events of a long run. */
 import type { AnyMessage, Fact, Step } from '../../../engine/protocol';
-import { getRaftTransition } from './view';
-import type { RaftTransition } from './view';
+import { getRaftTransition } from './stateAccessors';
+import type { RaftTransition } from './stateAccessors';
 
 function isReplication({ type }: AnyMessage): boolean {
   return type === 'AppendEntries' || type === 'AppendEntriesReply';

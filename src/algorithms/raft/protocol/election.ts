@@ -1,10 +1,10 @@
 /** Leader election: RequestVote and its replies (Raft §5.2 and §5.4.1). */
-import { shouldIgnoreVoteRequest } from './contact';
+import { shouldIgnoreVoteRequest } from './checkQuorumAndLease';
 import { isLogUpToDate, getLastLogIndex, getLastLogTerm } from './log';
-import { getOtherVoters } from './members';
-import { becomeLeader } from './replication';
+import { getOtherVoters } from './membership';
+import { becomeLeader } from './leaderReplication';
 import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
-import { recordVoteReply, getTallyValues } from './voting';
+import { recordVoteReply, getTallyValues } from './voteCounting';
 import type {
   RaftContext,
   RaftMessageContext,

@@ -5,10 +5,10 @@
  */
 import type { InitialState } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { append, emptyList } from '../../../lib/list';
-import { isClusterMember, getFollowerRole } from './members';
-import { initLeaderState } from './replication';
-import { broadcastAppendEntries } from './sending';
+import { append, emptyList } from '../../../lib/persistentList';
+import { isClusterMember, getFollowerRole } from './membership';
+import { initLeaderState } from './leaderReplication';
+import { broadcastAppendEntries } from './sendAppendEntries';
 import { setKnownLeader, resetElectionTimer } from './terms';
 import { randomizeTickPhase, setRaftTimer } from './timing';
 import type { RaftContext, RaftState } from './types';

@@ -3,21 +3,21 @@
  * restarts a server.
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
-import { membershipActions } from './changing';
-import { onLeaseTimer, onQuorumTimer } from './contact';
+import { membershipActions } from './membershipChanges';
+import { onLeaseTimer, onQuorumTimer } from './checkQuorumAndLease';
 import { onRequestVote, onRequestVoteReply } from './election';
-import { onAppendEntries } from './following';
-import { getFollowerRole, findLatestConfiguration } from './members';
+import { onAppendEntries } from './followerReplication';
+import { getFollowerRole, findLatestConfiguration } from './membership';
 import { RAFT_MESSAGES } from './messages';
 import { onPreVote, onPreVoteReply } from './preVote';
-import { onAppendEntriesReply, onHeartbeat, onRequest } from './replication';
+import { onAppendEntriesReply, onHeartbeat, onRequest } from './leaderReplication';
 import { onInitialState } from './initialState';
 import { onInstallSnapshot, restoreFromSnapshot } from './snapshots';
 import { copyRaftState, createRaftState } from './state';
-import { onElectionTimeout, onTimeoutNow } from './suspicion';
+import { onElectionTimeout, onTimeoutNow } from './electionTriggers';
 import { resetElectionTimer } from './terms';
 import { randomizeTickPhase } from './timing';
-import { onTransfer, onTransferTimer } from './transfer';
+import { onTransfer, onTransferTimer } from './leadershipTransfer';
 import type { RaftContext, RaftMessages, RaftParams, RaftState, RaftTimer } from './types';
 
 function onStart(s: RaftState, ctx: RaftContext): void {

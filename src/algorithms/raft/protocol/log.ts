@@ -2,7 +2,7 @@
  * Helpers for reading a log with the paper's 1-based indexes and for storing a leader's entries.
  * Index 0 is the empty prefix that all logs share, and its term is 0.
  */
-import { append, getItem, truncate } from '../../../lib/list';
+import { append, getItem, truncate } from '../../../lib/persistentList';
 import type { LogEntry, RaftLog, RaftState } from './types';
 
 export function getLastLogIndex(log: RaftLog): number {

@@ -6,11 +6,11 @@
  */
 import { shouldRejectStaleLog, startElection } from './election';
 import { getLastLogIndex, getLastLogTerm } from './log';
-import { shouldIgnoreVoteRequest } from './contact';
-import { getOtherVoters } from './members';
+import { shouldIgnoreVoteRequest } from './checkQuorumAndLease';
+import { getOtherVoters } from './membership';
 import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
 import { hasActiveLeader } from './timing';
-import { recordVoteReply, getTallyValues } from './voting';
+import { recordVoteReply, getTallyValues } from './voteCounting';
 import type { PreVote, PreVoteReply, RaftContext, RaftMessageContext, RaftState } from './types';
 
 /** Starts a pre-vote after an election timeout. */

@@ -2,10 +2,10 @@
  * Client reads and when they can be served: Raft §8, thesis 6.4 (ReadIndex) and 6.4.1 (leases). The
  * `local` and `leader` modes reply immediately with no guarantee, to demonstrate stale reads.
  */
-import { getConfirmedRound } from './contact';
+import { getConfirmedRound } from './checkQuorumAndLease';
 import { getLastLogIndex, getTermAt } from './log';
-import { getStoredValue } from './machine';
-import { broadcastAppendEntries } from './sending';
+import { getStoredValue } from './stateMachine';
+import { broadcastAppendEntries } from './sendAppendEntries';
 import type { PendingRead, RaftContext, RaftState } from './types';
 
 /** True if reads are served or rejected without appending a log entry. */

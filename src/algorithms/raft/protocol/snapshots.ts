@@ -4,9 +4,9 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { append, getItem, emptyList, discardPrefix } from '../../../lib/list';
+import { append, getItem, emptyList, discardPrefix } from '../../../lib/persistentList';
 import { getTermAt } from './log';
-import { getFollowerRole, findLatestConfiguration } from './members';
+import { getFollowerRole, findLatestConfiguration } from './membership';
 import { becomeFollower, setKnownLeader, resetElectionTimer, updateTerm } from './terms';
 import type {
   AppendEntries,

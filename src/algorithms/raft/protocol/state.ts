@@ -3,8 +3,8 @@
  * than mutated.
  */
 import type { NodeEnv } from '../../../engine/protocol';
-import { emptyList } from '../../../lib/list';
-import { getInitialMembers } from './members';
+import { emptyList } from '../../../lib/persistentList';
+import { getInitialMembers } from './membership';
 import type {
   ServedRead,
   AppendRecord,

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { countPendingRequests } from './log';
-import { getFollowerRole } from './members';
+import { getFollowerRole } from './membership';
 import { NO_APPENDS, NO_FLAGS, NO_PEERS, NO_READS, NO_ROUNDS, NO_VOTES } from './state';
 import { pickRandomElectionTimeout } from './timing';
 import type { RaftContext, RaftState } from './types';

@@ -5,7 +5,7 @@
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { RAFT_MESSAGES } from './messages';
-import type { PersistentList } from '../../../lib/list';
+import type { PersistentList } from '../../../lib/persistentList';
 import type { RaftRule } from '../presentation/rules';
 
 export type RaftRole = 'follower' | 'precandidate' | 'candidate' | 'leader';

@@ -1,7 +1,7 @@
 /** Scenarios that show how a stale leader handles a read in different read modes. */
 import type { PresetTable } from '../../../sdk/presetTable';
-import { createFiveNodeScenario, createGetCommand, createPutCommand } from './parts';
-import type { ScenarioCommands } from './parts';
+import { createFiveNodeScenario, createGetCommand, createPutCommand } from './builders';
+import type { ScenarioCommands } from './builders';
 
 /**
  * The old leader is partitioned with one follower. The majority writes a new value, and then the

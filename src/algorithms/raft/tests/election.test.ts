@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { RequestVote } from '../protocol/types';
-import { createTestServer } from './server';
-import type { TestServerOptions, TestServer } from './server';
+import { createTestServer } from './testServer';
+import type { TestServerOptions, TestServer } from './testServer';
 
 const createVoteRequest = (term: number, lastLogIndex = 0, lastLogTerm = 0, candidate = 'n2'): RequestVote => ({
   term,

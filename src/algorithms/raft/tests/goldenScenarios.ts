@@ -4,9 +4,9 @@
  */
 import type { Json } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
-import { GOLDEN_COMMAND_SCENARIOS } from '../../../tests/golden/handTroubles';
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
-import { GOLDEN_CLUSTER_SCENARIOS } from '../../../tests/golden/troubles';
+import { GOLDEN_COMMAND_SCENARIOS } from '../../../tests/golden/commandScenarios';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
+import { GOLDEN_CLUSTER_SCENARIOS } from '../../../tests/golden/clusterScenarios';
 
 function put(atMs: number, node: string, value: string): Command {
   return { atMs, do: 'request', node, op: { put: ['x', value] } };

@@ -7,11 +7,11 @@ import type { Phrase, Step } from '../../../engine/protocol';
 import type { Command, Scenario } from '../../../scenario/types';
 import { findAuthoritativeLeader } from '../protocol/authority';
 import { algorithm } from '../index';
-import { createLogFromTerms } from './server';
-import { MEMBERSHIP_TEST_SCENARIOS } from './members';
-import { runRaftScenario } from './runs';
+import { createLogFromTerms } from './testServer';
+import { MEMBERSHIP_TEST_SCENARIOS } from './membershipFixtures';
+import { runRaftScenario } from './runScenario';
 import type { RaftState } from '../protocol/types';
-import { getAlgorithmPresets } from '../../../scenario/examples';
+import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 const { presentation } = algorithm;
 const texts = presentation.texts.en;

@@ -1,5 +1,5 @@
 /** The published numbers and test cases that Raft is checked against. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   { id: 'O-E1', what: 'P(first of s timers within a fraction t of the range) = 1 - (1 - t)^s' },

@@ -3,11 +3,11 @@
  * commits, and the order of disk writes and messages.
  */
 import { describe, expect, it } from 'vitest';
-import { toArray } from '../../../lib/list';
-import { MAX_ENTRIES_PER_MESSAGE } from '../protocol/sending';
+import { toArray } from '../../../lib/persistentList';
+import { MAX_ENTRIES_PER_MESSAGE } from '../protocol/sendAppendEntries';
 import type { AppendEntries, LogEntry } from '../protocol/types';
-import { createLogFromTerms, createTestServer } from './server';
-import type { TestServer } from './server';
+import { createLogFromTerms, createTestServer } from './testServer';
+import type { TestServer } from './testServer';
 
 const entries = (...terms: readonly number[]): readonly LogEntry[] =>
   terms.map((term) => ({ term, command: null }));

@@ -3,13 +3,13 @@
  * properties, and passes schema validation.
  */
 import { describe, expect, it } from 'vitest';
-import { validateScenario } from '../../../scenario/schema';
+import { validateScenario } from '../../../scenario/validateScenario';
 import type { Fact } from '../../../engine/protocol';
 import { algorithm } from '../index';
 import { getLastLogTerm } from '../protocol/log';
-import { runRaftScenario } from './runs';
-import type { RaftTestRun } from './runs';
-import { getAlgorithmPresets } from '../../../scenario/examples';
+import { runRaftScenario } from './runScenario';
+import type { RaftTestRun } from './runScenario';
+import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 function runPreset(id: string): RaftTestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);

@@ -7,7 +7,7 @@
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/random';
 import type { Command, Scenario } from '../../../scenario/types';
-import { runRaftScenario } from './runs';
+import { runRaftScenario } from './runScenario';
 
 const SEEDS = Array.from({ length: 60 }, (_, i) => `swarm ${i}`);
 const REGRESSIONS: readonly string[] = [];

@@ -3,9 +3,9 @@
  * a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Scenario } from '../../../scenario/types';
-import { runRaftScenario } from './runs';
+import { runRaftScenario } from './runScenario';
 
 const base = { v: 2, algorithm: 'raft', nodes: 3, seed: '7' } as const;
 

@@ -4,7 +4,7 @@
  * covered: clock faults (clocks play no role) and disk loss (nothing is stored).
  */
 import type { Command, Scenario } from '../../../scenario/types';
-import { isLeaderless, getSelfDeclaredLeaders, hadSplitBrain } from '../../../fuzz/coverage/facts';
+import { isLeaderless, getSelfDeclaredLeaders, hadSplitBrain } from '../../../fuzz/coverage/runQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 /** IDs of the properties that must hold under any fault. */

@@ -4,7 +4,7 @@
  */
 import type { MessageContext } from '../../../engine/protocol';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { overrideContext, wrapMessageHandler } from '../../../fuzz/mutation/wrap';
+import { overrideContext, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 const CHANG_ROBERTS_VARIANTS = ['chang-roberts', 'passive'];

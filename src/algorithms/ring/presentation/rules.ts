@@ -10,11 +10,11 @@ import {
   createEqualsCondition,
   HAS_INITIAL_LEADER,
   NO_INITIAL_LEADER,
-} from '../../shared/conditions';
-import { appliesRule } from '../../shared/deviations';
-import { createPingRules } from '../../shared/pingingRules';
+} from '../../shared/ruleConditions';
+import { appliesRule } from '../../shared/stepPredicates';
+import { createPingRules } from '../../shared/pingRules';
 import type { RingParams, RingState } from '../protocol/types';
-import { describeAcknowledgedMessage, describeSuspicion, findFirstRingSend, formatNodeList } from './stepValues';
+import { describeAcknowledgedMessage, describeSuspicion, findFirstRingSend, formatNodeList } from './captionValues';
 
 type RingRules = TypedRuleTable<RingState, RingParams>;
 

@@ -16,8 +16,8 @@ import type {
 } from '../../../engine/protocol';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import type { RuleTable } from '../../../sdk/ruleTable';
-import { appliesRule } from '../../shared/deviations';
-import { getNeighbor } from '../protocol/order';
+import { appliesRule } from '../../shared/stepPredicates';
+import { getNeighbor } from '../protocol/topology';
 import {
   changRobertsRules,
   hirschbergSinclairRules,
@@ -25,8 +25,8 @@ import {
   passiveRules,
   petersonRules,
 } from './rules';
-import { getCommonCaptionValues as commonValues } from './stepValues';
-import { createStrandedNodeDetector } from './stranded';
+import { getCommonCaptionValues as commonValues } from './captionValues';
+import { createStrandedNodeDetector } from './strandedNodes';
 import { englishTexts } from './texts';
 import type { RingParams, RingState } from '../protocol/types';
 

@@ -5,9 +5,9 @@
  * al.), a non-participant replaces a worse ID with its own. In the `passive` variant, from the TLA+
  * specification by S. Merz, a node that is not an initiator only forwards messages.
  */
-import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './leading';
-import { outranks, getOwnId } from './order';
-import { forwardMessage, acknowledgeAndDeduplicate, sendNewMessage } from './passing';
+import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './roleTransitions';
+import { outranks, getOwnId } from './topology';
+import { forwardMessage, acknowledgeAndDeduplicate, sendNewMessage } from './forwarding';
 import type { ElectedMessage, ElectionMessage, RingContext, RingMessageContext, RingState } from './types';
 
 /** Becomes a candidate and sends the node's own ID to its successor. */

@@ -4,9 +4,9 @@
  * "Decentralized extrema-finding in circular configurations of processors", CACM 23(11), 1980; N.
  * Lynch, "Distributed Algorithms", chapter 3.
  */
-import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './leading';
-import { outranks, findNodeById, getOppositeDirection, getOwnId } from './order';
-import { sendToNeighbor } from './passing';
+import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './roleTransitions';
+import { outranks, findNodeById, getOppositeDirection, getOwnId } from './topology';
+import { sendToNeighbor } from './forwarding';
 import type {
   HirschbergSinclairElectedMessage,
   ProbeMessage,

@@ -3,15 +3,15 @@
  * continue with Chang-Roberts.
  */
 import type { MessageMap, ProtocolLayer } from '../../../engine/protocol';
-import { onPing, onPingDue, onPong } from '../../shared/pinging';
+import { onPing, onPingDue, onPong } from '../../shared/pingFailureDetector';
 import * as changRoberts from './changRoberts';
 import * as hirschbergSinclair from './hirschbergSinclair';
-import * as list from './list';
+import * as list from './circulatingList';
 import { CHANG_ROBERTS_SCHEMAS, HIRSCHBERG_SINCLAIR_SCHEMAS, LIST_SCHEMAS, PETERSON_SCHEMAS } from './messages';
-import { onAck, onAckWait } from './passing';
+import { onAck, onAckWait } from './forwarding';
 import * as peterson from './peterson';
-import { createStartHandlers } from './starting';
-import type { ElectionStarter } from './starting';
+import { createStartHandlers } from './startup';
+import type { ElectionStarter } from './startup';
 import { copyState, createState } from './state';
 import type {
   ChangRobertsMessages,

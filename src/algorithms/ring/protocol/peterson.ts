@@ -5,9 +5,9 @@
  * unidirectional algorithm for the circular extrema problem", TOPLAS 4(4), 1982; D. Dolev, M.
  * Klawe, M. Rodeh, Journal of Algorithms 3(3), 1982.
  */
-import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './leading';
-import { outranks, getOwnId } from './order';
-import { sendToNeighbor } from './passing';
+import { becomeRelay, becomeCandidate, adoptLeaderById, isParticipant } from './roleTransitions';
+import { outranks, getOwnId } from './topology';
+import { sendToNeighbor } from './forwarding';
 import type {
   PetersonElectedMessage,
   PetersonElectionMessage,

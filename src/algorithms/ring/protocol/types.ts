@@ -12,7 +12,7 @@ import type {
   NodeId,
 } from '../../../engine/protocol';
 import type { CHANG_ROBERTS_SCHEMAS, HIRSCHBERG_SINCLAIR_SCHEMAS, LIST_SCHEMAS, MESSAGE_TAG_FIELDS, PETERSON_SCHEMAS } from './messages';
-import type { PingParams, PingState } from '../../shared/pinging';
+import type { PingParams, PingState } from '../../shared/pingFailureDetector';
 
 /**
  * `idle`: the node knows no leader and is not a participant. `running`: it is a candidate.

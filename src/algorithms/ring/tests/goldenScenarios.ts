@@ -2,7 +2,7 @@
  * Golden scenarios for the ring elections. They cover every variant, skipping crashed nodes, a
  * partitioned ring and random ID placement.
  */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 /** IDs from 10 to 70, in neither ascending nor descending order around the ring. */
 const UNSORTED_NODES: GoldenScenarioTemplate['nodes'] = [40, 10, 70, 30, 60, 20, 50].map((priority, index) => ({

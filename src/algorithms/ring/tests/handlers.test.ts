@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
-import type { TestRun } from './runs';
-import { validateAndStartScenario, startRing, getAscendingIds } from './runs';
+import type { TestRun } from './runScenario';
+import { validateAndStartScenario, startRing, getAscendingIds } from './runScenario';
 
 /** The IDs of the rules that a node applied, in order. */
 function getAppliedRules({ steps }: TestRun, node: NodeId): readonly string[] {

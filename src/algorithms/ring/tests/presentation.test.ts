@@ -3,8 +3,8 @@
  * ID that a message carries.
  */
 import { describe, expect, it } from 'vitest';
-import type { TestRun } from './runs';
-import { startRing, getAscendingIds } from './runs';
+import type { TestRun } from './runScenario';
+import { startRing, getAscendingIds } from './runScenario';
 import { algorithm } from '../index';
 import { listVariants } from '../../../engine/variants';
 import type { NodeId, LayerState } from '../../../engine/protocol';

@@ -1,5 +1,5 @@
 /** Published results for the ring elections, used as test oracles. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   { id: 'O-R1', what: 'Chang-Roberts, best case: 2n - 1' },

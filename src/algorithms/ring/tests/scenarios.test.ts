@@ -1,9 +1,9 @@
 /** Checks that each ring preset behaves as its description (`watch` text) says. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import type { TestRun } from './runs';
-import { validateAndStartScenario } from './runs';
-import { getAlgorithmPresets } from '../../../scenario/examples';
+import type { TestRun } from './runScenario';
+import { validateAndStartScenario } from './runScenario';
+import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 function startPreset(id: string): TestRun {
   return validateAndStartScenario(getAlgorithmPresets(algorithm).find((example) => example.id === id)?.scenario);

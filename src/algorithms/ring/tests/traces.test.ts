@@ -3,10 +3,10 @@
  * behavior shows up as a reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Json } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import { startScenario } from './runs';
+import { startScenario } from './runScenario';
 
 const createRingNodes = (ids: readonly number[]): Scenario['nodes'] =>
   ids.map((priority, index) => ({ id: `n${index + 1}`, priority }));

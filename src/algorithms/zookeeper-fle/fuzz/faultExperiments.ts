@@ -4,7 +4,7 @@
  * jumps are omitted because they move no timer and FLE does not depend on wall-clock time.
  */
 import type { NodeId } from '../../../engine/protocol';
-import type { ObservedRun } from '../../../fuzz/observed';
+import type { ObservedRun } from '../../../fuzz/observedRun';
 import type { Command, Scenario } from '../../../scenario/types';
 import {
   violatesProperty,
@@ -12,9 +12,9 @@ import {
   isLeaderless,
   getSelfDeclaredLeaders,
   hadSplitBrain,
-} from '../../../fuzz/coverage/facts';
+} from '../../../fuzz/coverage/runQueries';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
-import type { StateTransition } from '../properties/view';
+import type { StateTransition } from '../properties/stateAccessors';
 
 type FleState = StateTransition['after'];
 

@@ -3,9 +3,9 @@
  * broadcast.
  */
 import type { Context, MessageContext } from '../../../engine/protocol';
-import type { StateTransition } from '../properties/view';
+import type { StateTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapHandlerContexts, wrapMessageHandler } from '../../../fuzz/mutation/wrap';
+import { castState, overrideContext, wrapHandlerContexts, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type FleState = StateTransition['after'];

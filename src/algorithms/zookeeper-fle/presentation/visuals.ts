@@ -14,10 +14,10 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { getItem } from '../../../lib/list';
+import { getItem } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
-import { blocksOnDisk } from '../../shared/deviations';
+import { blocksOnDisk } from '../../shared/stepPredicates';
 import { getCommonCaptionValues, ruleTable } from './rules';
 import { en } from './texts';
 import type { AckEpoch, FleParams, FleState, Log, Notification } from '../protocol/types';

@@ -1,11 +1,11 @@
 /** Properties F5 to F7: the conditions under which a LOOKING server may decide on a leader. */
 import type { NodeId, Step } from '../../../engine/protocol';
 import type { Notification, Vote } from '../protocol/types';
-import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
 import type { Violation, Property, RunInfo } from '../../../properties/types';
 import { getOwn } from '../../../lib/getOwn';
-import type { StateTransition } from './view';
-import { isBetterVote, getElectionDecision, getLastEntry, getLookingVotes, getParams, getTransition } from './view';
+import type { StateTransition } from './stateAccessors';
+import { isBetterVote, getElectionDecision, getLastEntry, getLookingVotes, getParams, getTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
 type Rank = RunInfo['rank'];

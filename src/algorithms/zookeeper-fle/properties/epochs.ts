@@ -1,8 +1,8 @@
 /** Properties F1 to F4: epochs and their leaders, checked over the whole run history. */
 import type { NodeId } from '../../../engine/protocol';
-import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
+import { createViolation, createRewindableMap, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
-import { DURABLE_DISK_ASSUMPTION, getLeaderActivation, describeDiskWipe, getDurableState, getTransition } from './view';
+import { DURABLE_DISK_ASSUMPTION, getLeaderActivation, describeDiskWipe, getDurableState, getTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
 export const oneLeaderPerEpoch: Property = {

@@ -4,7 +4,7 @@
  */
 import type { FleParams, FleState } from '../protocol/types';
 import type { Fact, NodeId, Step, Micros, WorldView } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { Violation, FaultStats, Property } from '../../../properties/types';
 import { getMajoritySize } from '../../../properties/steps';
 

@@ -1,10 +1,10 @@
 /** Properties F8 to F11: committed transactions are durable, and all logs agree. */
 import type { LogEntry, FleState, Log, Zxid } from '../protocol/types';
 import type { NodeId, Step } from '../../../engine/protocol';
-import { getItem } from '../../../lib/list';
-import { createViolation, createRewindableMap, createRewindableList, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
-import { isAfterCommit } from '../../../properties/succession';
-import type { Commit, Leadership } from '../../../properties/succession';
+import { getItem } from '../../../lib/persistentList';
+import { createViolation, createRewindableMap, createRewindableList, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
+import { isAfterCommit } from '../../../properties/leaderCompleteness';
+import type { Commit, Leadership } from '../../../properties/leaderCompleteness';
 import type { Violation, Property } from '../../../properties/types';
 import {
   DURABLE_DISK_ASSUMPTION,
@@ -16,8 +16,8 @@ import {
   formatZxid,
   getDurableState,
   getTransition,
-} from './view';
-import type { StateTransition } from './view';
+} from './stateAccessors';
+import type { StateTransition } from './stateAccessors';
 import { getMajoritySize } from '../../../properties/steps';
 
 /** A committed transaction, with the leadership period in which it was committed. */

@@ -6,9 +6,9 @@
 import type { ConditionValues } from '../../../engine/protocol';
 import { getMajoritySize } from '../../shared/quorum';
 import { getOwn } from '../../../lib/getOwn';
-import { startFollowing } from './following';
-import { startLeading } from './leading';
-import { broadcastVote } from './looking';
+import { startFollowing } from './follower';
+import { startLeading } from './leader';
+import { broadcastVote } from './startElection';
 import { RESEND_MAX_US } from './params';
 import { NO_VOTES } from './state';
 import { toReceivedVote, isBetterVote, isLeaderConfirmed, createSelfVote, getVoteComparisonValues, countMatchingVotes, getOutgoingVote } from './votes';

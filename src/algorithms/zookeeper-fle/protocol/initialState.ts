@@ -4,9 +4,9 @@
  */
 import type { NodeId, InitialState } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { append, emptyList } from '../../../lib/list';
+import { append, emptyList } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
-import { startElection } from './looking';
+import { startElection } from './startElection';
 import type { FleContext, FleState, Learner } from './types';
 import { getZxidEpoch, createEntriesFromEpochs, getLastZxid } from './zxid';
 

@@ -15,9 +15,9 @@ import {
   onProposal,
   onSyncLimit,
   onUpToDate,
-} from './following';
-import { onAck, onAckEpoch, onFollowerInfo } from './leading';
-import { isConnected, startElection, onNewConnection } from './looking';
+} from './follower';
+import { onAck, onAckEpoch, onFollowerInfo } from './leader';
+import { isConnected, startElection, onNewConnection } from './startElection';
 import { MESSAGE_SCHEMAS } from './messages';
 import { onInitialState } from './initialState';
 import { onClose, onInitLimit, onPing, onPingDue, onRequest } from './serving';

@@ -7,7 +7,7 @@ import { getHighestReachedByMajority } from '../../shared/quorum';
 import type { LogEntry, FleParams, Learner, Learners, Log, NewLeader, Zxid } from './types';
 import { getPrefixLength } from './zxid';
 import { getOwn } from '../../../lib/getOwn';
-import { slice } from '../../../lib/list';
+import { slice } from '../../../lib/persistentList';
 
 type ServerIds = readonly NodeId[];
 

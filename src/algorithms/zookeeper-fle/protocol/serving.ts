@@ -4,12 +4,12 @@
  */
 import type { ClientOperation } from '../../../engine/protocol';
 import { getOwn } from '../../../lib/getOwn';
-import { append } from '../../../lib/list';
+import { append } from '../../../lib/persistentList';
 import { getMajoritySize } from '../../shared/quorum';
-import { MAX_CONNECT_ATTEMPTS, commitUpTo, resetSyncLimitTimer, isSyncedWithLeader } from './following';
+import { MAX_CONNECT_ATTEMPTS, commitUpTo, resetSyncLimitTimer, isSyncedWithLeader } from './follower';
 import { countLearners, isLearnerResponsive, setLearner, removeLearner } from './learners';
-import { advanceCommit, sendBacklogs } from './leading';
-import { startElection } from './looking';
+import { advanceCommit, sendBacklogs } from './leader';
+import { startElection } from './startElection';
 import { getLastZxid, getNextZxid } from './zxid';
 import type { FleContext, FleMessageContext, FleState, Ping } from './types';
 

@@ -3,7 +3,7 @@
  * values instead of mutating them.
  */
 import type { NodeEnv } from '../../../engine/protocol';
-import { emptyList } from '../../../lib/list';
+import { emptyList } from '../../../lib/persistentList';
 import type { FleParams, FleState, Learners, Votes } from './types';
 
 export const NO_VOTES: Votes = {};

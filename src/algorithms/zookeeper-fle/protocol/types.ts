@@ -6,7 +6,7 @@
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { MESSAGE_SCHEMAS } from './messages';
 import type { FleRule } from '../presentation/rules';
-import type { PersistentList } from '../../../lib/list';
+import type { PersistentList } from '../../../lib/persistentList';
 
 /** A server's election state: looking for a leader, following one, or leading. */
 export type ServerState = 'LOOKING' | 'FOLLOWING' | 'LEADING';

@@ -3,7 +3,7 @@
  * into one number, so comparing zxids compares their epochs first.
  */
 import type { Json } from '../../../engine/protocol';
-import { append, getItem, truncate } from '../../../lib/list';
+import { append, getItem, truncate } from '../../../lib/persistentList';
 import { formatPseudocodeValue } from '../../../sdk/conditions';
 import type { LogEntry, Log, Zxid } from './types';
 

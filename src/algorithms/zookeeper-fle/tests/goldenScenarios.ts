@@ -1,5 +1,5 @@
 /** Golden scenarios for ZooKeeper FLE, covering divergent logs, broken connections and timeouts. */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {

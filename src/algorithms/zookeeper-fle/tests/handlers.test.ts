@@ -4,14 +4,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
-import { ClusterDriver } from '../../../engine/testing/driver';
-import { toArray } from '../../../lib/list';
+import { ClusterDriver } from '../../../engine/testing/clusterDriver';
+import { toArray } from '../../../lib/persistentList';
 import { algorithm } from '../index';
 import { fleLayer } from '../protocol/layer';
-import { startFleRun, startRunFromDocument } from './runs';
-import type { TestRun } from './runs';
+import { startFleRun, startRunFromDocument } from './runScenario';
+import type { TestRun } from './runScenario';
 import { createEntriesFromEpochs, getPrefixLength, getNextZxid, replaceLogSuffix, formatZxid, createZxid } from '../protocol/zxid';
-import { append, emptyList } from '../../../lib/list';
+import { append, emptyList } from '../../../lib/persistentList';
 import type { FleState } from '../protocol/types';
 
 const put = (atMs: number, node = 'n3', value = '1') =>

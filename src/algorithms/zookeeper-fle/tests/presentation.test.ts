@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId, Decoration } from '../../../engine/protocol';
 import { algorithm } from '../index';
-import type { TestRun } from './runs';
-import { startFleRun } from './runs';
+import type { TestRun } from './runScenario';
+import { startFleRun } from './runScenario';
 import { createZxid } from '../protocol/zxid';
 
 const { presentation } = algorithm;

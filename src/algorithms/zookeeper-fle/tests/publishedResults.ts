@@ -1,5 +1,5 @@
 /** Published results and test cases for ZooKeeper FLE. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   { id: 'O-L12', what: 'FLE decides 200 ms after a quorum agrees' },

@@ -1,10 +1,10 @@
 /** Tests that each ZooKeeper FLE preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../index';
-import type { TestRun } from './runs';
-import { startPresetRun } from './runs';
+import type { TestRun } from './runScenario';
+import { startPresetRun } from './runScenario';
 import { getLastZxid, formatZxid } from '../protocol/zxid';
-import { getAlgorithmPresets } from '../../../scenario/examples';
+import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 /** Lists the established leaders and their epochs in order, formatted as `n1 in 2`. */
 function listLeaderships({ facts }: TestRun): readonly string[] {

@@ -3,8 +3,8 @@
  * shows up as a readable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/golden';
-import { startFleRun } from './runs';
+import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
+import { startFleRun } from './runScenario';
 
 const TRACES: readonly (readonly [string, { readonly [key: string]: unknown }, number])[] = [
   [

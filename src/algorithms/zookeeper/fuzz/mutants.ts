@@ -1,9 +1,9 @@
 /** Mutants of the ZooKeeper recipe. Each injects one bug into the candidates or the servers. */
 import type { Algorithm, MessageContext } from '../../../engine/protocol';
-import type { getClientTransition, getServerTransition } from '../properties/view';
+import type { getClientTransition, getServerTransition } from '../properties/stateAccessors';
 import type { Mutant } from '../../../fuzz/mutation/types';
-import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
-import type { LayerMutation } from '../../../fuzz/mutation/wrap';
+import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createMutantFactory } from '../../../fuzz/mutation/define';
 
 type StateAfter<Of extends (...step: never) => { readonly after: object } | null> = NonNullable<

@@ -5,7 +5,7 @@
 import type { NodeId, Step, ConditionValues } from '../../../engine/protocol';
 import type { TypedRuleTable, RuleContext } from '../../../sdk/ruleTable';
 import { findRecipient } from './clientRules';
-import { getLatestTree } from '../protocol/tree';
+import { getLatestTree } from '../protocol/dataTree';
 import type { ServerState, ZooKeeperParams } from '../protocol/types';
 
 const SERVER = 'ZooKeeperServer.java';

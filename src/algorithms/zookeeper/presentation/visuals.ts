@@ -18,12 +18,12 @@ import type {
   WorldView,
 } from '../../../engine/protocol';
 import { createEmbeddedPresentation, createFleEmbedding } from '../../zookeeper-fle/embedded';
-import { blocksOnDisk } from '../../shared/deviations';
+import { blocksOnDisk } from '../../shared/stepPredicates';
 import { isServer, findNewestTree } from '../protocol/authority';
 import { UNREACHABLE_FLE_RULES, ruleTable } from './rules';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../sdk/ruleTable';
 import { en } from './texts';
-import { getLatestTree } from '../protocol/tree';
+import { getLatestTree } from '../protocol/dataTree';
 import type { ClientState, ServerState, ZooKeeperParams } from '../protocol/types';
 
 /** Describes how the ensemble's election is embedded in `replica` nodes. */

@@ -5,9 +5,9 @@
  */
 import type { ZooKeeperParams } from '../protocol/types';
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
-import { createViolation, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
+import { createViolation, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
 import type { FaultStats, Property } from '../../../properties/types';
-import { getClientTransition, getDeliveredMessage, getParams } from './view';
+import { getClientTransition, getDeliveredMessage, getParams } from './stateAccessors';
 
 const becomesLeader = ({ effects }: Step): boolean =>
   effects.some((effect) => effect.do === 'becomes' && effect.role === 'leader');

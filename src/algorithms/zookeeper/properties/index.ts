@@ -3,12 +3,12 @@
  * the FLE properties, applied to the ensemble's own election.
  */
 import type { FleState } from '../../zookeeper-fle/protocol/types';
-import type { LayerEmbedding } from '../../../engine/inside';
-import { embedProperties } from '../../../properties/embedded';
+import type { LayerEmbedding } from '../../../engine/embeddedView';
+import { embedProperties } from '../../../properties/embeddedProperties';
 import type { Property } from '../../../properties/types';
 import { properties as ofFle } from '../../zookeeper-fle/properties';
 import { noSplitBrain, readsQueueBeforeLeading, stepsDownOnSessionLoss } from './clients';
-import { eventualLeader } from './progress';
+import { eventualLeader } from './liveness';
 import { oneZnodePerSession, serversAgreeOnQueue, notifiesOnlySuccessor, fencingTokensIncrease } from './service';
 
 /** Describes how the FLE layer is embedded in the servers of an ensemble. */

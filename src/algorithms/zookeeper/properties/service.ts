@@ -4,7 +4,7 @@
  */
 import type { DataTree } from '../protocol/types';
 import type { Step } from '../../../engine/protocol';
-import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/history';
+import { createViolation, createRewindableValue, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
 import type { Violation, FaultStats, Property } from '../../../properties/types';
 import {
   DURABLE_DISK_ASSUMPTION,
@@ -15,7 +15,7 @@ import {
   getServerTransition,
   getServerIds,
   getClientState,
-} from './view';
+} from './stateAccessors';
 
 /** Returns the first inconsistency within a queue, or an empty string if it is valid. */
 function findQueueProblem({ nodes, sessions, counter }: DataTree): string {

@@ -3,7 +3,7 @@
  * up-to-date server. Its fencing token is the zxid that created the znode.
  */
 import type { NodeId, NodeView, WorldView } from '../../../engine/protocol';
-import { getLatestTree } from './tree';
+import { getLatestTree } from './dataTree';
 import type { ServerState, DataTree } from './types';
 
 export const isServer = ({ kind }: NodeView): boolean => kind === 'server' || kind === 'replica';

@@ -12,7 +12,7 @@ import {
   scheduleReconnect,
   sendPacket,
   getServerIds,
-} from './connection';
+} from './clientConnection';
 import { readQueue, pollQueue, volunteer } from './recipe';
 import type {
   ClientContext,

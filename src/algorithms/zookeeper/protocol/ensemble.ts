@@ -4,9 +4,9 @@
  * decides it. Source: Learner.java, LeaderZooKeeperServer, SessionTrackerImpl.
  */
 import type { LayerCall } from '../../../engine/protocol';
-import { closeConnection } from './connections';
-import { isEnsembleLeader, findExpiredSessions, moveSessionToConnection, isServingClients, touchSession, resetSessionTimeouts, getTimeUntilNextTick } from './sessions';
-import { acceptWrite, applyCommittedTransactions, isStandalone, countProposedTransactions, submitTransactions, parseForwardedWrite } from './writing';
+import { closeConnection } from './serverConnections';
+import { isEnsembleLeader, findExpiredSessions, moveSessionToConnection, isServingClients, touchSession, resetSessionTimeouts, getTimeUntilNextTick } from './sessionTracker';
+import { acceptWrite, applyCommittedTransactions, isStandalone, countProposedTransactions, submitTransactions, parseForwardedWrite } from './writePipeline';
 import type {
   ForwardedRequest,
   Revalidate,

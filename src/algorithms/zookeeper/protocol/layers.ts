@@ -4,7 +4,7 @@
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
 import * as client from './client';
-import { findConnection } from './connections';
+import { findConnection } from './serverConnections';
 import * as ensemble from './ensemble';
 import { SERVER_TO_SERVER_MESSAGES, SERVER_TO_CLIENT_MESSAGES, CLIENT_TO_SERVER_MESSAGES } from './messages';
 import * as recipe from './recipe';

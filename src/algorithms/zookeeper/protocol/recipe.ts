@@ -3,7 +3,7 @@
  * lowest one leads. The others watch their predecessor, or the lowest znode in the herd variant.
  * Source: ZooKeeper recipes, Leader Election.
  */
-import { completeRequest, sendRequest, acceptPacket } from './connection';
+import { completeRequest, sendRequest, acceptPacket } from './clientConnection';
 import type {
   ClientContext,
   ClientMessageContext,

@@ -2,9 +2,9 @@
  * A server's handlers for client requests. The server accepts connections, answers reads locally,
  * keeps watches, and passes writes to `routeWrite`.
  */
-import { sendToClient, findConnection, removeConnection, hasConnection, admitReconnectedClients, updateConnection } from './connections';
-import { isEnsembleLeader, moveSessionToConnection, isServingClients, touchSession } from './sessions';
-import { findZnode } from './tree';
+import { sendToClient, findConnection, removeConnection, hasConnection, admitReconnectedClients, updateConnection } from './serverConnections';
+import { isEnsembleLeader, moveSessionToConnection, isServingClients, touchSession } from './sessionTracker';
+import { findZnode } from './dataTree';
 import type {
   Connect,
   ClientConnection,
@@ -15,7 +15,7 @@ import type {
   ServerMessageContext,
   ServerState,
 } from './types';
-import { routeWrite, countProposedTransactions } from './writing';
+import { routeWrite, countProposedTransactions } from './writePipeline';
 
 // ------------------------------------------------------------------------------ connections
 

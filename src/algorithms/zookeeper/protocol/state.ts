@@ -1,5 +1,5 @@
 /** Creates and copies the states of servers and candidates. */
-import { EMPTY_TREE } from './tree';
+import { EMPTY_TREE } from './dataTree';
 import type { ClientState, ServerState } from './types';
 
 /** Returns the state of a server that has applied no transactions. */

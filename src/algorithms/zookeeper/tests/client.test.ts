@@ -1,6 +1,6 @@
 /** Tests how long a client tries to connect to a server that is down. */
 import { expect, it } from 'vitest';
-import { startRunFromDocument } from './runs';
+import { startRunFromDocument } from './runScenario';
 
 it.each([
   ['one round trip if its process crashed', {}, 20],

@@ -2,7 +2,7 @@
  * Golden scenarios for the ZooKeeper recipe, covering session expiry, server failures and packet
  * loss.
  */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {

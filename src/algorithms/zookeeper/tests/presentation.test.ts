@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Decoration } from '../../../engine/protocol';
 import { presentation } from '../presentation/visuals';
-import { startScenarioRun } from './runs';
-import type { ZooKeeperTestRun } from './runs';
+import { startScenarioRun } from './runScenario';
+import type { ZooKeeperTestRun } from './runScenario';
 
 function startRun(replicas: number, variant = 'successor'): ZooKeeperTestRun {
   return startScenarioRun({

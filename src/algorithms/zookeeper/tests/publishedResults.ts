@@ -1,5 +1,5 @@
 /** Published results and test cases for the ZooKeeper recipe. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   { id: 'O-L5', what: 'ZooKeeper limits session timeouts to between 2 and 20 ticks' },

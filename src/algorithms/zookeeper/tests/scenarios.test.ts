@@ -2,9 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../../engine/protocol';
 import { algorithm } from '../index';
-import { startRunFromDocument } from './runs';
-import type { ZooKeeperTestRun } from './runs';
-import { getAlgorithmPresets } from '../../../scenario/examples';
+import { startRunFromDocument } from './runScenario';
+import type { ZooKeeperTestRun } from './runScenario';
+import { getAlgorithmPresets } from '../../../scenario/algorithmPresets';
 
 function runPreset(id: string, untilMs: number): ZooKeeperTestRun {
   const preset = getAlgorithmPresets(algorithm).find((one) => one.id === id);

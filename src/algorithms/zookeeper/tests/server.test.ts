@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Step } from '../../../engine/protocol';
 import type { Command } from '../../../scenario/types';
-import { startRunFromDocument } from './runs';
-import type { ZooKeeperTestRun } from './runs';
+import { startRunFromDocument } from './runScenario';
+import type { ZooKeeperTestRun } from './runScenario';
 
 describe("a forwarded create that is manually duplicated in flight", () => {
   const runWithCommands = (commands: readonly Command[]) =>

@@ -3,9 +3,9 @@
  * an ensemble failover. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../engine/testing/golden';
+import { formatGoldenTrace } from '../../../engine/testing/goldenTrace';
 import type { Command, Scenario } from '../../../scenario/types';
-import { startScenarioRun } from './runs';
+import { startScenarioRun } from './runScenario';
 
 function createScenario(commands: readonly Command[], more: Partial<Scenario> = {}): Scenario {
   return {

@@ -4,15 +4,15 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
-import { loadScenarioDocument } from '../../../scenario/load';
+import { loadScenarioDocument } from '../../../scenario/loadScenario';
 import type { LabJob } from '../../../lab/batch';
-import { LAB_JOB_HANDLERS } from '../../../lab/jobs';
-import { runLab } from '../../../lab/lab';
+import { LAB_JOB_HANDLERS } from '../../../lab/jobHandlers';
+import { runLab } from '../../../lab/runLab';
 import { withSweepValue } from '../../../lab/sweep';
-import { READ_MODES, createBottleneckScenario } from './bottleneck';
-import type { ReadMode } from './bottleneck';
-import { renderResponseTimeChart } from './picture';
-import type { ResponseTimePoint } from './picture';
+import { READ_MODES, createBottleneckScenario } from './bottleneckScenario';
+import type { ReadMode } from './bottleneckScenario';
+import { renderResponseTimeChart } from './responseTimeChart';
+import type { ResponseTimePoint } from './responseTimeChart';
 
 const PAGE = new URL('../../../../docs/cost.md', import.meta.url);
 const CHART = new URL('../../../../docs/cost.svg', import.meta.url);

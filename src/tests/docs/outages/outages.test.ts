@@ -6,9 +6,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import type { CoordinationService } from './outages';
-import { SERVICE_FAULTS, COORDINATION_SERVICES, formatOutageCell } from './outages';
-import { isDeepTestRun } from '../../../lib/testing/amount';
+import type { CoordinationService } from './serviceOutages';
+import { SERVICE_FAULTS, COORDINATION_SERVICES, formatOutageCell } from './serviceOutages';
+import { isDeepTestRun } from '../../../lib/testing/testDepth';
 
 const PAGE = new URL('../../../../docs/figures.md', import.meta.url);
 const isUpdate = process.env['UPDATE_OUTAGES'] === '1';

@@ -6,34 +6,34 @@
 import '@fontsource-variable/atkinson-hyperlegible-next/wght.css';
 import '@fontsource-variable/atkinson-hyperlegible-mono/wght.css';
 import '../../../styles/theme.css';
-import '../../components/failures.css';
+import '../../components/errors.css';
 import '../../../styles/stage.css';
 import '../../../styles/messages.css';
 import '../../../styles/nodes.css';
-import '../../../styles/rings.css';
+import '../../../styles/nodeRings.css';
 import '../../features/stage/overlays.css';
-import '../../../styles/strip.css';
+import '../../../styles/leaderBar.css';
 import './embed.css';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { narrationTexts } from '../../../narration/texts';
+import { narrationTexts } from '../../../narration/narrationTexts';
 import { loadProperties } from '../../../properties/registry';
-import type { EmbedTheme } from '../../../scenario/frameLink';
-import { parseEmbedLink } from '../../../scenario/frameLink';
-import { loadScenarioLink } from '../../../scenario/load';
+import type { EmbedTheme } from '../../../scenario/embedLink';
+import { parseEmbedLink } from '../../../scenario/embedLink';
+import { loadScenarioLink } from '../../../scenario/loadScenario';
 import type { Problem } from '../../../scenario/types';
 import { findVersionWarning } from '../../../scenario/versionWarning';
 import type { Theme } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { applyTheme } from '../../state/persistence/theme';
-import { embedTexts } from '../../../i18n/en/frame';
+import { embedTexts } from '../../../i18n/en/embed';
 import { pageTexts } from '../../../i18n/en/page';
 import { stageTexts } from '../../../i18n/en/stage';
-import { initTranslations } from '../../../i18n/words';
-import '../points';
-import { EmbedPage, EmbedErrorPage } from './Frame';
-import { createEmbeddedApp, getPlaybackEndUs } from './framed';
-import { bindEmbedShortcuts } from './frameKeys';
+import { initTranslations } from '../../../i18n/translations';
+import '../enableHighlights';
+import { EmbedPage, EmbedErrorPage } from './EmbedPage';
+import { createEmbeddedApp, getPlaybackEndUs } from './embeddedApp';
+import { bindEmbedShortcuts } from './embedShortcuts';
 
 const THEMES: Readonly<Record<EmbedTheme, Theme>> = {
   auto: 'system',

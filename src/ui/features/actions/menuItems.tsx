@@ -7,11 +7,11 @@ import { createElement } from 'react';
 import { MenuItem as AriaMenuItem, MenuSection as AriaMenuSection } from 'react-aria-components';
 import { useTranslation } from 'react-i18next';
 import { MenuItem } from '../../components/Menu';
-import type { ActionChoice } from '../../state/actions/act';
-import type { AvailableAction } from '../../state/actions/all';
-import { getActionIcon } from '../../state/actions/all';
-import { formatShortcutSequence } from '../../state/actions/pageActs';
-import { useActionLabels } from './words';
+import type { ActionChoice } from '../../state/actions/action';
+import type { AvailableAction } from '../../state/actions/clusterActions';
+import { getActionIcon } from '../../state/actions/clusterActions';
+import { formatShortcutSequence } from '../../state/actions/pageActions';
+import { useActionLabels } from './useActionLabels';
 
 interface TitleProps {
   readonly text: string;

@@ -5,11 +5,11 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
-import { GlossaryCardHost } from '../glossary/TermHost';
-import { GlossaryText } from '../glossary/WithTerms';
+import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
+import { GlossaryText } from '../glossary/GlossaryText';
 import { Announcer } from '../../components/Announcer';
-import type { CaptionContent } from './captionWords';
-import { useHighlightCaptionNodes } from './captionWords';
+import type { CaptionContent } from './useCaption';
+import { useHighlightCaptionNodes } from './useCaption';
 import './caption.css';
 
 /** Longer sentences use a slightly smaller font on narrow screens. */

@@ -4,9 +4,9 @@
  * comparison ends.
  */
 import type { Micros } from '../../../engine/protocol';
-import type { AutoSpeed } from '../../../narration/pace';
-import { computeAutoSpeed } from '../../../narration/pace';
-import { findAllHaveLeaderUs } from '../../../lab/compare';
+import type { AutoSpeed } from '../../../narration/playbackSpeed';
+import { computeAutoSpeed } from '../../../narration/playbackSpeed';
+import { findAllHaveLeaderUs } from '../../../lab/clusterComparison';
 import { seekToPosition } from '../../../lessons';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
@@ -15,24 +15,24 @@ import { notify } from '../../state/stores/noticeStore';
 import { createPlayerStore } from '../../state/stores/playerStore';
 import { clearSelection } from '../../state/stores/selectionStore';
 import type { App } from '../../state/context/app';
-import type { ActiveComparison, ComparedCluster } from '../../state/context/beside';
-import { comparisonStore } from '../../state/context/beside';
+import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
+import { comparisonStore } from '../../state/context/comparisonStore';
 import { prefersReducedMotion } from '../../state/persistence/theme';
 import type { ComparedRun } from '../../state/stores/comparedRun';
 import { generateSeed } from '../../lib/randomSeed';
 import { notifyOfEdit } from '../../state/player/editNotices';
-import type { ScenarioEdit } from '../../state/player/edits';
-import { editScenario } from '../../state/player/edits';
+import type { ScenarioEdit } from '../../state/player/editScenario';
+import { editScenario } from '../../state/player/editScenario';
 import { createPlayer } from '../../state/player/player';
-import { createGestureState } from '../../state/context/hands';
+import { createGestureState } from '../../state/context/gestureState';
 import type { RunStores } from '../../state/stores/stores';
 import { createRunStores } from '../../state/stores/stores';
-import { createComparisonControls } from './conductor';
-import { getClusterNames } from './names';
+import { createComparisonControls } from './comparisonControls';
+import { getClusterNames } from './clusterNames';
 import { haveAllClustersSettled } from './recovery';
-import type { ComparisonSetup } from './sameFaults';
-import { applySameFaults } from './sameFaults';
-import { CombinedSession } from './together';
+import type { ComparisonSetup } from './applySameFaults';
+import { applySameFaults } from './applySameFaults';
+import { CombinedSession } from './combinedSession';
 
 /**
  * Every cluster has had a leader for this long when playback starts, so that the user sees which

@@ -5,9 +5,9 @@ import { loadProperties } from '../../../properties/registry';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
-import { computeMetricColumns } from './figures';
+import { computeMetricColumns } from './comparisonMetrics';
 import { markFastestRecovery, computeRecoveries } from './recovery';
-import { applySameFaults } from './sameFaults';
+import { applySameFaults } from './applySameFaults';
 
 const RAFT: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '1', initial: { leader: 'n1' } };
 const PARTITIONED: Scenario = {

@@ -3,12 +3,12 @@
  * whether it has a leader again, how long that took, and whether it can recover at all.
  */
 import type { Micros } from '../../../engine/protocol';
-import { RECOVERY_TIMEOUT_FACTOR } from '../../../lab/compare';
+import { RECOVERY_TIMEOUT_FACTOR } from '../../../lab/clusterComparison';
 import { findDeadEnd } from '../../../narration/deadEnd';
-import { getCoordinationServers } from '../../../narration/service';
-import { findLeaderlessSpans, sumSpansInRange } from '../../../session/leaderless';
+import { getCoordinationServers } from '../../../narration/coordinationService';
+import { findLeaderlessSpans, sumSpansInRange } from '../../../session/leaderlessTime';
 import type { RunView } from '../../../session/types';
-import { hasComparisonStarted } from './figures';
+import { hasComparisonStarted } from './comparisonMetrics';
 import { findViolatedProperty, hasSplitAuthority, hasViolatedSafety } from './safety';
 
 /**

@@ -3,7 +3,7 @@
  * marked as the best.
  */
 import { getLoadedProperties } from '../../../properties/registry';
-import { getMetricAt } from '../../../session/figures';
+import { getMetricAt } from '../../../session/runMetrics';
 import type { RunView } from '../../../session/types';
 
 /** True while two leaders can both make operations take effect. A stale Raft leader cannot. */

@@ -6,13 +6,13 @@ import { scaleLinear } from 'd3';
 import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
 import { useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ClusterReport, CompareRow } from '../../../lab/compare';
-import { Button } from '../../components/Press';
-import { useElementWidth } from '../leader-bar/useStrip';
-import { findNearestDot, stackDots } from './dots';
-import type { ExperimentMetric } from './figures';
-import { readStatistic } from './figures';
-import { useMetricValueFormatter, useMetricNameFormatter } from './useAmount';
+import type { ClusterReport, CompareRow } from '../../../lab/clusterComparison';
+import { Button } from '../../components/Button';
+import { useElementWidth } from '../leader-bar/leaderBarHooks';
+import { findNearestDot, stackDots } from './dotPlotLayout';
+import type { ExperimentMetric } from './experimentMetrics';
+import { readStatistic } from './experimentMetrics';
+import { useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
 
 const DOTS_PX = 170;
 /** Each marker's label has its own line, because the markers can be close together. */

@@ -5,9 +5,9 @@
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../../algorithms/bully/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
-import { narrationTexts } from '../../../narration/texts';
+import { narrationTexts } from '../../../narration/narrationTexts';
 import { glossaryTexts } from '../../../i18n/en/glossary';
-import { glossaryPhrases } from '../../../i18n/en/termForms';
+import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
 import { parseTermForms, createTermFinder } from './findTerms';
 
 const catalog: { readonly [key: string]: string } = glossaryTexts;

@@ -11,14 +11,14 @@ import type { Goal } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import { useApp } from '../../state/context/app';
 import { conditionTexts } from '../../../i18n/en/conditions';
-import { addPageTexts } from '../../../i18n/words';
-import { createCondition } from './choices';
-import { AddConditionButtons, GoalSection, useDepthLimitReason } from './GoalPart';
-import type { GoalOperator } from './joined';
-import { getGoalOperator, getSubgoals, appendSubgoal } from './joined';
-import { GoalStatus } from './Verdict';
-import { ConditionTypeSelect } from './WhatPart';
-import './conditions.css';
+import { addPageTexts } from '../../../i18n/translations';
+import { createCondition } from './conditionTypes';
+import { AddConditionButtons, GoalSection, useDepthLimitReason } from './GoalSection';
+import type { GoalOperator } from './goalTree';
+import { getGoalOperator, getSubgoals, appendSubgoal } from './goalTree';
+import { GoalStatus } from './GoalStatus';
+import { ConditionTypeSelect } from './ConditionTypeSelect';
+import './goalEditor.css';
 
 addPageTexts(conditionTexts);
 

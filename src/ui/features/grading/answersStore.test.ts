@@ -2,8 +2,8 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { LoadedLesson } from '../../../lessons';
 import { readLesson } from '../../../lessons';
-import type { ClassSubmissions } from '../../../lessons/testing/answers';
-import { GRADING_TEST_LESSON, createClassSubmissions } from '../../../lessons/testing/answers';
+import type { ClassSubmissions } from '../../../lessons/testing/sampleAnswers';
+import { GRADING_TEST_LESSON, createClassSubmissions } from '../../../lessons/testing/sampleAnswers';
 import { answersStore, gradePastedAnswers, stopGrading, setAnswersLesson, setAnswersText } from './answersStore';
 
 let lesson: LoadedLesson;

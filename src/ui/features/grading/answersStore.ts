@@ -6,7 +6,7 @@ import { createStore } from 'zustand/vanilla';
 import type { LoadedLesson } from '../../../lessons';
 import type { GradedAnswer } from '../../../lessons/grading';
 import { startGrading } from '../../../lessons/grading';
-import { runInTimeSlices } from '../../lib/inSlices';
+import { runInTimeSlices } from '../../lib/timeSlicing';
 
 export interface GradingResult {
   readonly answers: readonly GradedAnswer[];

@@ -4,9 +4,9 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Algorithm } from '../../../engine/protocol';
 import { useApp } from '../../state/context/app';
-import { ActionButton } from '../actions/ActButton';
+import { ActionButton } from '../actions/ActionButton';
 import type { EventFilter, KindFilter } from './eventList';
-import { EventListBox } from './EventLines';
+import { EventListBox } from './EventListBox';
 import './events.css';
 
 const KINDS: readonly KindFilter[] = ['all', 'messages', 'timers', 'commands'];

@@ -5,7 +5,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeView, Decoration, Deadline, Micros, WorldView } from '../../../engine/protocol';
-import { getRemainingUs } from '../../../narration/left';
+import { getRemainingUs } from '../../../narration/remainingTime';
 import type { RunView } from '../../../session/types';
 import { useApp } from '../../state/context/app';
 import { formatTime } from '../../../i18n/format';

@@ -7,8 +7,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/app';
 import type { VariableDiff } from './variableDiff';
-import { NO_VALUE_TEXT } from './written';
-import { getAlgorithmNamespace } from '../../../i18n/words';
+import { NO_VALUE_TEXT } from './formatStateValue';
+import { getAlgorithmNamespace } from '../../../i18n/translations';
 
 export function NodeVariables({ all }: { readonly all: readonly VariableDiff[] }): ReactNode {
   const { t } = useTranslation();

@@ -8,14 +8,14 @@ import { loadProperties } from '../../../properties/registry';
 import type { PropertyResult } from '../../../properties/types';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import { predictTimerRules } from '../../../session/rehearsal';
+import { predictTimerRules } from '../../../session/timerDryRun';
 import type { Session } from '../../../session/types';
-import { findEventCause } from './causes';
+import { findEventCause } from './eventCauses';
 import { buildCheckSections } from './checkGroups';
-import { predictNextEvent } from './nextOf';
-import { getSelectedRuleIndex, getAppliedRuleIds, findNarratedRuleIndex } from './ruleSteps';
+import { predictNextEvent } from './predictNextEvent';
+import { getSelectedRuleIndex, getAppliedRuleIds, findNarratedRuleIndex } from './appliedRules';
 import { getStateBeforeStep, getChangedVariables, findLastHandledEvent, diffVariables } from './variableDiff';
-import { formatStateValue } from './written';
+import { formatStateValue } from './formatStateValue';
 
 const SCENARIO: Scenario = {
   v: 2,

@@ -6,7 +6,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { EventLabels } from './eventWords';
+import { EventLabels } from './eventLabels';
 import type { EventFilter } from './eventList';
 import { EventList } from './eventList';
 

@@ -4,8 +4,8 @@
  */
 import type { KeyboardEvent, RefObject } from 'react';
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { VirtualRows } from './useLines';
-import { computeVirtualRows, useVirtualRows } from './useLines';
+import type { VirtualRows } from './useVirtualRows';
+import { computeVirtualRows, useVirtualRows } from './useVirtualRows';
 
 export interface ListCursor {
   readonly scroller: RefObject<HTMLDivElement | null>;

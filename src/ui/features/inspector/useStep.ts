@@ -6,7 +6,7 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Step } from '../../../engine/protocol';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { getCurrentCaption } from '../../../narration/spoken';
+import { getCurrentCaption } from '../../../narration/currentCaption';
 
 export function useCaptionStep(): Step | null {
   const { session, stores } = useApp();

@@ -3,7 +3,7 @@
  */
 import type { Presentation, LayerState, Step } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
-import { NO_VALUE_TEXT, formatStateValue } from './written';
+import { NO_VALUE_TEXT, formatStateValue } from './formatStateValue';
 
 const MAX_LOOKBACK_EVENTS = 20_000;
 

@@ -8,8 +8,8 @@ import { useRef, useState } from 'react';
 import { useApp } from '../../state/context/app';
 import { getLocalPoint } from '../../lib/cssZoom';
 import type { RunStores } from '../../state/stores/stores';
-import { getScrubSensitivity, MARKER_ICON_WIDTH_PX } from '../../../scene/leader-bar/stripGeometry';
-import type { KeyEventMarkerGroup } from '../../../scene/leader-bar/stripTypes';
+import { getScrubSensitivity, MARKER_ICON_WIDTH_PX } from '../../../scene/leader-bar/leaderBarLayout';
+import type { KeyEventMarkerGroup } from '../../../scene/leader-bar/leaderBarTypes';
 import type { LoopMarkers } from '../../state/stores/timeStore';
 import { setLoopMarker } from '../../state/stores/timeStore';
 

@@ -3,19 +3,19 @@ import { Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_ABOUT_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../scenario/limits';
-import { Button } from '../../components/Press';
-import { QuestionForm } from './AskForm';
-import { ExerciseSuggestions } from './Choices';
-import { changeScene, draftStore } from './ourDesk';
+import { Button } from '../../components/Button';
+import { QuestionForm } from './QuestionForm';
+import { ExerciseSuggestions } from './ExerciseSuggestions';
+import { changeScene, draftStore } from './draftStore';
 import type { DraftScene } from './draft';
-import { LessonTextField } from './Field';
-import { PlaceholderPreview } from './Filled';
-import { buildLessonDocument, omitTeacherNotes } from './finished';
-import { LessonLinkSection } from './LinkPart';
-import { SceneRangeSection } from './StretchPart';
+import { LessonTextField } from './LessonTextField';
+import { PlaceholderPreview } from './PlaceholderPreview';
+import { buildLessonDocument, omitTeacherNotes } from './buildLesson';
+import { LessonLinkSection } from './LessonLinkSection';
+import { SceneRangeSection } from './SceneRangeSection';
 import { TaskForm } from './TaskForm';
-import { ShowSceneButton } from './ToStage';
-import { useScenePreview } from './useAhead';
+import { ShowSceneButton } from './ShowSceneButton';
+import { useScenePreview } from './useScenePreview';
 
 /**
  * Removes a scene and focuses its neighbor, so that the undo shortcut still applies to the editor.

@@ -6,13 +6,13 @@ import { useTranslation } from 'react-i18next';
 import type { Task } from '../../../lessons';
 import { MAX_ABOUT_CODE_POINTS } from '../../../scenario/limits';
 import { evaluateGoal } from '../../../session/goals';
-import { Button } from '../../components/Press';
-import { removeExercise } from './edits';
-import { changeScene, draftStore } from './ourDesk';
-import { LessonTextField } from './Field';
-import { SceneGoalField } from './GoalPlace';
-import type { ScenePreviewResult } from './useAhead';
-import { isPreviewReady } from './useAhead';
+import { Button } from '../../components/Button';
+import { removeExercise } from './draftEdits';
+import { changeScene, draftStore } from './draftStore';
+import { LessonTextField } from './LessonTextField';
+import { SceneGoalField } from './SceneGoalField';
+import type { ScenePreviewResult } from './useScenePreview';
+import { isPreviewReady } from './useScenePreview';
 
 const CHANGE_LIMIT_OPTIONS = [1, 2, 3, 4, 5, 10] as const;
 

@@ -5,13 +5,13 @@ import { useId, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/app';
-import { closeDialogAndFocusCaption } from '../../state/actions/leaveSheet';
-import { Button } from '../../components/Press';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+import { Button } from '../../components/Button';
 import { isEditingLesson } from '../../state/stores/lessonStore';
-import { draftStore, getLessonDisplayTitle, offerToRestoreDraft } from './ourDesk';
-import { toggleLessonEditor } from './turnDesk';
-import { browserDraftStorage } from './deviceDrawer';
-import { listStoredDrafts, loadDraft } from './drawer';
+import { draftStore, getLessonDisplayTitle, offerToRestoreDraft } from './draftStore';
+import { toggleLessonEditor } from './toggleLessonEditor';
+import { browserDraftStorage } from './browserDraftStorage';
+import { listStoredDrafts, loadDraft } from './draftStorage';
 
 /** Rereads the stored drafts whenever storage may have changed. */
 function useStoredDrafts(): ReturnType<typeof listStoredDrafts> {

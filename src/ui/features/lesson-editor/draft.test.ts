@@ -6,17 +6,17 @@ import { describe, expect, it } from 'vitest';
 import type { Scene } from '../../../lessons';
 import { evaluateAnswerOptions, readLesson, getAvailablePlaceholders } from '../../../lessons';
 import { RandomStream } from '../../../lib/random';
-import { createTestTranslator } from '../../../narration/testing/plainly';
-import { findLibraryEntry } from '../../../scenario/library';
-import { lessonEditorTexts } from '../../../i18n/en/writing';
-import { computeScenePreview, loadSceneSession } from './ahead';
-import type { ScenePreview } from './ahead';
+import { createTestTranslator } from '../../../narration/testing/testTranslator';
+import { findLibraryEntry } from '../../../scenario/scenarioLibrary';
+import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
+import { computeScenePreview, loadSceneSession } from './scenePreview';
+import type { ScenePreview } from './scenePreview';
 import type { Draft, DraftScene } from './draft';
 import { lessonToDraft, serializeDraft, EMPTY_DRAFT, draftToLesson, parseDraft, sanitizeText, sanitizeLine } from './draft';
-import { addExercise, moveScene, removeExercise, renameScene, editScene } from './edits';
-import { chooseSceneRange } from './stretch';
-import type { TranslateFn } from './ready';
-import { suggestQuestions, suggestTasks } from './ready';
+import { addExercise, moveScene, removeExercise, renameScene, editScene } from './draftEdits';
+import { chooseSceneRange } from './sceneRange';
+import type { TranslateFn } from './suggestExercises';
+import { suggestQuestions, suggestTasks } from './suggestExercises';
 
 const NAMES = { lesson: 'A lesson', scene: (number: number) => `Scene ${number}` };
 

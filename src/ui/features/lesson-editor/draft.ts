@@ -2,7 +2,7 @@
  * A lesson being edited. Unlike a lesson document, its scenes have keys and its texts may be empty.
  * `draftToLesson` omits the unfinished parts on export.
  */
-import { generateRandomId } from '../../lib/newKey';
+import { generateRandomId } from '../../lib/randomId';
 import type { Lesson, SceneBoundary, Question, Scene, Task } from '../../../lessons';
 import { parseLessonSchema, escapeUnknownPlaceholders } from '../../../lessons';
 import { MAX_ABOUT_CODE_POINTS, MAX_LABEL_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../scenario/limits';

@@ -2,9 +2,9 @@
 import { notify } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/pageStore';
 import type { App } from '../../state/context/app';
-import { closeDialogAndFocusCaption } from '../../state/actions/leaveSheet';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 
-export const loadLessonEditor = () => import('./WritingDock');
+export const loadLessonEditor = () => import('./LessonEditorDock');
 
 /** Toggles the lesson editor (`turn`), or adds the run on the stage to the draft (`add`). */
 export function runLessonEditorAction(app: App, action: 'turn' | 'add'): void {

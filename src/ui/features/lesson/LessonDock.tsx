@@ -9,24 +9,24 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { ActionButton } from '../actions/ActButton';
-import { Button } from '../../components/Press';
+import { ActionButton } from '../actions/ActionButton';
+import { Button } from '../../components/Button';
 import { lessonTexts } from '../../../i18n/en/lesson';
-import { addPageTexts } from '../../../i18n/words';
-import { PresentedLesson } from './RoomLesson';
-import { answerQuestion, leaveLesson, updateLessonProgress, closeLessonIfRunReplaced, goToScene } from './conductor';
+import { addPageTexts } from '../../../i18n/translations';
+import { PresentedLesson } from './PresentedLesson';
+import { answerQuestion, leaveLesson, updateLessonProgress, closeLessonIfRunReplaced, goToScene } from './lessonController';
 import { LessonEnd } from './LessonEnd';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
-import { getSectionTitleAt, getLessonSections } from './partsOf';
-import { LessonText } from './Prose';
-import { PlaySceneButton } from './PlayOn';
+import { getSectionTitleAt, getLessonSections } from './lessonSections';
+import { LessonText } from './LessonText';
+import { PlaySceneButton } from './PlaySceneButton';
 import { SceneQuestion } from './SceneQuestion';
 import { SceneTask } from './SceneTask';
 import './lesson.css';
 
-export { openLessonFromUrl } from './addressed';
-export { LessonCatalog } from './LessonShelf';
-export { resumeLatestLesson, openCatalogLesson, openLessonText } from './shelfWays';
+export { openLessonFromUrl } from './openLessonFromUrl';
+export { LessonCatalog } from './LessonCatalog';
+export { resumeLatestLesson, openCatalogLesson, openLessonText } from './openLessons';
 
 addPageTexts(lessonTexts);
 

@@ -8,11 +8,11 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp } from '../../state/context/app';
-import { Button } from '../../components/Press';
-import { leaveLesson, restartLesson, goToScene } from './conductor';
+import { Button } from '../../components/Button';
+import { leaveLesson, restartLesson, goToScene } from './lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
-import { LessonText } from './Prose';
-import { markLessonStarted, openCatalogLesson, useLessonCatalog } from './shelfWays';
+import { LessonText } from './LessonText';
+import { markLessonStarted, openCatalogLesson, useLessonCatalog } from './openLessons';
 
 export function LessonEnd({ standing }: { readonly standing: ActiveLesson }): ReactNode {
   const app = useApp();

@@ -7,11 +7,11 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AnswerOption, Question, SceneDryRun } from '../../../lessons';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { Button } from '../../components/Press';
-import { answerQuestion, setAnswerRevealed, goToScene } from './conductor';
+import { Button } from '../../components/Button';
+import { answerQuestion, setAnswerRevealed, goToScene } from './lessonController';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
-import { PlaySceneButton } from './PlayOn';
-import { LessonText } from './Prose';
+import { PlaySceneButton } from './PlaySceneButton';
+import { LessonText } from './LessonText';
 
 interface Props {
   readonly standing: ActiveLesson;

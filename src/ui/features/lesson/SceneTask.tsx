@@ -10,12 +10,12 @@ import { useStore } from 'zustand';
 import type { SceneDryRun, Task } from '../../../lessons';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { Button } from '../../components/Press';
-import { isAtRunEnd } from '../../state/player/end';
-import { getTaskEndMessageKey, getTaskState } from './conductor';
-import { TaskSubmission } from './HandIn';
+import { Button } from '../../components/Button';
+import { isAtRunEnd } from '../../state/player/runEnd';
+import { getTaskEndMessageKey, getTaskState } from './lessonController';
+import { TaskSubmission } from './TaskSubmission';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
-import { LessonText } from './Prose';
+import { LessonText } from './LessonText';
 
 interface Props {
   readonly standing: ActiveLesson;

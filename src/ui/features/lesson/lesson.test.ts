@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from 'vitest';
 import { isLessonText } from '../../state/persistence/uploads';
-import { getTaskEndMessageKey, buildSceneScenario } from './conductor';
+import { getTaskEndMessageKey, buildSceneScenario } from './lessonController';
 import { createLessonStore, shouldPlayAfterCommand } from '../../state/stores/lessonStore';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
-import { getSectionTitleAt, getLessonSections } from './partsOf';
-import { saveLessonProgress, lessonProgressStore, parseLessonProgress, findUnfinishedLesson } from '../../state/stores/places';
-import { splitBoldText } from './strongParts';
+import { getSectionTitleAt, getLessonSections } from './lessonSections';
+import { saveLessonProgress, lessonProgressStore, parseLessonProgress, findUnfinishedLesson } from '../../state/stores/lessonProgress';
+import { splitBoldText } from './splitBoldText';
 
 const strong = (text: string): readonly string[] =>
   splitBoldText(text).map((part) => (part.strong ? `<${part.text}>` : part.text));

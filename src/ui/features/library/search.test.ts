@@ -3,9 +3,9 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../../../algorithms/registry';
-import { getAlgorithmLibraryEntries, loadWorkloadCatalogs } from '../../../scenario/library';
+import { getAlgorithmLibraryEntries, loadWorkloadCatalogs } from '../../../scenario/scenarioLibrary';
 import { libraryTexts } from '../../../i18n/en/library';
-import { toSearchableScenario } from './offers';
+import { toSearchableScenario } from './libraryItems';
 import { createLibrarySearch } from './search';
 
 let getTopResult: (query: string) => string;

@@ -2,7 +2,7 @@
  * Keyword search for the library. Naming an algorithm or workload restricts the results to its
  * scenarios.
  */
-import { createFuzzySearch } from '../../lib/find';
+import { createFuzzySearch } from '../../lib/fuzzySearch';
 
 export interface SearchableItem {
   readonly title: string;

@@ -10,8 +10,8 @@ import { useStore } from 'zustand';
 import type { Notice } from '../../state/stores/noticeStore';
 import { closeNotice, noticeStore } from '../../state/stores/noticeStore';
 import { getPageWidth } from '../../lib/pageWidth';
-import { useIsPanelOpen } from '../../state/context/docked';
-import { Button } from '../../components/Press';
+import { useIsPanelOpen } from '../../state/context/useIsPanelOpen';
+import { Button } from '../../components/Button';
 
 /** Wall-clock time after which a notice that needs no response is dismissed automatically. */
 const DONE_MS = 5000;

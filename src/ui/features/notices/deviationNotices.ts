@@ -1,7 +1,7 @@
 /** Shows a notice when the playhead first passes an event at which the model differs from the real system. */
 import type { Session } from '../../../session/types';
 import { notify } from '../../state/stores/noticeStore';
-import type { FrameLoop } from '../../lib/frame';
+import type { FrameLoop } from '../../lib/frameLoop';
 import type { RunStores } from '../../state/stores/stores';
 
 export function watchDeviations(frames: FrameLoop, session: Session, stores: RunStores): void {

@@ -1,5 +1,5 @@
 /** Network-first caching of files that the host serves next to the app, such as the lesson named by `?lesson=`. */
-import { getCacheName } from './storeNames';
+import { getCacheName } from './cacheNames';
 
 /** The name of the cache for the app in `folder`. */
 export const getHostedFilesCache = (folder: string): string => getCacheName(folder, 'lessons');

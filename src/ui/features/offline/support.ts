@@ -1,5 +1,5 @@
 /** Whether and where the app is cached for offline use. */
-import { isSingleFileBuild, isLocalhost } from '../../lib/host';
+import { isSingleFileBuild, isLocalhost } from '../../lib/hosting';
 
 /** The URL of the folder that contains the app, which is the service worker's scope. */
 export const getAppFolder = (): string => new URL('./', window.location.href).href;

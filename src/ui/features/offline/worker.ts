@@ -5,7 +5,7 @@
  */
 
 import { fetchWithCache, getHostedFilesCache } from './hostedFiles';
-import { getCacheName } from './storeNames';
+import { getCacheName } from './cacheNames';
 
 /** Injected by the build. */
 interface BuildManifest {

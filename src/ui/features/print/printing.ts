@@ -5,8 +5,8 @@
 import i18next from 'i18next';
 import type { App } from '../../state/context/app';
 import { printTexts } from '../../../i18n/en/print';
-import { addPageTexts } from '../../../i18n/words';
-import { getUrlWithFragment } from '../../lib/copying';
+import { addPageTexts } from '../../../i18n/translations';
+import { getUrlWithFragment } from '../../lib/clipboard';
 import './print.css';
 
 addPageTexts(printTexts);

@@ -8,12 +8,12 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId, ParamSpec } from '../../../engine/protocol';
 import type { Problem } from '../../../scenario/types';
-import { Button } from '../../components/Press';
-import { getAmbiguousNumberError, getAmbiguousListError } from '../../lib/unclear';
+import { Button } from '../../components/Button';
+import { getAmbiguousNumberError, getAmbiguousListError } from '../../lib/ambiguousNumbers';
 import type { ParamDraft } from './paramForm';
 import { paramValueToDraft, isSameParamValue, paramDraftToValue } from './paramForm';
-import { useParamFormatter } from './paramWords';
-import type { ParamFormatter } from './paramWords';
+import { useParamFormatter } from './useParamFormatter';
+import type { ParamFormatter } from './useParamFormatter';
 
 export interface ParamFieldProps {
   readonly spec: ParamSpec;

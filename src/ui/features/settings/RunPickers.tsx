@@ -11,8 +11,8 @@ import { MAX_NODES } from '../../../scenario/limits';
 import type { DialogId } from '../../state/stores/pageStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp } from '../../state/context/app';
-import { ActionButton } from '../actions/ActButton';
-import { Button } from '../../components/Press';
+import { ActionButton } from '../actions/ActionButton';
+import { Button } from '../../components/Button';
 import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
 
 /** The largest cluster in the picker. Scenarios may have more nodes. */

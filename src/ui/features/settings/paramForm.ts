@@ -3,7 +3,7 @@
  * specs.
  */
 import type { Json, NodeId, ParamSpec } from '../../../engine/protocol';
-import { parseTypedNumber, parseTypedNumberList } from '../../../scenario/figure';
+import { parseTypedNumber, parseTypedNumberList } from '../../../scenario/parseTypedNumber';
 
 export type ParamValues = { readonly [name: string]: Json };
 

@@ -4,13 +4,13 @@
  */
 import { describe, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
-import { loadAlgorithmWithWorkload } from '../../../scenario/withWorkload';
+import { loadAlgorithmWithWorkload } from '../../../scenario/loadWorkload';
 import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
 import { loadWorkload } from '../../../workloads/registry';
 import type { Json } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import { getVariantFormSpec } from '../../../scenario/variants';
-import { getCurrentParams } from '../../../session/paramsNow';
+import { getCurrentParams } from '../../../session/currentParams';
 import { createSession } from '../../../session/createSession';
 import type { SettingsPlan } from './paramPlan';
 import { planSettingsChange } from './paramPlan';

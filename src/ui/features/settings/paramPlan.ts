@@ -3,14 +3,14 @@
  * or restart with a new scenario) and validates the result.
  */
 import type { Algorithm, NodeId, ParamSpec } from '../../../engine/protocol';
-import { getAuxiliaryNodeIds } from '../../../scenario/assemble';
-import { getCandidateIds } from '../../../scenario/nodes';
-import { validateScenario } from '../../../scenario/schema';
+import { getAuxiliaryNodeIds } from '../../../scenario/buildRunSpec';
+import { getCandidateIds } from '../../../scenario/nodeList';
+import { validateScenario } from '../../../scenario/validateScenario';
 import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';
 import { fillWorkloadDefaults, withWorkload } from '../../../workloads/withWorkload';
 import type { Workload } from '../../../workloads/types';
-import type { RunSetup } from '../../state/player/edits';
-import { editScenario } from '../../state/player/edits';
+import type { RunSetup } from '../../state/player/editScenario';
+import { editScenario } from '../../state/player/editScenario';
 import type { ParamValues } from './paramForm';
 import { getChangedParams, toScenarioParams } from './paramForm';
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../../scenario/types';
-import { editScenario } from '../../state/player/edits';
+import { editScenario } from '../../state/player/editScenario';
 import { scenarioToSetupFields, parseSetupFields } from './setupForm';
 
 const ids = ['n1', 'n2'];

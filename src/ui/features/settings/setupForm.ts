@@ -1,9 +1,9 @@
 /** Converts a scenario's disk, clock, timer and inbox settings to form fields and back. */
 import type { NodeId } from '../../../engine/protocol';
 import type { NumberOrRange, Scenario } from '../../../scenario/types';
-import type { RunSetup } from '../../state/player/edits';
+import type { RunSetup } from '../../state/player/editScenario';
 import { getOwn } from '../../../lib/getOwn';
-import { parseTypedNumber } from '../../../scenario/figure';
+import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
 
 export interface SetupFields {
   readonly crashedInbox: 'lost' | 'kept';

@@ -3,10 +3,10 @@
  * it.
  */
 import { expect, it } from 'vitest';
-import { pageActionList } from '../../state/actions/pageActs';
+import { pageActionList } from '../../state/actions/pageActions';
 import { dialogTexts } from '../../../i18n/en/dialogs';
-import { formatShortcut } from '../../lib/keys';
-import { TIMELINE_KEYS } from '../timeline/keys';
+import { formatShortcut } from '../../lib/shortcuts';
+import { TIMELINE_KEYS } from '../timeline/timelineKeys';
 
 const GROUPS = ['time', 'nodes', 'network', 'timeline', 'page'] as const;
 

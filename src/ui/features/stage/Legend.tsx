@@ -6,16 +6,16 @@
 import type { ReactNode, RefObject } from 'react';
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { LegendIcon } from '../../../render/Drawing';
+import { LegendIcon } from '../../../render/LegendIcon';
 import { useApp } from '../../state/context/app';
-import { GlossaryText } from '../glossary/WithTerms';
+import { GlossaryText } from '../glossary/GlossaryText';
 import type { LegendEntry } from '../../../scene/legend';
 import { buildLegend } from '../../../scene/legend';
-import { layoutLegendEntries } from '../../../scene/legendFit';
-import { formatLegendEntry } from '../../../scene/legendWords';
+import { layoutLegendEntries } from '../../../scene/legendLayout';
+import { formatLegendEntry } from '../../../scene/legendText';
 import { legendTexts } from '../../../i18n/en/legend';
-import { addPageTexts } from '../../../i18n/words';
-import { WorkloadMetrics } from './Figures';
+import { addPageTexts } from '../../../i18n/translations';
+import { WorkloadMetrics } from './WorkloadMetrics';
 import { useLegendEntries } from './legendEntries';
 import type { Scene, SceneViewOptions } from '../../../scene/types';
 

@@ -7,14 +7,14 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import { createMessageAnchor } from '../../../scene/placeBox';
+import { createMessageAnchor } from '../../../scene/popoverPlacement';
 import type { Point, Scene } from '../../../scene/types';
 import type { RunView } from '../../../session/types';
 import { selectMessage } from '../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { MessageActions } from '../actions/MessageActs';
-import { usePopoverPlacement } from '../../components/placed';
-import { Button } from '../../components/Press';
+import { MessageActions } from '../actions/MessageActions';
+import { usePopoverPlacement } from '../../components/popoverPlacement';
+import { Button } from '../../components/Button';
 
 /** Formats arrays and objects as compact JSON. */
 function formatFieldValue(value: unknown, none: string): string {

@@ -7,14 +7,14 @@ import { Ellipsis } from 'lucide-react';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NodeId } from '../../../engine/protocol';
-import { createNodeAnchor, placePopover } from '../../../scene/placeBox';
-import type { PopoverPosition } from '../../../scene/placeBox';
+import { createNodeAnchor, placePopover } from '../../../scene/popoverPlacement';
+import type { PopoverPosition } from '../../../scene/popoverPlacement';
 import type { Scene } from '../../../scene/types';
-import { getActionShortcut, formatShortcutSequence } from '../../state/actions/pageActs';
-import { getAvailableWidth } from '../../components/placed';
+import { getActionShortcut, formatShortcutSequence } from '../../state/actions/pageActions';
+import { getAvailableWidth } from '../../components/popoverPlacement';
 import { Toolbar } from '../../components/Toolbar';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { QUICK_ACTIONS } from '../../state/player/interventions';
+import { QUICK_ACTIONS } from '../../state/player/quickActions';
 
 export interface NodeToolbarProps {
   readonly node: NodeId;

@@ -5,15 +5,15 @@ import { describe, expect, it } from 'vitest';
 import { buildLegend } from '../../../scene/legend';
 import { buildScene } from '../../../scene/buildScene';
 import { estimateTextWidth } from '../../../scene/fontMetrics';
-import { createTestSession, createTestViewOptions } from '../../../scene/testing/runs';
+import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
 import type { Algorithm } from '../../../engine/protocol';
 import type { LegendKey } from '../../../scene/legendKey';
-import { formatLegendEntry } from '../../../scene/legendWords';
-import { fillTemplate } from '../../../narration/testing/plainly';
+import { formatLegendEntry } from '../../../scene/legendText';
+import { fillTemplate } from '../../../narration/testing/testTranslator';
 import type { Scene, SceneViewOptions } from '../../../scene/types';
 import type { Command } from '../../../scenario/types';
 import { legendTexts } from '../../../i18n/en/legend';
-import { isFullTestRun } from '../../../lib/testing/amount';
+import { isFullTestRun } from '../../../lib/testing/testDepth';
 
 const TEXT_PX = 14;
 /** Widths of the icon, the gap before its label and the gap between entries. */

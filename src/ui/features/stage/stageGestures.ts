@@ -3,18 +3,18 @@
  * nodes and partitioning the network.
  */
 import type { NodeId } from '../../../engine/protocol';
-import { getCommandForStroke, previewPartitionStroke } from '../../../scene/stroke';
-import { toRelativeStagePosition } from '../../../scene/positions';
+import { getCommandForStroke, previewPartitionStroke } from '../../../scene/partitionTool';
+import { toRelativeStagePosition } from '../../../scene/nodeLayout';
 import type { Point, Scene, SceneViewOptions } from '../../../scene/types';
-import { toUnzoomedPoint } from '../../../scene/zoom';
-import { closeActionMenu, openActionMenu } from '../../state/stores/actStore';
+import { toUnzoomedPoint } from '../../../scene/stageZoom';
+import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { selectMessage, selectNode } from '../../state/stores/selectionStore';
 import { selectTool } from '../../state/stores/toolStore';
 import { setNodePosition } from '../../state/stores/viewStore';
 import type { App } from '../../state/context/app';
-import type { StageGestureHandlers, HitTarget } from './pointer';
-import { PointerStateMachine } from './pointer';
-import { NODE_EDGE_MARGIN_PX } from '../../state/actions/moveGestures';
+import type { StageGestureHandlers, HitTarget } from './pointerStateMachine';
+import { PointerStateMachine } from './pointerStateMachine';
+import { NODE_EDGE_MARGIN_PX } from '../../state/actions/keyboardMove';
 import { zoomToTap, shouldZoomOnTap, panStage, handlePinchZoom } from '../../state/actions/zoomGestures';
 
 /** With more nodes than this, an ambiguous tap zooms in instead of selecting. */

@@ -9,20 +9,20 @@ import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
 import type { Algorithm, NodeId } from '../../../engine/protocol';
 import type { NodeMark, Point, Scene, SceneViewOptions } from '../../../scene/types';
-import { closeActionMenu } from '../../state/stores/actStore';
+import { closeActionMenu } from '../../state/stores/actionMenuStore';
 import { pageStore } from '../../state/stores/pageStore';
 import { setMessageCounts } from '../../state/stores/viewStore';
 import type { App } from '../../state/context/app';
 import { useApp } from '../../state/context/app';
-import { comparisonStore } from '../../state/context/beside';
+import { comparisonStore } from '../../state/context/comparisonStore';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
 import type { RunStores } from '../../state/stores/stores';
-import type { StageHandle } from '../../state/context/hands';
-import { StageRenderer } from './picture';
-import type { StageRendererView } from './picture';
+import type { StageHandle } from '../../state/context/gestureState';
+import { StageRenderer } from './stageRenderer';
+import type { StageRendererView } from './stageRenderer';
 import type { StageGestureContext, OpenToolbar } from './stageGestures';
-import { getStageScale } from './unit';
-import { createAlgorithmTranslator, describeNode, nodeMarkToSummary } from './words';
+import { getStageScale } from './stageScale';
+import { createAlgorithmTranslator, describeNode, nodeMarkToSummary } from './stageLabels';
 import { panNodeIntoView, clampZoomToStage } from '../../state/actions/zoomGestures';
 
 /**

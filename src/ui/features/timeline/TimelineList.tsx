@@ -8,9 +8,9 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../state/context/app';
 import { formatTime } from '../../../i18n/format';
-import { selectTimelineEvent, getEventLane } from './acts';
-import type { TimelineController } from './driver';
-import { describeTimelineEvent, useTimelineTextContext } from './words';
+import { selectTimelineEvent, getEventLane } from './timelineActions';
+import type { TimelineController } from './timelineController';
+import { describeTimelineEvent, useTimelineTextContext } from './timelineLabels';
 
 const ROW_HEIGHT_PX = 40;
 /** With more events than this in range, the message filter is not applied. */

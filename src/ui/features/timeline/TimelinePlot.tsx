@@ -7,17 +7,17 @@ import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { getCaptionAttemptLabelKey } from '../../../narration/attempts';
+import { getCaptionAttemptLabelKey } from '../../../narration/attemptPhrase';
 import { pageStore } from '../../state/stores/pageStore';
 import { useApp, useSessionTick } from '../../state/context/app';
-import { TimelineRangeBracket } from './Bracket';
-import { readThemeColors } from './colours';
-import type { TimelineController } from './driver';
-import { handleTimelineKeyDown } from './keys';
-import { TimelinePointer } from './pointer';
+import { TimelineRangeBracket } from './TimelineRangeBracket';
+import { readThemeColors } from './themeColors';
+import type { TimelineController } from './timelineController';
+import { handleTimelineKeyDown } from './timelineKeys';
+import { TimelinePointer } from './timelinePointer';
 import { formatZoomedAxisTick } from '../../../i18n/axis';
-import { describeEventWithTime, useTimelineTextContext } from './words';
-import { getAlgorithmNamespace } from '../../../i18n/words';
+import { describeEventWithTime, useTimelineTextContext } from './timelineLabels';
+import { getAlgorithmNamespace } from '../../../i18n/translations';
 
 interface PlotProps {
   readonly driver: TimelineController;

@@ -1,8 +1,8 @@
 /**
  * The web worker entry point. It runs each job sent by the worker pool and posts back the result.
  */
-import type { JobHandler } from '../../../lab/jobs';
-import { LAB_JOB_HANDLERS } from '../../../lab/jobs';
+import type { JobHandler } from '../../../lab/jobHandlers';
+import { LAB_JOB_HANDLERS } from '../../../lab/jobHandlers';
 
 export interface WorkerRequest {
   readonly kind: string;

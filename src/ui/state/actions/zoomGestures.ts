@@ -4,12 +4,12 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { distance } from '../../../scene/geometry';
-import { getExclusiveHitRadius, findNodeAtPoint } from '../../../scene/hit';
+import { getExclusiveHitRadius, findNodeAtPoint } from '../../../scene/hitTest';
 import type { Point, Scene, StageZoom } from '../../../scene/types';
-import { toUnzoomedPoint } from '../../../scene/zoom';
-import { clampZoom, panStage as panned, zoomAroundPoint, createAnchoredZoom } from '../../../scene/zoom';
+import { toUnzoomedPoint } from '../../../scene/stageZoom';
+import { clampZoom, panStage as panned, zoomAroundPoint, createAnchoredZoom } from '../../../scene/stageZoom';
 import type { App } from '../context/app';
-import type { StageHandle } from '../context/hands';
+import type { StageHandle } from '../context/gestureState';
 
 export type TouchPair = readonly [Point, Point];
 

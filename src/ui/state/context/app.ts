@@ -6,9 +6,9 @@ import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { Session } from '../../../session/types';
 import type { Controls } from '../player/controls';
-import type { FrameLoop } from '../../lib/frame';
+import type { FrameLoop } from '../../lib/frameLoop';
 import type { RunAccess } from './runAccess';
-import type { GestureState } from './hands';
+import type { GestureState } from './gestureState';
 import type { RunStores } from '../stores/stores';
 
 /**

@@ -3,16 +3,16 @@
  * on first use.
  */
 import type { LinkContent, Result } from '../../../scenario/types';
-import type { LoadedScenario } from '../../../scenario/load';
-import { encodeLink } from '../../../scenario/link';
-import * as load from '../../../scenario/load';
+import type { LoadedScenario } from '../../../scenario/loadScenario';
+import { encodeLink } from '../../../scenario/shareLink';
+import * as load from '../../../scenario/loadScenario';
 import { notify } from '../stores/noticeStore';
 import { pageStore } from '../stores/pageStore';
-import { isStoredRunFragment, storeRun, loadStoredRun } from './keptRuns';
+import { isStoredRunFragment, storeRun, loadStoredRun } from './storedRuns';
 
 export { isLessonText, readUploadedFile } from './uploads';
 export { encodeLink };
-export { showOpenNotices } from './told';
+export { showOpenNotices } from './openNotices';
 
 export const loadLink = (fragment: string): Promise<Result<LoadedScenario>> =>
   isStoredRunFragment(fragment) ? loadStoredRun(fragment) : load.loadScenarioLink(fragment);

@@ -5,7 +5,7 @@ import { loadProperties } from '../../../properties/registry';
 
 async function loadWithOptionalWorkload(id: string, workload?: string): Promise<Algorithm | null> {
   if (workload === undefined) return loadAlgorithm(id);
-  return (await import('../../../scenario/withWorkload')).loadAlgorithmWithWorkload(id, workload);
+  return (await import('../../../scenario/loadWorkload')).loadAlgorithmWithWorkload(id, workload);
 }
 
 /** Returns null if no algorithm has this ID. */

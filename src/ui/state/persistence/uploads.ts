@@ -1,8 +1,8 @@
 /** Reads files that the user opens, and detects whether they contain a lesson. */
-import { decodeTextFile } from '../../../scenario/bytes';
-import { parseJsonFile } from '../../../scenario/document';
+import { decodeTextFile } from '../../../scenario/decodeTextFile';
+import { parseJsonFile } from '../../../scenario/parseJsonText';
 import { MAX_FILE_BYTES } from '../../../scenario/limits';
-import { isJsonObject } from '../../../scenario/plain';
+import { isJsonObject } from '../../../scenario/plainJson';
 import type { Result } from '../../../scenario/types';
 
 /** An oversized file is not read. It yields placeholder text that fails the later size check. */

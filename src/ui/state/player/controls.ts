@@ -4,20 +4,20 @@
  */
 import type { NodeId, Micros } from '../../../engine/protocol';
 import type { Command, CommandAction, HeldEventKind } from '../../../scenario/types';
-import { NARRATION_NAMESPACE } from '../../../narration/words';
+import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import type { ActionResult, Session } from '../../../session/types';
 import { notify } from '../stores/noticeStore';
 import type { PlaybackSpeed } from '../stores/playerStore';
-import type { FrameLoop } from '../../lib/frame';
-import type { QuickAction } from './interventions';
+import type { FrameLoop } from '../../lib/frameLoop';
+import type { QuickAction } from './quickActions';
 import { shouldPlayAfterCommand } from '../stores/lessonStore';
 import type { RunStores } from '../stores/stores';
-import type { UrlSync } from './addressSync';
-import { stepThroughImmediateEffects } from './consequences';
-import type { ScenarioEdit } from './edits';
+import type { UrlSync } from './urlSync';
+import { stepThroughImmediateEffects } from './immediateEffects';
+import type { ScenarioEdit } from './editScenario';
 import type { Player } from './player';
-import { createPlaybackControls } from './timeControls';
-import { createUndoManager } from './undoing';
+import { createPlaybackControls } from './playbackControls';
+import { createUndoManager } from './undoManager';
 
 export interface Controls {
   play(): void;

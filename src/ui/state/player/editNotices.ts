@@ -3,7 +3,7 @@ import { assumesFifo } from '../../../algorithms/registry';
 import type { Scenario } from '../../../scenario/types';
 import type { Notice } from '../stores/noticeStore';
 import { notify } from '../stores/noticeStore';
-import { hasSameLayout, isNodeList } from './edits';
+import { hasSameLayout, isNodeList } from './editScenario';
 
 function hasScript({ commands = [] }: Scenario): boolean {
   return commands.some(({ origin }) => origin !== 'hand');

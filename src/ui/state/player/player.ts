@@ -4,17 +4,17 @@
  * frames. It does not draw.
  */
 import type { Micros } from '../../../engine/protocol';
-import { highlightHooks } from '../../../narration/beats';
-import { getRunHistory } from '../../../narration/chronicle';
-import { advanceAutoPlayback } from '../../../narration/cruise';
-import type { AutoSpeed } from '../../../narration/pace';
-import { computeAutoSpeed, easeSpeed } from '../../../narration/pace';
+import { highlightHooks } from '../../../narration/keyEventList';
+import { getRunHistory } from '../../../narration/runHistory';
+import { advanceAutoPlayback } from '../../../narration/autoPlayback';
+import type { AutoSpeed } from '../../../narration/playbackSpeed';
+import { computeAutoSpeed, easeSpeed } from '../../../narration/playbackSpeed';
 import type { Session } from '../../../session/types';
-import type { FrameTiming, FrameLoop } from '../../lib/frame';
+import type { FrameTiming, FrameLoop } from '../../lib/frameLoop';
 import type { RunStores } from '../stores/stores';
-import { isAtRunEnd } from './end';
-import { createLoopController } from './looping';
-import { roundSpeedForDisplay } from './pace';
+import { isAtRunEnd } from './runEnd';
+import { createLoopController } from './playbackLoop';
+import { roundSpeedForDisplay } from './playbackSpeed';
 
 /** About 6 ms of work with all properties checked. */
 export const MAX_EVENTS_PER_FRAME = 2000;

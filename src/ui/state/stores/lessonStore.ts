@@ -8,7 +8,7 @@ import type { LoadedLesson, SceneDryRun } from '../../../lessons';
 import type { CommandAction, Scenario } from '../../../scenario/types';
 import type { Playhead } from '../../../session/types';
 import type { ComparedRun } from './comparedRun';
-import type { FirstTryResults } from './places';
+import type { FirstTryResults } from './lessonProgress';
 
 /**
  * `opens`: the scene is loading. `stands`: it is waiting for the user. `plays`: it is playing to

@@ -3,14 +3,14 @@
  * stores. Page-wide state is in `pageStore`.
  */
 import { createStore } from 'zustand/vanilla';
-import { createActionMenuStore } from './actStore';
+import { createActionMenuStore } from './actionMenuStore';
 import { createPlayerStore } from './playerStore';
 import { createSelectionStore } from './selectionStore';
-import { createBreakpointStore } from './stopStore';
+import { createBreakpointStore } from './breakpointStore';
 import { createToolStore } from './toolStore';
 import { createViewStore } from './viewStore';
 import { createLessonStore } from './lessonStore';
-import { INITIAL_LEADER_BAR_SPAN_US } from '../../../scene/leader-bar/stripGeometry';
+import { INITIAL_LEADER_BAR_SPAN_US } from '../../../scene/leader-bar/leaderBarLayout';
 import { createTimeStore } from './timeStore';
 import { createTimelineStore } from './timelineStore';
 

@@ -5,8 +5,8 @@
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import type { TimelineMessageKind } from '../../../scene/timeline/messageKinds';
-import type { TimelineHit } from '../../../scene/timeline/hit';
-import type { TimeWindowPreset } from '../../../scene/timeline/window';
+import type { TimelineHit } from '../../../scene/timeline/timelineHitTest';
+import type { TimeWindowPreset } from '../../../scene/timeline/timeWindow';
 
 export interface LaneEvent {
   readonly lane: number;

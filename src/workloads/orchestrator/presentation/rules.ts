@@ -5,7 +5,7 @@
 import type { NodeId, ConditionValues } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/conditions';
 import type { RuleCondition, RuleTable, RuleContext } from '../../../sdk/ruleTable';
-import { buildWorkloadRules } from '../../shared/rules';
+import { buildWorkloadRules } from '../../shared/workloadRules';
 import type { WithWorkloadParams } from '../../types';
 import type { OrchestratorParams } from '../protocol/types';
 

@@ -1,6 +1,6 @@
 /** The orchestrator's properties, which apply with any underlying algorithm. */
 import { workersFollowOrders } from './orders';
-import { apiRestartsInTime, noSpontaneousRestart, onlyLeaderRestartsWorkers } from './starts';
+import { apiRestartsInTime, noSpontaneousRestart, onlyLeaderRestartsWorkers } from './restarts';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

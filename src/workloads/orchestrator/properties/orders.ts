@@ -1,5 +1,5 @@
 /** ORC4: a worker forwards every order unchanged. */
-import { createViolation, createStatelessChecker } from '../../../properties/history';
+import { createViolation, createStatelessChecker } from '../../../properties/rewindable';
 import type { Property } from '../../../properties/types';
 
 export const workersFollowOrders: Property = {

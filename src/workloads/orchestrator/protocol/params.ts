@@ -2,7 +2,7 @@
  * The orchestrator's scenario parameters, and their conversion to the values that handlers read.
  */
 import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
-import { createCountParam, createFlagParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/params';
+import { createCountParam, createFlagParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/paramBuilders';
 import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { OrchestratorParams } from './types';
 

@@ -1,5 +1,5 @@
 /** Golden scenarios for the orchestrator, in which both API servers and their workers fail. */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {

@@ -2,8 +2,8 @@
 import type { Context } from '../../../engine/protocol';
 import type { BankState, DatabaseState, ServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
-import { overrideContext, mutateWorkloadNodeKind, mutateWorkloadServers, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/wrap';
-import type { LayerMutation } from '../../../fuzz/mutation/wrap';
+import { overrideContext, mutateWorkloadNodeKind, mutateWorkloadServers, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
 import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
 const as = <S>(state: object): S => state as S;

@@ -5,7 +5,7 @@
 import type { ConditionValues } from '../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../sdk/conditions';
 import type { RuleCondition, RuleTable, RuleContext } from '../../../sdk/ruleTable';
-import { buildWorkloadRules } from '../../shared/rules';
+import { buildWorkloadRules } from '../../shared/workloadRules';
 import type { FencingMode } from '../protocol/types';
 
 const PAUSE_SOURCE =

@@ -4,9 +4,9 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import type { BankState } from '../protocol/types';
-import { createViolation, createRewindableValue, createStatefulChecker, createStatelessChecker } from '../../../properties/history';
+import { createViolation, createRewindableValue, createStatefulChecker, createStatelessChecker } from '../../../properties/rewindable';
 import type { AssumptionStatus, Property } from '../../../properties/types';
-import { getTotalChargeCount, explainDiskWipe, findHandlingNode, getWorkloadParams, getSentMessages, getChargeCount } from './view';
+import { getTotalChargeCount, explainDiskWipe, findHandlingNode, getWorkloadParams, getSentMessages, getChargeCount } from './stateAccessors';
 
 const SOURCE = 'Kleppmann, Designing Data-Intensive Applications, chapters 8 and 9';
 

@@ -3,7 +3,7 @@
  * and messages, never handlers.
  */
 import { oneChargePerInvoice, oneChargePerKey, noFalseConfirmation, onlyLeaderAcceptsOrders } from './charges';
-import { fencingAtBank, fencingAtDatabase } from './fences';
+import { fencingAtBank, fencingAtDatabase } from './fencing';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [

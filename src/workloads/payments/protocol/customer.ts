@@ -4,7 +4,7 @@
  */
 import type { ProtocolLayer } from '../../../engine/protocol';
 import type { WithWorkloadParams } from '../../types';
-import { MESSAGES_TO_CUSTOMERS, MESSAGES_TO_SERVERS } from './schemas';
+import { MESSAGES_TO_CUSTOMERS, MESSAGES_TO_SERVERS } from './messages';
 import type {
   CustomerContext,
   CustomerState,

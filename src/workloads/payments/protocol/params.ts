@@ -1,6 +1,6 @@
 /** The payments scenario parameters, and their conversion to the values that handlers read. */
 import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
-import { createChoiceParam, createCountParam, createFlagParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/params';
+import { createChoiceParam, createCountParam, createFlagParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/paramBuilders';
 import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { FencingMode, PaymentsParams } from './types';
 

@@ -7,7 +7,7 @@
 import type { LeaderBeliefChange, ProtocolLayer } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
 import type { WithWorkloadParams } from '../../types';
-import { MESSAGES_TO_BANK, MESSAGES_TO_CUSTOMERS, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './schemas';
+import { MESSAGES_TO_BANK, MESSAGES_TO_CUSTOMERS, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './messages';
 import type {
   ChargeReply,
   PaymentJob,

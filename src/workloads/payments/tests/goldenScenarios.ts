@@ -1,5 +1,5 @@
 /** Golden scenarios for payments: fencing and idempotency keys on Raft, Bully and etcd. */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   {

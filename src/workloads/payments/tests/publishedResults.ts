@@ -1,5 +1,5 @@
 /** Published fencing cases that the tests reproduce. */
-import type { Oracle } from '../../../tests/published-results/list';
+import type { Oracle } from '../../../tests/published-results/allOracles';
 
 export const publishedResults: readonly Oracle[] = [
   {

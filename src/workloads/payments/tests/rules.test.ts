@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { runDocument } from '../../testing/trace';
+import { runDocument } from '../../testing/workloadTrace';
 import { guards, sentences } from '../presentation/rules';
 import { scenarios } from '../scenarios';
 

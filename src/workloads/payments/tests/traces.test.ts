@@ -1,6 +1,6 @@
 /** Golden trace. `npx vitest run -u` updates it. */
 import { expect, it } from 'vitest';
-import { recordTraceOnRaft } from '../../testing/trace';
+import { recordTraceOnRaft } from '../../testing/workloadTrace';
 
 it('golden trace: a late charge at a bank that checks fencing tokens', async () => {
   const trace = await recordTraceOnRaft({

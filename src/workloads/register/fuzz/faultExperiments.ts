@@ -4,7 +4,7 @@
  */
 import type { Scenario } from '../../../scenario/types';
 import { computeMetrics } from '../metrics';
-import type { ObservedRun } from '../../../fuzz/observed';
+import type { ObservedRun } from '../../../fuzz/observedRun';
 import type { FaultExperiment } from '../../../fuzz/coverage/types';
 
 function hasStaleRead({ kernel }: ObservedRun): boolean {

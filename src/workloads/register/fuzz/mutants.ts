@@ -2,7 +2,7 @@
 import type { AnyMessage, MessageContext } from '../../../engine/protocol';
 import type { ReadRequest, ServerState } from '../protocol/types';
 import type { WorkloadMutant } from '../../../fuzz/mutation/types';
-import { mutateWorkloadServers, wrapMessageHandler } from '../../../fuzz/mutation/wrap';
+import { mutateWorkloadServers, wrapMessageHandler } from '../../../fuzz/mutation/mutationHelpers';
 import { createWorkloadMutantFactory } from '../../../fuzz/mutation/define';
 
 const createMutant = createWorkloadMutantFactory('register');

@@ -3,7 +3,7 @@
  * Contains only data and pure functions.
  */
 import type { AnyMessage, Presentation, Json, MessageStyle, Decoration } from '../../../engine/protocol';
-import { getItem } from '../../../lib/list';
+import { getItem } from '../../../lib/persistentList';
 import type { WithWorkloadParams, WorkloadPresentation } from '../../types';
 import { ruleTexts, sentences } from './rules';
 import { en } from './texts';

@@ -1,5 +1,5 @@
 /** The register's properties, which apply with any underlying algorithm. */
-import { linearizability } from './order';
+import { linearizability } from './linearizability';
 import type { Property } from '../../../properties/types';
 
 export const properties: readonly Property[] = [linearizability];

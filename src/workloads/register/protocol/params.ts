@@ -1,6 +1,6 @@
 /** The register's scenario parameters, and their conversion to the values that handlers read. */
 import type { NonCandidateNode, ParamSpec } from '../../../engine/protocol';
-import { createChoiceParam, createCountParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/params';
+import { createChoiceParam, createCountParam, createNumberedNodes, createDurationParam, readDurationUs } from '../../shared/paramBuilders';
 import type { HostAlgorithmInfo, ScenarioParams } from '../../types';
 import type { ReadMode, RegisterParams } from './types';
 

@@ -6,8 +6,8 @@
 import type { LeaderBeliefChange, NodeId, ProtocolLayer } from '../../../engine/protocol';
 import { givenAll } from '../../../sdk/conditions';
 import type { WithWorkloadParams } from '../../types';
-import { tryFollow, storeIfNewer, onCopy, onFollow } from './copies';
-import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './schemas';
+import { tryFollow, storeIfNewer, onCopy, onFollow } from './replication';
+import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './messages';
 import type {
   CopyReply,
   FollowReply,

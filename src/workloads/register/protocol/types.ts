@@ -3,9 +3,9 @@
  * copies, and the leader orders the writes. Types only, so that checkers can import them.
  */
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
-import type { PersistentList } from '../../../lib/list';
+import type { PersistentList } from '../../../lib/persistentList';
 import type { WithWorkloadParams } from '../../types';
-import type { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './schemas';
+import type { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './messages';
 
 /** Determines which servers may answer a read, and what they must confirm first. */
 export type ReadMode = 'local' | 'leader' | 'lease' | 'readIndex';

@@ -4,9 +4,9 @@
  * the outcome of a timed-out write is unknown.
  */
 import type { NodeId, ProtocolLayer } from '../../../engine/protocol';
-import { append, emptyList } from '../../../lib/list';
+import { append, emptyList } from '../../../lib/persistentList';
 import type { WithWorkloadParams } from '../../types';
-import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './schemas';
+import { MESSAGES_TO_SERVERS, MESSAGES_TO_USERS } from './messages';
 import type {
   ReadReply,
   Redirect,

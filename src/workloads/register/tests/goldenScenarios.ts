@@ -1,7 +1,7 @@
 /**
  * Golden scenarios for the register: several read modes, and writes on both sides of a partition.
  */
-import type { GoldenScenarioTemplate } from '../../../tests/golden/troubles';
+import type { GoldenScenarioTemplate } from '../../../tests/golden/clusterScenarios';
 
 export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
   ...(['readIndex', 'lease'] as const).map((reads, index): GoldenScenarioTemplate => ({

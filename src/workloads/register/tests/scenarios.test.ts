@@ -1,7 +1,7 @@
 /** Each register scenario behaves as its description says. */
 import { describe, expect, it } from 'vitest';
 import type { Summary } from '../../../session/summary';
-import { summarizePreset } from '../../testing/outcome';
+import { summarizePreset } from '../../testing/runSummary';
 import { scenarios } from '../scenarios';
 import { en } from '../presentation/texts';
 

@@ -12,8 +12,8 @@ import {
   createEqualsCondition,
   HAS_INITIAL_LEADER,
   NO_INITIAL_LEADER,
-} from '../../../shared/conditions';
-import { appliesRule } from '../../../shared/deviations';
+} from '../../../shared/ruleConditions';
+import { appliesRule } from '../../../shared/stepPredicates';
 import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
 
 type GarciaMolinaStep = RuleContext<GarciaMolinaState, GarciaMolinaParams>;

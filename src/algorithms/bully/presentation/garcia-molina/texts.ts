@@ -2,7 +2,7 @@
  * The English labels and help texts of the Garcia-Molina variant. Step captions are in the rule
  * table.
  */
-import { electionReasonTexts } from '../electedBy';
+import { electionReasonTexts } from '../electionReason';
 
 const labels = {
   'role.leader': 'coordinator',

@@ -12,9 +12,9 @@ import type {
   LayerState,
   WorldView,
 } from '../../../../engine/protocol';
-import { getElectionReason } from '../electedBy';
+import { getElectionReason } from '../electionReason';
 import type { GarciaMolinaParams, GarciaMolinaState } from '../../protocol/types';
-import { appliesRule } from '../../../shared/deviations';
+import { appliesRule } from '../../../shared/stepPredicates';
 import { buildCaptionFunctions, buildCaptionTexts } from '../../../../sdk/ruleTable';
 import { getCommonCaptionValues, garciaMolinaRules } from './rules';
 import { englishTexts } from './texts';

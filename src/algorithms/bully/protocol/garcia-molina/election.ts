@@ -12,8 +12,8 @@ import type {
   GarciaMolinaState,
   GarciaMolinaTimer,
 } from '../types';
-import { startSequentialCalls, finishCall, acceptReply, stopCalls } from './calls';
-import { getIdleRole, startIdleTimer } from './resting';
+import { startSequentialCalls, finishCall, acceptReply, stopCalls } from './remoteCalls';
+import { getIdleRole, startIdleTimer } from './idleState';
 
 const TIMERS: readonly GarciaMolinaTimer[] = ['callWait', 'pingWait', 'silence', 'coordWait', 'check'];
 

@@ -6,9 +6,9 @@ import type { ProtocolLayer } from '../../../../engine/protocol';
 import { deferTimeout } from '../deadline';
 import { GARCIA_MOLINA_MESSAGE_SCHEMAS } from '../messages';
 import type { GarciaMolinaMessages, GarciaMolinaParams, GarciaMolinaState, GarciaMolinaTimer } from '../types';
-import { onAreYouNormal, onAreYouThere, onHalt, onNewCoordinator, onReady } from './answers';
+import { onAreYouNormal, onAreYouThere, onHalt, onNewCoordinator, onReady } from './callHandlers';
 import { onHaltReply, onNewCoordinatorReply, onReadyReply } from './election';
-import { onInitialState, onStart } from './starting';
+import { onInitialState, onStart } from './startup';
 import { copyState, createState } from './state';
 import {
   onAreYouNormalReply,
@@ -18,7 +18,7 @@ import {
   onCoordinatorSilent,
   onElectionTimeout,
   onSuspect,
-} from './watching';
+} from './failureDetection';
 
 export const garciaMolinaLayer: ProtocolLayer<GarciaMolinaState, GarciaMolinaMessages, GarciaMolinaTimer, GarciaMolinaParams> = {
   messages: GARCIA_MOLINA_MESSAGE_SCHEMAS,

@@ -1,8 +1,8 @@
 /** Test checks that verify Bully's captions against messages, ranks and timeouts. */
 import type { BullyState } from '../../protocol/types';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
-import { NODE_LIST_PATTERN, believesItIsLeader, listMatchesNodes, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
-import { originalBullyClaims } from './original';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import { NODE_LIST_PATTERN, believesItIsLeader, listMatchesNodes, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
+import { originalBullyClaims } from './originalBullyClaims';
 
 const N = String.raw`(n\d+)`;
 const L = `(${NODE_LIST_PATTERN})`;

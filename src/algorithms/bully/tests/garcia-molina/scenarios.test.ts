@@ -4,11 +4,11 @@ import type { NodeId } from '../../../../engine/protocol';
 import { RandomStream } from '../../../../lib/random';
 import type { Command, Scenario } from '../../../../scenario/types';
 import { algorithm as bully } from '../../index';
-import type { TestRun } from '../runs';
-import { startPreset, startScenario } from '../runs';
+import type { TestRun } from '../runScenario';
+import { startPreset, startScenario } from '../runScenario';
 import type { GarciaMolinaState } from '../../protocol/types';
 import { garciaMolinaPresentation } from '../../presentation/garcia-molina/visuals';
-import { getAlgorithmPresets } from '../../../../scenario/examples';
+import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
 function getState(run: TestRun, node: NodeId): GarciaMolinaState {
   return run.kernel.view.node(node).state as GarciaMolinaState;

@@ -1,7 +1,7 @@
 /** Test helpers that build buggy versions of Bully and list the property violations in a run. */
 import { algorithm as bully } from '../../index';
 import { bullyLayer as part } from '../../protocol/layer';
-import type { TestRun } from '../runs';
+import type { TestRun } from '../runScenario';
 import type { BullyContext, BullyMessageContext, BullyState } from '../../protocol/types';
 import type { Algorithm, ProtocolLayer } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';

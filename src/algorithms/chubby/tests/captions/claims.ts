@@ -1,8 +1,8 @@
 /** Test checks that verify Chubby's captions against ballots, leases, sessions and messages. */
 import type { ChubbyParams, ClientState, ReplicaState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
-import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`([nc]\d+)`;
 const COUNT = String.raw`(\d+)`;

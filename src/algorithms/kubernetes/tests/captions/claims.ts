@@ -4,8 +4,8 @@
  */
 import type { CandidateState, KubernetesParams, ServerState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
-import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;

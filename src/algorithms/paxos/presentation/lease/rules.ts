@@ -7,7 +7,7 @@ import type { Json, Step, ConditionValues } from '../../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../../sdk/conditions';
 import { buildPseudocode } from '../../../../sdk/ruleTable';
 import type { RuleCondition, TypedRuleTable, RuleContext } from '../../../../sdk/ruleTable';
-import { appliesRule } from '../../../shared/deviations';
+import { appliesRule } from '../../../shared/stepPredicates';
 import { formatLeaseBallot } from '../../protocol/lease/ballot';
 import type { LeaseParams, LeaseState } from '../../protocol/lease/types';
 import { defineCondition } from '../conditions';

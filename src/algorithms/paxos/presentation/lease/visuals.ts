@@ -15,7 +15,7 @@ import type {
   WorldView,
 } from '../../../../engine/protocol';
 import { getMajoritySize } from '../../../shared/quorum';
-import { appliesRule } from '../../../shared/deviations';
+import { appliesRule } from '../../../shared/stepPredicates';
 import { holdsLease } from '../../protocol/lease/authority';
 import { getProposerPosition, getRunCounter } from '../../protocol/lease/ballot';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';

@@ -10,7 +10,7 @@ import type {
   LayerState,
   WorldView,
 } from '../../../../engine/protocol';
-import { getItem } from '../../../../lib/list';
+import { getItem } from '../../../../lib/persistentList';
 import { createReplyRing, createBallotMessageStyle } from '../single/visuals';
 import type { MultiParams, MultiState, NumberedSlot } from '../../protocol/types';
 import { buildCaptionFunctions } from '../../../../sdk/ruleTable';

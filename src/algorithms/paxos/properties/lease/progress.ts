@@ -4,9 +4,9 @@
  */
 import type { LeaseParams, LeaseState } from '../../protocol/types';
 import type { NodeId, Micros } from '../../../../engine/protocol';
-import { createRewindableValue, createStatefulChecker } from '../../../../properties/history';
+import { createRewindableValue, createStatefulChecker } from '../../../../properties/rewindable';
 import type { Violation, FaultStats, Property } from '../../../../properties/types';
-import { usToMs, restrictToLeaseVariant, findSentMessage } from './view';
+import { usToMs, restrictToLeaseVariant, findSentMessage } from './stateAccessors';
 
 const ASSUMPTIONS =
   'Only one node requests the lease, no node crashes or pauses, no link is cut, no message is lost or held, and the lease outlasts the message delays.';

@@ -9,8 +9,8 @@ import {
   uniqueBallotsProperty,
   leaseTimerProperty,
   restartWaitProperty,
-} from './conduct';
-import { singleSelfBelievedHolderProperty, singleLeaseholderProperty } from './holders';
+} from './nodeInvariants';
+import { singleSelfBelievedHolderProperty, singleLeaseholderProperty } from './mutualExclusion';
 import { leaseProgressProperty } from './progress';
 
 export const leaseProperties: readonly Property[] = [

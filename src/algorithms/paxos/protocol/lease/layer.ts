@@ -21,7 +21,7 @@ import {
   onRetry,
   releaseLease,
 } from './proposer';
-import { onRestart, onInitialState, onStart } from './starting';
+import { onRestart, onInitialState, onStart } from './startup';
 import { LEASE_MESSAGE_SCHEMAS } from './messages';
 import { copyState, init } from './state';
 import type { LeaseMessages, LeaseParams, LeaseState, LeaseTimer } from './types';

@@ -4,10 +4,10 @@
  */
 import type { InitialState } from '../../../../engine/protocol';
 import { getOwn } from '../../../../lib/getOwn';
-import { append, emptyList } from '../../../../lib/list';
+import { append, emptyList } from '../../../../lib/persistentList';
 import { getNextBallot } from '../ballots';
 import type { MultiContext, MultiState, Slot } from '../types';
-import { setKnownLeader, resetElectionTimer } from './following';
+import { setKnownLeader, resetElectionTimer } from './follower';
 import { proposeCommand, sendHeartbeat } from './leader';
 
 export function onInitialState(s: MultiState, { leader, logs }: InitialState, ctx: MultiContext): void {

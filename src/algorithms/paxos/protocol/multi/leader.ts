@@ -4,7 +4,7 @@
  * retransmission are Conclave's additions.
  */
 import type { NodeId, ClientOperation } from '../../../../engine/protocol';
-import { slice } from '../../../../lib/list';
+import { slice } from '../../../../lib/persistentList';
 import { getMajoritySize } from '../../../shared/quorum';
 import type {
   HeartbeatReply,

@@ -2,7 +2,7 @@
  * The Multi-Paxos learner. Appends chosen values to the ledger in slot order and buffers those
  * after a gap. Also handles heartbeats on followers.
  */
-import { append } from '../../../../lib/list';
+import { append } from '../../../../lib/persistentList';
 import type {
   Heartbeat,
   MultiChosen,
@@ -11,7 +11,7 @@ import type {
   NumberedSlot,
 } from '../types';
 import { rejectBallot } from './acceptor';
-import { followLeader, isCurrentBallot } from './following';
+import { followLeader, isCurrentBallot } from './follower';
 
 export function isSlotLearned(s: MultiState, slot: number): boolean {
   return slot <= s.stable.ledger.length || s.beyond.some((one) => one.slot === slot);

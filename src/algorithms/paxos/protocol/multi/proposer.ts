@@ -15,7 +15,7 @@ import type {
   MultiState,
   Nack,
 } from '../types';
-import { setKnownLeader, stepDown, resetElectionTimer } from './following';
+import { setKnownLeader, stepDown, resetElectionTimer } from './follower';
 import { proposeCommand, sendHeartbeat } from './leader';
 import { mergeByHighestBallot } from './slots';
 

@@ -1,6 +1,6 @@
 /** Pure helpers for the slots of the Multi-Paxos log. */
-import type { PersistentList } from '../../../../lib/list';
-import { append, getItem, slice, truncate } from '../../../../lib/list';
+import type { PersistentList } from '../../../../lib/persistentList';
+import { append, getItem, slice, truncate } from '../../../../lib/persistentList';
 import type { NumberedSlot, Slot } from '../types';
 
 /** Returns a copy of the list with the 1-based `slot` set. Skipped slots are filled with null. */

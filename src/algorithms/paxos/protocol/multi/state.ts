@@ -1,6 +1,6 @@
 /** Creates and copies the state of a Multi-Paxos node. */
 import type { NodeEnv } from '../../../../engine/protocol';
-import { emptyList } from '../../../../lib/list';
+import { emptyList } from '../../../../lib/persistentList';
 import type { MultiParams, MultiState } from '../types';
 
 /** Creates the state of a node that has not promised, accepted or learned anything. */

@@ -7,7 +7,7 @@ import type { SingleMessages, SingleParams, SingleState, SingleTimer } from '../
 import { onAccept, onPrepare } from './acceptor';
 import { onAccepted, onChosen } from './learner';
 import { onNack, onPromise, createProposeTimerHandler } from './proposer';
-import { onRestart, onInitialState, onStart } from './starting';
+import { onRestart, onInitialState, onStart } from './startup';
 import { SINGLE_DECREE_MESSAGE_SCHEMAS } from '../messages';
 import { copyState, init } from './state';
 

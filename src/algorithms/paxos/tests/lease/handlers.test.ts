@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import { ballotToAttempt, formatLeaseBallot, encodeBallot, getRunCounter } from '../../protocol/lease/ballot';
 import { getExtensionDelayUs, getMinUsableLeaseUs } from '../../protocol/lease/proposer';
-import { createLeaseRun } from './runs';
+import { createLeaseRun } from './runScenario';
 
 const ALL = ['n1', 'n2', 'n3'];
 

@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Decoration } from '../../../../engine/protocol';
 import { leasePresentation } from '../../presentation/lease/visuals';
-import { createLeaseRun, runLeasePreset } from './runs';
-import type { LeaseTestRun } from './runs';
+import { createLeaseRun, runLeasePreset } from './runScenario';
+import type { LeaseTestRun } from './runScenario';
 
 function getDecorations(run: LeaseTestRun, node: string): readonly Decoration[] {
   const { view } = run.paxos.kernel;

@@ -1,7 +1,7 @@
 /** Checks that each PaxosLease preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
 import { findLeaseAuthority } from '../../protocol/lease/authority';
-import { runLeasePreset } from './runs';
+import { runLeasePreset } from './runScenario';
 
 describe('presets of PaxosLease', () => {
   it("typical: has no new holder until the lease expires on the acceptors", () => {

@@ -3,9 +3,9 @@
  * reviewable diff. Update them with `npx vitest run -u`.
  */
 import { describe, expect, it } from 'vitest';
-import { formatGoldenTrace } from '../../../../engine/testing/golden';
-import { createLeaseRun, runLeasePreset } from './runs';
-import type { LeaseTestRun } from './runs';
+import { formatGoldenTrace } from '../../../../engine/testing/goldenTrace';
+import { createLeaseRun, runLeasePreset } from './runScenario';
+import type { LeaseTestRun } from './runScenario';
 
 const TRACES: readonly (readonly [string, LeaseTestRun, number])[] = [
   ['first-lease', createLeaseRun({}), 70],

@@ -1,8 +1,8 @@
 /** Checks that each Multi-Paxos preset behaves as its `watch` text describes. */
 import { describe, expect, it } from 'vitest';
-import { toArray } from '../../../../lib/list';
-import type { PaxosTestRun } from '../runs';
-import { runPreset } from '../runs';
+import { toArray } from '../../../../lib/persistentList';
+import type { PaxosTestRun } from '../runScenario';
+import { runPreset } from '../runScenario';
 
 function getLedger(run: PaxosTestRun, node: string): readonly (string | null)[] {
   return toArray(run.multi(node).stable.ledger).map(({ command }) => command);

@@ -4,14 +4,14 @@
  */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import { acceptWithoutPromising, startLeaseTimerOnAcceptance } from '../../fuzz/mutantsLease';
-import { mutateVariants } from '../../../../fuzz/mutation/wrap';
+import { acceptWithoutPromising, startLeaseTimerOnAcceptance } from '../../fuzz/leaseMutants';
+import { mutateVariants } from '../../../../fuzz/mutation/mutationHelpers';
 import type { Algorithm, Json } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
 import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
 import type { PropertyResult } from '../../../../properties/types';
-import { getAlgorithmPresets } from '../../../../scenario/examples';
+import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
 beforeAll(() => loadProperties('paxos'));
 

@@ -1,9 +1,9 @@
 /** Test checks that verify Raft's captions against messages, votes and logs. */
 import type { RaftState } from '../../protocol/types';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
-import { believesItIsLeader, getNodeSnapshot, haveSameMembers, getRecipients, hasPendingDiskWrite } from '../../../../narration/testing/claim';
-import { getOtherVoters, getVoterMajoritySize as majority, membershipClaims, snapshotClaims, getVotersBeforeStep } from './members';
-import { raftExtensionClaims } from './switches';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import { believesItIsLeader, getNodeSnapshot, haveSameMembers, getRecipients, hasPendingDiskWrite } from '../../../../narration/testing/captionClaim';
+import { getOtherVoters, getVoterMajoritySize as majority, membershipClaims, snapshotClaims, getVotersBeforeStep } from './membershipClaims';
+import { raftExtensionClaims } from './extensionClaims';
 
 const N = String.raw`(n\d+)`;
 const globalRegex = (source: string): RegExp => new RegExp(source, 'g');

@@ -4,15 +4,15 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as raft } from '../../index';
-import { diskFaultScenarios } from '../../scenarios/disks';
-import { createMembershipTestScenario } from '../members';
-import { createRunFacts } from '../runs';
+import { diskFaultScenarios } from '../../scenarios/diskFaults';
+import { createMembershipTestScenario } from '../membershipFixtures';
+import { createRunFacts } from '../runScenario';
 import { Kernel } from '../../../../engine/kernel';
 import type { Algorithm, Fact } from '../../../../engine/protocol';
 import { Trace } from '../../../../engine/trace';
-import { buildRunSpec } from '../../../../scenario/assemble';
+import { buildRunSpec } from '../../../../scenario/buildRunSpec';
 import type { Command, Scenario } from '../../../../scenario/types';
-import { PropertyMonitor } from '../../../../properties/monitor';
+import { PropertyMonitor } from '../../../../properties/propertyMonitor';
 import { properties } from '../../properties/index';
 import type { PropertyResult } from '../../../../properties/types';
 import { withoutPersistence, createElectionTimeoutCommand, createPutCommand, createScriptedScenario, withMessageHandlers } from './mutants';

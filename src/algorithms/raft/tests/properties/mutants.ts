@@ -4,7 +4,7 @@
  */
 import { algorithm as raft } from '../../index';
 import { raftLayer as part } from '../../protocol/layer';
-import { runRaftScenario } from '../runs';
+import { runRaftScenario } from '../runScenario';
 import type { RaftContext } from '../../protocol/types';
 import type { Algorithm } from '../../../../engine/protocol';
 import type { Command, Scenario } from '../../../../scenario/types';

@@ -1,7 +1,7 @@
 /** Skipping idle heartbeats changes no finding. */
 import { describe, expect, it } from 'vitest';
-import { generateTrial } from '../../../../fuzz/schedule';
-import { runTrial } from '../../../../fuzz/trial';
+import { generateTrial } from '../../../../fuzz/generateTrial';
+import { runTrial } from '../../../../fuzz/runTrial';
 import { mutants } from '../../fuzz/mutants';
 import { algorithm as raft } from '../../index';
 import { properties } from '../../properties/index';

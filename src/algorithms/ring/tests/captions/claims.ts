@@ -1,8 +1,8 @@
 /** Test checks that verify the ring elections' captions against IDs, messages and timeouts. */
 import type { RingParams, RingState } from '../../protocol/types';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
-import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import { believesItIsLeader, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+)`;
 const ID = String.raw`(\d+)`;

@@ -3,9 +3,9 @@
  * and logs.
  */
 import type { FleState, ReceivedVote, Votes } from '../../protocol/types';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
-import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../narration/testing/claim';
-import { servingClaims } from './serving';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../narration/testing/captionClaim';
+import { servingClaims } from './servingClaims';
 import {
   NODE_PATTERN,
   NUMBER_PATTERN,
@@ -20,7 +20,7 @@ import {
   isReceivedMessageType,
   formatLastZxid,
   isJoiningLeader,
-} from './court';
+} from './claimHelpers';
 
 const isLookingInRound = (context: ClaimContext, round: string): boolean =>
   getStateAfter(context).state === 'LOOKING' &&

@@ -4,12 +4,12 @@
  */
 import type { ClientState, ServerState, ZooKeeperParams } from '../../protocol/types';
 import { FLE_EMBEDDING } from '../../presentation/visuals';
-import { getEmbeddedStep, getEmbeddedWorld } from '../../../../engine/inside';
+import { getEmbeddedStep, getEmbeddedWorld } from '../../../../engine/embeddedView';
 import type { AnyMessage } from '../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/claim';
-import { believesItIsLeader, getNodeSnapshot, haveSameMembers, getRecipients } from '../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../narration/testing/captionClaim';
+import { believesItIsLeader, getNodeSnapshot, haveSameMembers, getRecipients } from '../../../../narration/testing/captionClaim';
 import { claims as claimsOfElection } from '../../../zookeeper-fle/tests/captions/claims';
-import type { ClusterSnapshot } from '../../../../narration/testing/witness';
+import type { ClusterSnapshot } from '../../../../narration/testing/independentRunRecord';
 
 const N = String.raw`(n\d+)`;
 const S = String.raw`(s\d+)`;

@@ -3,7 +3,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm } from '../../index';
-import { startRunFromDocument } from '../runs';
+import { startRunFromDocument } from '../runScenario';
 import type { ServerState, DataTree } from '../../protocol/types';
 import type { Fact, LayerState, Step } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
@@ -14,7 +14,7 @@ import { loadProperties } from '../../../../properties/registry';
 import { properties } from '../../properties/index';
 import { noSplitBrain, readsQueueBeforeLeading, stepsDownOnSessionLoss } from '../../properties/clients';
 import { oneZnodePerSession, serversAgreeOnQueue, notifiesOnlySuccessor, fencingTokensIncrease } from '../../properties/service';
-import { getAlgorithmPresets } from '../../../../scenario/examples';
+import { getAlgorithmPresets } from '../../../../scenario/algorithmPresets';
 
 const played = startRunFromDocument({
   v: 2,

@@ -1,8 +1,8 @@
 /** Test checks that verify the captions of PaxosLease against ballots, timers and messages. */
 import type { LeaseParams, LeaseState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/claim';
-import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/captionClaim';
+import { believesItIsLeader, getMajoritySize, getNodeSnapshot, getRecipients } from '../../../../../narration/testing/captionClaim';
 
 const N = String.raw`(n\d+|itself)`;
 const COUNT = String.raw`(\d+)`;

@@ -2,8 +2,8 @@
  * Test checks that verify the captions of Multi-Paxos against messages, node states and the ledger.
  */
 import type { MultiState } from '../../../protocol/types';
-import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/claim';
-import { getMajoritySize, getNodeSnapshot, getRecipients, hasPendingDiskWrite } from '../../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/captionClaim';
+import { getMajoritySize, getNodeSnapshot, getRecipients, hasPendingDiskWrite } from '../../../../../narration/testing/captionClaim';
 import { NUMBER_PATTERN, NODE_PATTERN, NODE_OR_SELF_PATTERN, sharedBallotClaims, messageFieldEquals, getSender, isSender, hasSentNack, globalRegex, countSends } from '../single/claims';
 
 const stateAfter = ({ step }: ClaimContext): MultiState => step?.after as MultiState;

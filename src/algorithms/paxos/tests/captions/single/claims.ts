@@ -4,8 +4,8 @@
  */
 import type { CommonParams, SingleState } from '../../../protocol/types';
 import type { AnyMessage } from '../../../../../engine/protocol';
-import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/claim';
-import { getMajoritySize, getNodeSnapshot, getRecipients, hasPendingDiskWrite } from '../../../../../narration/testing/claim';
+import type { CaptionClaim, ClaimContext } from '../../../../../narration/testing/captionClaim';
+import { getMajoritySize, getNodeSnapshot, getRecipients, hasPendingDiskWrite } from '../../../../../narration/testing/captionClaim';
 
 export const NODE_PATTERN = String.raw`(n\d+)`;
 export const NODE_OR_SELF_PATTERN = String.raw`(n\d+|itself)`;

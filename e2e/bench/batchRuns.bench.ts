@@ -1,0 +1,48 @@
+/** Measures the longest main-thread block while 1,000 runs are simulated and plotted. */
+import { ConclavePage } from '../support/conclavePage';
+import { createShareLink } from '../support/runMoments';
+import { expect, test } from '../support/fixtures';
+import { reportBenchmarkResult } from './frameTiming';
+
+const MAX_BLOCKED_MS = 50;
+const ROUNDS = 5;
+
+/** Runs in the page. Tracks the longest gap between two ticks of a zero-delay interval. */
+function trackLongestBlock(): { longestMs: number } {
+  const result = { longestMs: 0 };
+  let last = performance.now();
+  setInterval(() => {
+    const now = performance.now();
+    result.longestMs = Math.max(result.longestMs, now - last);
+    last = now;
+  });
+  return result;
+}
+
+test("the page stays responsive during 1,000 runs", async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const commands = [{ atMs: 1000, do: 'crash', node: 'leader' }] as const;
+  const link = await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '3', commands });
+  const longest: number[] = [];
+  for (let round = 0; round < ROUNDS; round++) {
+    await conclave.openWithFullLoad(link);
+    await conclave.pause();
+    await page.keyboard.press('Control+k');
+    await conclave.dialog.getByRole('combobox').fill('many runs');
+    await conclave.dialog.getByRole('option', { name: /^Run many times/ }).click();
+    await conclave.button('Run').focus();
+    // Wait for the page to prefetch its lazy modules.
+    await page.waitForTimeout(3000);
+    const tracker = await page.evaluateHandle(trackLongestBlock);
+    await page.keyboard.press('Enter');
+    // Use a CSS selector, because role queries would block the page themselves.
+    await page.locator('[aria-valuemax="1000"]').waitFor();
+    await page.waitForTimeout(300);
+    longest.push((await tracker.jsonValue()).longestMs);
+  }
+  const ms = longest.toSorted((a, b) => a - b)[Math.floor(ROUNDS / 2)] ?? NaN;
+  const name = 'many/1000 runs, longest task';
+  reportBenchmarkResult(`${name}, median`, ms, 'ms', `<= ${MAX_BLOCKED_MS}`, ms <= MAX_BLOCKED_MS);
+  reportBenchmarkResult(`${name}, worst of ${ROUNDS}`, Math.max(...longest), 'ms', '', null);
+  expect(ms).toBeLessThanOrEqual(MAX_BLOCKED_MS);
+});

@@ -1,0 +1,56 @@
+/**
+ * Measures responsiveness and heap size while the page simulates and seeks through one hour of a
+ * five-node run.
+ */
+import type { Page } from 'playwright/test';
+import { ConclavePage } from '../support/conclavePage';
+import { measureHeapMb, createOneHourLink, timeLeaderBarSeeks, seekToEndOfHour } from '../support/longRun';
+import { expect, test } from '../support/fixtures';
+import { reportBenchmarkResult } from './frameTiming';
+
+/** Starts recording tasks longer than 50 ms. */
+async function recordLongTasks(page: Page): Promise<void> {
+  await page.evaluate(() => {
+    const tasks: number[] = [];
+    Object.assign(window, { tasks });
+    new PerformanceObserver((list) => {
+      for (const { duration } of list.getEntries()) tasks.push(duration);
+    }).observe({ type: 'longtask' });
+  });
+}
+
+/** Returns the longest task since the last call, or 0 if none exceeded 50 ms. */
+async function takeLongestTaskMs(page: Page): Promise<number> {
+  return page.evaluate(() => {
+    const { tasks } = window as unknown as { readonly tasks: number[] };
+    return Math.max(0, ...tasks.splice(0));
+  });
+}
+
+test("a one-hour run stays responsive and within the heap budget", async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open(await createOneHourLink());
+  await conclave.pause();
+  const before = await measureHeapMb(page);
+  await recordLongTasks(page);
+  const fromMs = Date.now();
+  await seekToEndOfHour(conclave);
+  const seconds = (Date.now() - fromMs) / 1000;
+  const computing = await takeLongestTaskMs(page);
+  const after = await measureHeapMb(page);
+  const seekTimesMs = await timeLeaderBarSeeks(conclave, [0.31, 0.02, 0.77, 0.5, 0.85, 0.11, 0.64, 0.4, 0.23, 0.7]);
+  const seeking = await takeLongestTaskMs(page);
+  const end = await measureHeapMb(page);
+
+  reportBenchmarkResult('hour/heap before', before.all, 'MB', '', null);
+  reportBenchmarkResult('hour/time to simulate', seconds, 's', '', null);
+  reportBenchmarkResult('hour/longest task simulating', computing, 'ms', '<= 200', computing <= 200);
+  reportBenchmarkResult('hour/objects', after.objects, 'MB', '', null);
+  reportBenchmarkResult('hour/heap', after.all, 'MB', '<= 200', after.all <= 200);
+  reportBenchmarkResult('hour/slowest of 10 seeks', Math.max(...seekTimesMs), 'ms', '', null);
+  reportBenchmarkResult('hour/longest task seeking', seeking, 'ms', '<= 100', seeking <= 100);
+  reportBenchmarkResult('hour/heap after seeks', end.all, 'MB', '<= 200', end.all <= 200);
+  expect(computing).toBeLessThanOrEqual(200);
+  expect(seeking).toBeLessThanOrEqual(100);
+  expect(Math.max(after.all, end.all)).toBeLessThanOrEqual(200);
+});

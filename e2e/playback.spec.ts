@@ -1,0 +1,198 @@
+/** Tests playback: play and pause, stepping, key events and scrubbing the leader bar. */
+import AxeBuilder from '@axe-core/playwright';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+import { findFirstMoment } from './support/runMoments';
+import { findStateMoment } from './support/clusterStates';
+
+test("Space starts and stops the clock", async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  const from = await conclave.ms();
+  await expect.poll(() => conclave.ms()).toBeGreaterThan(from);
+  await page.keyboard.press('Space');
+  await conclave.expectPlaying(false);
+  const at = await conclave.ms();
+  const position = await conclave.waitForUrlPosition();
+  expect(await conclave.ms(), 'a second later').toBe(at);
+  await page.keyboard.press('Space');
+  await expect.poll(() => conclave.ms()).toBeGreaterThan(at);
+  expect(position.event).toBeGreaterThan(0);
+});
+
+test("stepping back and forward returns to the same event and caption", async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const election = await findStateMoment('election', 'raft', 5);
+  await conclave.open(election.fragment);
+  await conclave.expectMs(election.us);
+  const nodeLabels = await conclave.getNodeLabels();
+  const caption = await conclave.caption.textContent();
+  const back = await findFirstMoment(election.scenario, ({ events }) => events === election.event - 3);
+  for (let i = 0; i < 3; i += 1) await page.keyboard.press(',');
+  await conclave.expectMs(back.us);
+  await expect(conclave.caption).not.toHaveText(caption ?? '');
+  await expect.poll(() => conclave.getLinkInUrl()?.at?.event).toBe(back.event);
+  expect(conclave.getLinkInUrl()?.at?.hash).toBe(back.hash);
+  for (let i = 0; i < 3; i += 1) await conclave.button('Next event').click();
+  await conclave.expectMs(election.us);
+  expect(await conclave.getNodeLabels()).toEqual(nodeLabels);
+  await expect(conclave.caption).toHaveText(caption ?? '');
+  await expect.poll(() => conclave.getLinkInUrl()?.at?.hash).toBe(election.hash);
+});
+
+test("steps forward and back through the key events after a crash", async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  await page.keyboard.press('c');
+  await conclave.pause();
+  const at = await conclave.ms();
+  await conclave.button('Next key event').click();
+  await expect.poll(() => conclave.ms()).toBeGreaterThan(at);
+  const keyEventMs = await conclave.ms();
+  await page.keyboard.press('Shift+ArrowRight');
+  await expect.poll(() => conclave.ms()).toBeGreaterThan(keyEventMs);
+  await page.keyboard.press('Shift+ArrowLeft');
+  await expect.poll(() => conclave.ms()).toBe(keyEventMs);
+  await conclave.button('Previous key event').click();
+  await expect.poll(() => conclave.ms()).toBeLessThan(keyEventMs);
+});
+
+test("scrubs the leader bar by mouse and by keyboard", async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  await page.keyboard.press('c');
+  await conclave.expectNoLeader();
+  await page.keyboard.press('n');
+  const leader = await conclave.leader();
+  const newest = await conclave.ms();
+  await expect(conclave.leaderBar).toHaveAttribute(
+    'aria-valuetext',
+    new RegExp(`${leader} is the leader$`),
+  );
+
+  const box = await conclave.leaderBar.boundingBox();
+  if (box === null) throw new Error('no strip');
+  const spanMs = Number(await conclave.leaderBar.getAttribute('aria-valuemax'));
+  const y = box.y + 14;
+  await page.mouse.move(box.x + (newest / spanMs) * box.width, y);
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width * 0.05, y, { steps: 5 });
+  await page.mouse.up();
+  await expect.poll(() => conclave.ms()).toBeLessThan(spanMs * 0.06);
+  await conclave.expectPlaying(false);
+  await expect(conclave.leaderBar).toHaveAttribute('aria-valuetext', /no leader$/);
+
+  await conclave.leaderBar.focus();
+  await page.keyboard.press('Home');
+  await expect.poll(() => conclave.ms()).toBe(0);
+  await page.keyboard.press('PageUp');
+  await expect.poll(() => conclave.ms()).toBeCloseTo(spanMs / 20, 0);
+  await page.keyboard.press('ArrowRight');
+  await expect.poll(() => conclave.ms()).toBeCloseTo(spanMs / 20 + spanMs / 200, 0);
+  await page.keyboard.press('End');
+  await expect.poll(() => conclave.ms()).toBeGreaterThanOrEqual(newest);
+  await conclave.expectLeader(leader);
+});
+
+test("the speed can be set manually and reset to Auto", async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  const auto = conclave.button('Auto');
+  await expect(auto).toHaveAttribute('aria-pressed', 'true');
+  await page.keyboard.press('+');
+  await expect(auto).toHaveAttribute('aria-pressed', 'false');
+  await conclave.button('Slower').click();
+  await page.keyboard.press('0');
+  await expect(auto).toHaveAttribute('aria-pressed', 'true');
+});
+
+test(
+  "shows the Auto speed while paused, and its reason only during playback",
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const pace = page.getByRole('group', { name: 'Speed' });
+    await conclave.open((await findStateMoment('rest', 'raft', 5)).fragment);
+    await expect(pace).toContainText(/50 ms\/s\s*adapts to activity/);
+    await conclave.button('Play').click();
+    await expect(pace).toContainText(/ms\/s\s*(quiet|slow)/);
+    await conclave.openWithFullLoad((await findStateMoment('election', 'raft', 5)).fragment);
+    await expect(pace).toContainText(/8 ms\/s\s*adapts to activity/);
+    await expect(pace).not.toContainText('slow');
+  },
+);
+
+test("All shows the messages that Focus de-emphasizes", SLOW, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const rest = await findStateMoment('rest', 'raft', 5);
+  await conclave.open(rest.fragment);
+  await expect(page.getByText(/^in flight: .*(small|hidden)$/)).toBeVisible();
+  await conclave.button('All').click();
+  await expect(page.getByText(/^in flight: \d+ large$/)).toBeVisible();
+});
+
+test("shows the time and event count, and jumps to a typed event or time", async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const election = await findStateMoment('election', 'raft', 5);
+  await conclave.open(election.fragment);
+  const clock = page.getByRole('button', { name: new RegExp(`event ${election.event}$`) });
+  await expect(clock).toHaveAccessibleName(/Simulated time.* ms/);
+  await clock.click();
+  const dialog = page.getByRole('dialog', { name: 'Go to' });
+  const event = dialog.getByRole('textbox', { name: 'Event' });
+  await expect(event).toBeFocused();
+  await expect(event).toHaveValue(String(election.event));
+  await event.fill('100');
+  await page.keyboard.press('Enter');
+  await expect(dialog).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /event 100$/ })).toBeFocused();
+  await expect.poll(() => conclave.getLinkInUrl()?.at?.event).toBe(100);
+
+  await page.keyboard.press('g');
+  await dialog.getByRole('textbox', { name: 'Time' }).fill('soon');
+  await dialog.getByRole('button', { name: 'Go to this time' }).click();
+  await expect(dialog.getByRole('alert')).toContainText('Enter a time from 0 to');
+  await dialog.getByRole('textbox', { name: 'Time' }).fill('2,5 s');
+  await page.keyboard.press('Enter');
+  await expect(dialog.getByRole('alert')).toContainText('“2,5 s” could mean 2.5 or 25.');
+  await dialog.getByRole('textbox', { name: 'Time' }).fill('2.5 s');
+  await page.keyboard.press('Enter');
+  await conclave.expectMs(2_500_000);
+});
+
+test("the leader bar legend explains its markers and restores focus on close", SLOW, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  const opener = conclave.button('Leader bar legend');
+  await opener.click();
+  const dialog = page.getByRole('dialog', { name: 'Leader bar legend' });
+  for (const label of ['no leader', 'a node crashed', 'believes it is the leader']) {
+    await expect(dialog.getByText(label)).toBeVisible();
+  }
+  const { violations } = await new AxeBuilder({ page }).include('[role=dialog]').analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+  await page.keyboard.press('Escape');
+  await expect(opener).toBeFocused();
+});
+
+test("the leader bar's accessible text distinguishes the leader from a paused stale leader", async ({
+  page,
+}) => {
+  const { fragment } = await findFirstMoment(
+    {
+      v: 2,
+      algorithm: 'raft',
+      nodes: 5,
+      seed: '7',
+      initial: { leader: 'n1' },
+      commands: [{ atMs: 500, do: 'pause', node: 'n1' }],
+    },
+    ({ world }) => world.leaderships.length === 2,
+  );
+  const conclave = new ConclavePage(page);
+  await conclave.open(fragment);
+  await expect(conclave.leaderBar).toHaveAttribute(
+    'aria-valuetext',
+    /ms, n[2-5] is the leader \(stale: n1\)$/,
+  );
+});

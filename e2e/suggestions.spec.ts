@@ -1,0 +1,139 @@
+/**
+ * Tests the sequence of suggestions by mouse, keyboard and touch. They appear one at a time and
+ * disappear once followed or dismissed. Also tests the remedy offered for a stuck run.
+ */
+import type { Page } from 'playwright/test';
+import { expect, SLOW, test } from './support/fixtures';
+import { ConclavePage } from './support/conclavePage';
+
+const SEE_WHY = /^See why n\d won\.$/;
+
+async function getVisibleSuggestions(page: Page): Promise<readonly string[]> {
+  const all = page.getByRole('button', {
+    name: /^(Start here|Crash the leader|Crash n\d|See why|Isolate n\d|Restart n\d|Share this run)/,
+  });
+  return all.allTextContents();
+}
+
+/** `press` activates a button by click, key or tap. */
+async function followAllSuggestions(page: Page, press: (name: RegExp) => Promise<void>): Promise<void> {
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  const first = await conclave.leader();
+  expect(await getVisibleSuggestions(page)).toEqual(['Start here']);
+  await press(/^Not now$/);
+  expect(await getVisibleSuggestions(page)).toEqual(['Crash the leader.']);
+
+  await press(/^Crash the leader\.$/);
+  await expect(conclave.node(first)).toHaveAccessibleName(`${first}: crashed`);
+  // The "See why" suggestion appears only after playback has elected a new leader.
+  await expect(conclave.leaders).toHaveCount(1, { timeout: 20_000 });
+  await expect(page.getByRole('button', { name: SEE_WHY })).toBeVisible();
+  const second = await conclave.leader();
+  expect(await getVisibleSuggestions(page)).toEqual([`See why ${second} won.`]);
+
+  await press(SEE_WHY);
+  await conclave.expectPlaying(false);
+  await expect(conclave.details).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Why', selected: true })).toBeVisible();
+  await expect(conclave.caption).toContainText(second);
+  await page.keyboard.press('Escape');
+  await expect(conclave.details).toHaveCount(0);
+  // If the playhead is before the election, "Skip to the next leader" is offered first.
+  const next = page.locator('.next').getByRole('button', { name: 'Skip to the next leader' });
+  if (await next.isVisible()) await press(/^Skip to the next leader$/);
+  expect(await getVisibleSuggestions(page)).toEqual([`Isolate ${second} from the other nodes.`]);
+
+  await press(/^Isolate n\d from the other nodes\.$/);
+  await expect(conclave.node(first), 'nothing is taken back').toHaveAccessibleName(
+    `${first}: crashed`,
+  );
+  await expect.poll(() => conclave.getUserCommands().map((act) => act['do'])).toEqual(['crash', 'partition']);
+  await expect
+    .poll(async () => (await conclave.leaders.count()) === 1 && conclave.leader(), {
+      message: 'the others choose another',
+      timeout: 20_000,
+    })
+    .not.toBe(second);
+  expect(await getVisibleSuggestions(page)).toEqual(['Share this run as a link.']);
+
+  await press(/^Share this run as a link\.$/);
+  await expect(conclave.dialog.getByRole('textbox', { name: 'Link' })).toHaveValue(/#s=/);
+  await page.keyboard.press('Escape');
+  expect(await getVisibleSuggestions(page)).toEqual([]);
+}
+
+// Each test plays two elections at Auto speed.
+test.describe.configure({ timeout: 90_000 });
+
+test("follows all suggestions by mouse", SLOW, async ({ page }) => {
+  await followAllSuggestions(page, (name) => page.getByRole('button', { name }).first().click());
+});
+
+test("follows all suggestions by keyboard", SLOW, async ({ page }) => {
+  await followAllSuggestions(page, async (name) => {
+    const button = page.getByRole('button', { name }).first();
+    for (let presses = 0; presses < 80; presses += 1) {
+      if (await button.evaluate((element) => element === document.activeElement)) break;
+      await page.keyboard.press('Tab');
+    }
+    await expect(button).toBeFocused();
+    await page.keyboard.press('Enter');
+  });
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test("follows all suggestions by touch", SLOW, async ({ page }) => {
+    await followAllSuggestions(page, (name) => page.getByRole('button', { name }).first().tap());
+  });
+});
+
+test(
+  "dismissing a suggestion shows the next one, and a reload resets them",
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    await conclave.button('Not now').click();
+    expect(await getVisibleSuggestions(page)).toEqual(['Crash the leader.']);
+    await conclave.button('Not now').click();
+    expect(await getVisibleSuggestions(page)).toHaveLength(1);
+    expect((await getVisibleSuggestions(page))[0]).toMatch(SEE_WHY);
+    await conclave.button('Not now').click();
+    expect((await getVisibleSuggestions(page))[0]).toMatch(/^Isolate n\d/);
+    await conclave.button('Not now').click();
+    expect(await getVisibleSuggestions(page)).toEqual(['Share this run as a link.']);
+    await conclave.button('Not now').click();
+    expect(await getVisibleSuggestions(page)).toEqual([]);
+    await page.reload();
+    await expect(conclave.button('Start here')).toBeVisible();
+  },
+);
+
+test("a suggestion disappears when the user performs its action directly", async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  await conclave.button('Not now').click();
+  await page.keyboard.press('c');
+  await expect(conclave.button('Crash the leader.')).toHaveCount(0);
+});
+
+test(
+  "when all nodes are down, the caption says so and a button restarts one",
+  SLOW,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await conclave.open();
+    await conclave.pause();
+    for (const digit of ['1', '2', '3', '4', '5']) {
+      await page.keyboard.press(digit);
+      await page.keyboard.press('c');
+    }
+    await expect(conclave.caption).toContainText('All nodes are down');
+    const restartButton = page.getByRole('button', { name: /^Restart n\d$/ });
+    await restartButton.click();
+    await expect(conclave.caption).not.toContainText('All nodes are down');
+  },
+);

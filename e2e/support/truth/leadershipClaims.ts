@@ -1,0 +1,221 @@
+/**
+ * Claims about leaders, votes, rejections and links, and their checks. The caption, the cluster
+ * view and the legend must all imply the same leader status.
+ */
+import type { LeaderStatus, ExpectedLeadership } from './expectedLeadership';
+
+/**
+ * How a link is drawn: up (`whole`), down in both directions (`cut`) or up in one direction
+ * (`open`).
+ */
+export type LinkStyle = 'whole' | 'cut' | 'open';
+
+export type LeadershipClaim =
+  /** The node believes it is the leader, and its status is one of these. */
+  | { readonly on: 'crown'; readonly node: string; readonly among: readonly LeaderStatus[] }
+  /** The legend explains exactly these leader statuses. */
+  | { readonly on: 'crowns'; readonly are: readonly LeaderStatus[] }
+  /** The votes, such as `n1 yes, n2 pending`, or `yes pending` if there is no space for names. */
+  | { readonly on: 'ballot'; readonly node: string; readonly is: readonly string[] }
+  /** The filled fraction of the vote gauge, and the fraction needed to win. */
+  | {
+      readonly on: 'gauge';
+      readonly node: string;
+      readonly filled: number;
+      readonly wins: number;
+    }
+  /** Supporters and the number needed, such as `1/3`. */
+  | { readonly on: 'backers'; readonly node: string; readonly is: string }
+  /** Whether the node follows a different leader than most nodes do. */
+  | { readonly on: 'odd'; readonly node: string; readonly is: boolean }
+  /** Whether a message with this label on one of these links is a rejection. */
+  | {
+      readonly on: 'refusal';
+      readonly word: string;
+      readonly ways: readonly string[];
+      readonly is: boolean;
+      /**
+       * The number of messages drawn with this label and shape. A grant and a rejection share a
+       * label and may be side by side.
+       */
+      readonly count: number;
+    }
+  | { readonly on: 'link'; readonly from: string; readonly to: string; readonly is: LinkStyle }
+  /** Whether any link is drawn as cut. */
+  | { readonly on: 'torn'; readonly is: boolean }
+  /**
+   * The cut links: `n1>n2` for one direction, or `n1|n2` for either. With `all`, no other link is
+   * cut.
+   */
+  | { readonly on: 'cuts'; readonly are: readonly string[]; readonly all: boolean }
+  /** In a ring, `from` sends to `to`. `skips` means that `to` is not its direct successor. */
+  | { readonly on: 'step'; readonly from: string; readonly to: string; readonly skips: boolean }
+  /** Whether any node is seeking leadership. */
+  | { readonly on: 'asked'; readonly is: boolean }
+  /** The algorithm, node count and seed shown in the header. */
+  | { readonly on: 'setup'; readonly is: readonly string[] };
+
+const LEADERSHIP_CLAIM_TYPES: ReadonlySet<string> = new Set<LeadershipClaim['on']>([
+  ...(['crown', 'crowns', 'ballot', 'gauge', 'backers', 'odd', 'refusal', 'link'] as const),
+  ...(['torn', 'cuts', 'step', 'asked', 'setup'] as const),
+]);
+
+export function isLeadershipClaim<T extends { readonly on: string }>(claim: T): claim is T & LeadershipClaim {
+  return LEADERSHIP_CLAIM_TYPES.has(claim.on);
+}
+
+const formatList = (all: readonly string[]): string => all.join(', ') || 'none';
+
+export function formatLeadershipClaim(claim: LeadershipClaim): string {
+  switch (claim.on) {
+    case 'crown':
+      return `the crown of ${claim.node}: ${claim.among.join(' or ')}`;
+    case 'crowns':
+      return `crowns explained: ${formatList(claim.are)}`;
+    case 'ballot':
+      return `${claim.node} has counted ${formatList(claim.is)}`;
+    case 'gauge':
+      return `the gauge of ${claim.node} stands at ${claim.filled} and wins at ${claim.wins}`;
+    case 'backers':
+      return `${claim.node} has ${claim.is} behind it`;
+    case 'odd':
+      return `${claim.node} believes ${claim.is ? 'something else than' : 'what'} most do`;
+    case 'refusal':
+      return `“${claim.word}” near ${formatList(claim.ways)} is ${claim.is ? 'a' : 'no'} refusal`;
+    case 'link':
+      return `the link ${claim.from}>${claim.to} is ${claim.is}`;
+    case 'torn':
+      return claim.is ? 'a link is cut' : 'no link is cut';
+    case 'cuts':
+      return `cut: ${formatList(claim.are)}`;
+    case 'step':
+      return `${claim.from} sends to ${claim.to}${claim.skips ? ', past others' : ''}`;
+    case 'asked':
+      return claim.is ? 'somebody asks for the lead' : 'nobody has asked for the lead';
+    case 'setup':
+      return `what runs: ${formatList(claim.is)}`;
+  }
+}
+
+/** The expected state needed to check leadership claims. */
+export interface LeadershipContext {
+  readonly standing: ExpectedLeadership;
+  /** The messages in flight, with their labels and whether each is a rejection or a request. */
+  readonly flights: readonly {
+    readonly way: string;
+    readonly words: readonly string[];
+    readonly refuses: boolean;
+    readonly asks: boolean;
+  }[];
+  /** True if `node` has received this reply since it started its current attempt. */
+  readonly heard: (voter: string, node: string, says: 'yes' | 'no') => boolean;
+  readonly setup: readonly string[];
+}
+
+/** A tenth of a pixel on the rim of the smallest gauge. */
+const GAUGE_TOLERANCE = 0.008;
+
+/** Returns the actual value, or null if the claim is true. */
+export function checkLeadershipClaim(claim: LeadershipClaim, context: LeadershipContext): string | null {
+  const { standing, flights, setup } = context;
+  switch (claim.on) {
+    case 'crown': {
+      const crown = standing.crowns.get(claim.node);
+      return crown !== undefined && claim.among.includes(crown) ? null : (crown ?? 'it has none');
+    }
+    case 'crowns': {
+      const shownCrowns = [...standing.crowns].filter(([id]) => standing.leading.has(id));
+      const are = [...new Set(shownCrowns.map(([, crown]) => crown))].sort();
+      return actualUnless(are.join() === [...claim.are].sort().join(), formatList(are));
+    }
+    case 'ballot':
+      return checkVotes(claim.node, claim.is, context);
+    case 'gauge': {
+      const { votes = [], wins = 0 } = standing.ballots.get(claim.node) ?? {};
+      const yes = votes.filter((vote) => vote.endsWith(' yes')).length / votes.length;
+      const isTrue =
+        Math.abs(yes - claim.filled) < GAUGE_TOLERANCE &&
+        Math.abs(((wins / votes.length) % 1) - (claim.wins % 1)) < GAUGE_TOLERANCE;
+      return actualUnless(isTrue, `${yes}, ${wins / votes.length}`);
+    }
+    case 'backers': {
+      const are = standing.backers.get(claim.node) ?? 'nobody';
+      return actualUnless(are === claim.is, are);
+    }
+    case 'odd':
+      return actualUnless(
+        standing.odd.has(claim.node) === claim.is,
+        claim.is ? 'it does not' : 'it does',
+      );
+    case 'refusal': {
+      const same = flights.filter(
+        ({ words, refuses }) => words.includes(claim.word) && refuses === claim.is,
+      );
+      const isSo = same.length >= claim.count && same.some(({ way }) => claim.ways.includes(way));
+      return actualUnless(isSo, claim.is ? 'none such refuses' : 'it refuses');
+    }
+    case 'link': {
+      const [there, back] = [`${claim.from}>${claim.to}`, `${claim.to}>${claim.from}`].map(
+        (way) => !standing.cuts.has(way),
+      );
+      const is = there && back ? 'whole' : there ? 'open' : back ? 'open the other way' : 'cut';
+      return actualUnless(is === claim.is, is);
+    }
+    case 'torn':
+      return actualUnless(standing.cuts.size > 0 === claim.is, formatList([...standing.cuts]));
+    case 'cuts': {
+      const isCut = (way: string): boolean => {
+        const [a, b] = way.split(/[|>]/);
+        return (
+          standing.cuts.has(`${a}>${b}`) || (way.includes('|') && standing.cuts.has(`${b}>${a}`))
+        );
+      };
+      const isTrue =
+        claim.are.every(isCut) && (!claim.all || claim.are.length === standing.cuts.size);
+      return actualUnless(isTrue, formatList([...standing.cuts]));
+    }
+    case 'step': {
+      const passed = getNodesBetween(standing.order, claim.from, claim.to);
+      return actualUnless(passed.length > 0 === claim.skips, `between them stand ${formatList(passed)}`);
+    }
+    case 'asked': {
+      const asks = standing.asking.length > 0 || flights.some((one) => one.asks);
+      return actualUnless(asks === claim.is, asks ? 'somebody does' : 'nobody does');
+    }
+    case 'setup':
+      return actualUnless(claim.is.join() === setup.join(), formatList(setup));
+  }
+}
+
+/** Returns the nodes between `from` and `to` in ring order. */
+function getNodesBetween(order: readonly string[], from: string, to: string): readonly string[] {
+  const start = order.indexOf(from);
+  const rotated = [...order.slice(start + 1), ...order.slice(0, start + 1)];
+  return rotated.slice(0, rotated.indexOf(to));
+}
+
+/**
+ * Checks that the drawn votes match the node's count, and that the node has received each of them.
+ */
+function checkVotes(
+  node: string,
+  painted: readonly string[],
+  { standing, heard }: LeadershipContext,
+): string | null {
+  const votes = standing.ballots.get(node)?.votes ?? [];
+  const isNamed = painted.some((vote) => vote.includes(' '));
+  const counted = isNamed ? votes : votes.map((vote) => vote.split(' ')[1]);
+  if (counted.join() !== painted.join()) return formatList(votes);
+  const unreceived = votes.filter((vote) => {
+    const [voter = '', says] = vote.split(' ');
+    if (voter === node || says === 'pending') return false;
+    // Bully counts a missing reply as a no.
+    const isSilence = says === 'no' && standing.algorithm === 'bully';
+    return !isSilence && !heard(voter, node, says === 'yes' ? 'yes' : 'no');
+  });
+  return unreceived.length === 0 ? null : `no such answer has come: ${formatList(unreceived)}`;
+}
+
+function actualUnless(isTrue: boolean, actual: string): string | null {
+  return isTrue ? null : actual;
+}

@@ -1,0 +1,94 @@
+/**
+ * Extracts claims from the leader bar: what is drawn under the playhead, and its accessible text.
+ */
+import type { UiClaim } from './uiClaims';
+import type { HorizontalSpan, PageSnapshot } from './pageSnapshot';
+
+/**
+ * Closer than this to an edge, the state is uncertain, because bands are drawn at least 3 px wide.
+ */
+const EDGE_PX = 3.6;
+/** Each leader gets one of six tints and four patterns, based on its node index. */
+const TINTS = 6;
+const PATTERNS = 4;
+
+export function readLeaderBar({ strip, nodes }: PageSnapshot): readonly UiClaim[] {
+  const by = 'strip';
+  const { bands, gaps, crowds, lines, headX } = strip;
+  if (crowds.some((crowd) => touches(crowd, headX))) return [];
+  const ids = nodes.map(({ id }) => id);
+  const claims: UiClaim[] = [];
+  const sure: string[] = [];
+  const maybe: string[] = [];
+  for (const band of bands) {
+    const matchingIds = ids.filter((_, index) => hasBandStyle(index, band.tint, band.pattern));
+    const [leader] = matchingIds;
+    const isNamed = band.label === '' || matchingIds.includes(band.label);
+    if (leader === undefined || !isNamed) {
+      claims.push({ by, on: 'unreadable', text: `a band of tint ${band.tint}, ${band.label}` });
+    } else if (covers(band, headX)) sure.push(band.label || leader);
+    else if (touches(band, headX)) maybe.push(band.label || leader);
+  }
+  claims.push({ by, on: 'leaders', sure: unique(sure), maybe: unique(maybe) });
+  // When a second leader appears, the first continues in an unlabeled half-height band.
+  const continuesToPlayhead = ({ tint, pattern }: (typeof bands)[number]): boolean =>
+    bands.some(
+      (one) => one.tint === tint && one.pattern === pattern && one.x + one.width > headX - EDGE_PX,
+    );
+  for (const { said, ...box } of bands.filter((band) => !continuesToPlayhead(band))) {
+    const isOver = box.x + box.width <= headX - EDGE_PX;
+    const isWrong = isOver ? said === 'is' : covers(box, headX) && said === 'was';
+    if (isWrong)
+      claims.push({
+        by,
+        on: 'unreadable',
+        text: `“${said}” of what is ${isOver ? '' : 'not '}over`,
+      });
+  }
+  const isLeaderless = gaps.some((gap) => covers(gap, headX)) && maybe.length === 0;
+  if (isLeaderless) claims.push({ by, on: 'leaders', sure: [], maybe: [] });
+  const parseNodeId = (tip: string): string => /^(\w+) believe/.exec(tip)?.[1] ?? tip;
+  const up = lines.filter(({ down }) => !down);
+  claims.push({
+    by,
+    on: 'pretenders',
+    sure: unique(up.filter((line) => covers(line, headX)).map(({ tip }) => parseNodeId(tip))),
+    maybe: unique(up.filter((line) => touches(line, headX)).map(({ tip }) => parseNodeId(tip))),
+  });
+  for (const line of lines) {
+    if (line.down && covers(line, headX))
+      claims.push({ by, on: 'up', node: parseNodeId(line.tip), is: false });
+  }
+  return claims;
+}
+
+/**
+ * Parses a time such as `612 ms, ` followed by `n3 is the leader`, `n1, n3 are leaders`, `n3 is the
+ * leader (stale: n1)` or `no leader`.
+ */
+export function readLeaderBarText({ strip }: PageSnapshot): readonly UiClaim[] {
+  const by = 'strip in words';
+  const [, ms, who = ''] = /^([\d,.]+) ms, (.*)$/.exec(strip.words) ?? [];
+  if (ms === undefined) return [{ by, on: 'unreadable', text: strip.words }];
+  const instant: UiClaim = { by, on: 'instant', ms: Number(ms.replaceAll(',', '')), within: 0.051 };
+  if (who === 'no leader') return [instant, { by, on: 'leaders', sure: [], maybe: [] }];
+  // A stale leader still counts as established.
+  const seated = who.replace(/ is the leader \(stale: (.*)\)$/, ', $1 are leaders');
+  const leaders = /^(.*) (?:is the leader|are leaders)$/.exec(seated)?.[1];
+  if (leaders === undefined) return [instant, { by, on: 'unreadable', text: strip.words }];
+  return [instant, { by, on: 'leaders', sure: leaders.split(', '), maybe: [] }];
+}
+
+function hasBandStyle(index: number, tint: number, pattern: number): boolean {
+  return (index % TINTS) + 1 === tint && (Math.floor(index / TINTS) + index) % PATTERNS === pattern;
+}
+
+function covers({ x, width }: HorizontalSpan, at: number): boolean {
+  return x <= at - EDGE_PX && x + width >= at + EDGE_PX;
+}
+
+function touches({ x, width }: HorizontalSpan, at: number): boolean {
+  return !covers({ x, width }, at) && x <= at + EDGE_PX && x + width >= at - EDGE_PX;
+}
+
+const unique = (ids: readonly string[]): readonly string[] => [...new Set(ids)];

@@ -1,0 +1,69 @@
+/** Extracts claims from a node description such as `n1: follower, term 1, follows n3, paused`. */
+import type { UiClaim, UiArea } from './uiClaims';
+
+type Phrases = readonly (readonly [
+  RegExp,
+  (id: string, match: RegExpExecArray) => readonly ClaimWithoutArea[],
+])[];
+type ClaimWithoutArea = UiClaim extends infer C ? (C extends UiClaim ? Omit<C, 'by'> : never) : never;
+
+const BELIEFS: Phrases = [
+  [
+    /^is the leader$/,
+    (node) => [
+      { on: 'seated', node, is: true },
+      { on: 'believes', node, is: node },
+    ],
+  ],
+  [
+    /^claims leadership$/,
+    (node) => [
+      { on: 'seated', node, is: false },
+      { on: 'believes', node, is: node },
+    ],
+  ],
+  [/^believes it is the leader$/, (node) => [{ on: 'believes', node, is: node }]],
+  [/^follows (\w+)$/, (node, [, is = '']) => [{ on: 'believes', node, is }]],
+  [/^no known leader$/, (node) => [{ on: 'believes', node, is: null }]],
+];
+
+const VOTES = /^has (\d+ of \d+)\b/;
+const BADGE = /^[a-z]+ \d+$/;
+
+/**
+ * `description` excludes the node's name. A crashed node yields only that claim. Otherwise, the
+ * text before the badge and the belief is the role.
+ */
+export function readNodeDescription(by: UiArea, node: string, description: string): readonly UiClaim[] {
+  const parts = description.split(', ');
+  if (/^(crashed|down)$/.test(parts[0] ?? '')) return [{ by, on: 'up', node, is: false }];
+  const claims: UiClaim[] = [
+    { by, on: 'up', node, is: true },
+    { by, on: 'paused', node, is: parts.includes('paused') },
+  ];
+  const believes = parts.flatMap((part) => readBelief(by, node, part));
+  // A service's servers, clients without a session and workload nodes (bank, customers) may follow
+  // no leader.
+  const mayFollowNobody = /^[abcdsu]\d+$/.test(node);
+  if (believes.length === 0 && !mayFollowNobody)
+    claims.push({ by, on: 'unreadable', text: `${node}: ${description}` });
+  // A role can itself contain a comma.
+  const roleEnd = parts.findIndex((part) => BADGE.test(part) || readBelief(by, node, part).length > 0);
+  const role = parts.slice(0, Math.max(0, roleEnd)).join(', ');
+  if (role === '') return [...claims, ...believes];
+  const badge = parts.find((part) => BADGE.test(part));
+  const votes = parts.map((part) => VOTES.exec(part)?.[1]).find(Boolean);
+  claims.push({ by, on: 'role', node, is: role === 'starting' ? '' : role });
+  claims.push({ by, on: 'badge', node, is: badge ?? '' });
+  // The Node panel does not show the vote count.
+  if (by !== 'panel') claims.push({ by, on: 'votes', node, is: votes ?? '' });
+  return [...claims, ...believes];
+}
+
+function readBelief(by: UiArea, node: string, part: string): readonly UiClaim[] {
+  for (const [pattern, claims] of BELIEFS) {
+    const match = pattern.exec(part);
+    if (match !== null) return claims(node, match).map((claim) => ({ ...claim, by }) as UiClaim);
+  }
+  return [];
+}

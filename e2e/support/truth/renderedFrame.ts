@@ -1,0 +1,44 @@
+/**
+ * Serializes a rendered frame for exact comparison: every attribute in the cluster view and the
+ * leader bar, and every canvas call of the timeline.
+ */
+import type { Page } from 'playwright/test';
+import type { CanvasCall } from './canvasRecorder';
+
+export interface RenderedFrame {
+  readonly stage: readonly string[];
+  readonly strip: readonly string[];
+  readonly timeline: readonly string[];
+}
+
+export async function captureRenderedFrame(page: Page): Promise<RenderedFrame> {
+  return page.evaluate(serializeFrame);
+}
+
+/** Runs in the page. Skips hidden and empty elements, which are only placeholders for reuse. */
+function serializeFrame(): RenderedFrame {
+  const serialize = (element: Element, depth: number, found: string[]): readonly string[] => {
+    const { attributes, children } = element;
+    if (element.getAttribute('display') === 'none' || element.getAttribute('d') === '')
+      return found;
+    const attributeList = [...attributes]
+      // Keyboard focus order is not part of the rendering.
+      .filter(({ name }) => name !== 'tabindex')
+      .map(({ name, value }) => `${name}=${value}`)
+      .sort();
+    const text = children.length === 0 ? (element.textContent ?? '') : '';
+    found.push(`${' '.repeat(depth)}${element.tagName} ${attributeList.join(' ')} ${text}`);
+    for (const child of children) serialize(child, depth + 1, found);
+    return found;
+  };
+  const stage = document.querySelector('svg[data-us]');
+  const strip = document.querySelector('.strip svg');
+  const canvas = document.querySelector<HTMLCanvasElement>('#timeline canvas');
+  const { drawnOn } = window as unknown as { drawnOn?: (canvas: HTMLCanvasElement) => CanvasCall[] };
+  if (stage === null || strip === null || canvas === null) throw new Error('not all is open');
+  return {
+    stage: serialize(stage, 0, []),
+    strip: serialize(strip, 0, []),
+    timeline: (drawnOn?.(canvas) ?? []).map((drawn) => JSON.stringify(drawn)),
+  };
+}

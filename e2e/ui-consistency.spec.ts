@@ -1,0 +1,215 @@
+/**
+ * At random times in random runs, checks that everything the page shows about roles, leaders,
+ * terms, liveness and messages matches the same run simulated in Node. The readers use only what is
+ * rendered, not the page's code. The last tests inject about 40 errors to prove that mismatches are
+ * detected.
+ */
+import type { Page } from 'playwright/test';
+import type { Scenario } from '../src/scenario/types';
+import { ConclavePage } from './support/conclavePage';
+import type { KernelState } from './support/runMoments';
+import { getSelfDeclaredLeaders, findFirstMoment } from './support/runMoments';
+import { expect, slowUnless, test } from './support/fixtures';
+import { TimelinePage } from './support/timelinePage';
+import { recordCanvasCalls } from './support/truth/canvasRecorder';
+import type { InjectedError } from './support/truth/injectedErrors';
+import { injectGeneralErrors } from './support/truth/injectedErrors';
+import { injectLeaderErrors, injectVoteErrors } from './support/truth/injectedLeadershipErrors';
+import { injectIdErrors, injectNodeKindErrors } from './support/truth/injectedAlgorithmErrors';
+import { findPlaybackMismatches, captureDuringPlayback } from './support/truth/checkDuringPlayback';
+import type { PageSnapshot } from './support/truth/pageSnapshot';
+import { capturePageSnapshot } from './support/truth/pageSnapshot';
+import { readAllClaims, findMismatches } from './support/truth/findMismatches';
+import { CaptionVerifier, findCaptionErrors } from './support/truth/captionVerifier';
+import { ReferenceRun } from './support/truth/referenceRun';
+import type { RandomRun } from './support/truth/randomRuns';
+import { SAMPLES_PER_RUN, UI_SETTLE_MS, generateRandomRun, openRandomRun, seekRandomly } from './support/truth/randomRuns';
+
+/** Each sample is one run at one time. The `matrix` deep tests check 1,000 in total. */
+const DEFAULT_SAMPLES = { matrix: 200, left: 55 }[process.env['E2E_DEEP'] ?? ''] ?? 25;
+const SAMPLES_PER_SHARD = Number(process.env['ONE_TRUTH_PAIRS'] ?? DEFAULT_SAMPLES);
+const SHARDS = 5;
+/** Change this to test different runs. */
+const FIRST_RUN = Number(process.env['ONE_TRUTH_FIRST'] ?? 0);
+/** The gap between the run numbers of consecutive shards. */
+const SHARD_OFFSET = 1003;
+
+/** The leader and one other node are partitioned off, and the majority elects a new leader. */
+const TWO_LEADERS: Scenario = {
+  v: 2,
+  algorithm: 'raft',
+  nodes: 5,
+  seed: '3',
+  commands: [{ atMs: 1200, do: 'partition', groups: [['leader', 'any'], ['rest']] }],
+  view: { messages: 'all' },
+};
+
+/** A narrow timeout range makes two candidates request votes at once. */
+const SPLIT_VOTE: Scenario = {
+  v: 2,
+  algorithm: 'raft',
+  nodes: 5,
+  seed: '3',
+  params: { electionTimeoutMs: [150, 160] },
+  view: { messages: 'all' },
+};
+
+test.use({
+  isolatedContext: true,
+  viewport: { width: 1440, height: 1000 },
+  contextOptions: { reducedMotion: 'reduce' },
+});
+
+/** Opens the page with the timeline and the Node panel visible. */
+async function openAll(page: Page): Promise<ConclavePage> {
+  await page.clock.install();
+  await recordCanvasCalls(page);
+  const conclave = new ConclavePage(page);
+  await conclave.open();
+  await new TimelinePage(conclave).open();
+  await conclave.button('Why').click();
+  await page.getByRole('tab', { name: 'Node' }).click();
+  return conclave;
+}
+
+/** Returns the mismatches that remain after the page has had time to update. */
+async function findPausedMismatches(page: Page, randomRun: RandomRun, first: PageSnapshot): Promise<readonly string[]> {
+  let snapshot = first;
+  let found = findMismatches(snapshot, randomRun.run.at(snapshot.us));
+  for (let again = 0; again < 3 && found.length > 0; again += 1) {
+    await page.clock.runFor(UI_SETTLE_MS);
+    snapshot = await capturePageSnapshot(page);
+    found = findMismatches(snapshot, randomRun.run.at(snapshot.us));
+  }
+  const messages = [...found.map((lie) => lie.said), ...findCaptionErrors(snapshot, randomRun.sworn)];
+  return told(randomRun, snapshot, messages);
+}
+
+/** Plays for a moment and returns the mismatches seen during playback. */
+async function findPlayingMismatches(page: Page, randomRun: RandomRun): Promise<readonly string[]> {
+  const snapshot = await captureDuringPlayback(page);
+  const messages = findPlaybackMismatches(snapshot, randomRun.run, randomRun.sworn) ?? [];
+  await page.clock.runFor(UI_SETTLE_MS);
+  return told(
+    randomRun,
+    snapshot,
+    messages.map((lie) => `in play: ${lie}`),
+  );
+}
+
+function told(randomRun: RandomRun, { us }: PageSnapshot, messages: readonly string[]): readonly string[] {
+  if (messages.length === 0) return [];
+  const where = `${randomRun.name}, ${us / 1000} ms`;
+  return [...messages.map((lie) => `${where}: ${lie}`), `  to see it, open and seek: ${randomRun.fragment}`];
+}
+
+for (let share = 0; share < SHARDS; share += 1) {
+  const deep = { tag: share === 0 && DEFAULT_SAMPLES < 200 ? ['@long'] : ['@deep'] };
+  const name = `everything on the page says the same, and it is so (${share + 1} of ${SHARDS})`;
+  test(name, deep, async ({ page }) => {
+    test.setTimeout(400_000);
+    const conclave = await openAll(page);
+    const wrong: string[] = [];
+    const told = new Map<string, { pairs: number; claims: number }>();
+    let pairs = 0;
+    // Each shard cycles through all algorithms, starting at a different one.
+    for (let number = FIRST_RUN + share * SHARD_OFFSET; pairs < SAMPLES_PER_SHARD; number += 1) {
+      const randomRun = await generateRandomRun(number);
+      if (randomRun === null) continue;
+      await openRandomRun(conclave, randomRun);
+      for (let instant = 0; instant < SAMPLES_PER_RUN && pairs < SAMPLES_PER_SHARD; instant += 1) {
+        const snapshot: PageSnapshot = await capturePageSnapshot(page);
+        const known = told.get(randomRun.form) ?? { pairs: 0, claims: 0 };
+        const claims = known.claims + readAllClaims(snapshot).length;
+        told.set(randomRun.form, { pairs: known.pairs + 1, claims });
+        wrong.push(...(await findPausedMismatches(page, randomRun, snapshot)));
+        const isLast = instant === SAMPLES_PER_RUN - 1;
+        if (isLast) wrong.push(...(await findPlayingMismatches(page, randomRun)));
+        pairs += 1;
+        await seekRandomly(conclave, snapshot, randomRun.draws);
+      }
+    }
+    for (const [form, { pairs: seen, claims }] of told) {
+      const mismatchCount = wrong.filter((line) => line.startsWith(`${form},`)).length;
+      console.log(`${form}: ${seen} pairs, ${claims} claims, ${mismatchCount} of them false`);
+    }
+    expect(wrong.slice(0, 60).join('\n'), `${wrong.length} claims are not so`).toBe('');
+  });
+}
+
+/** A scenario, the moment to open it at and the errors to inject there. */
+interface InjectionCase {
+  readonly scenario: Scenario;
+  readonly seen: (instant: KernelState) => boolean;
+  readonly lies: (snapshot: PageSnapshot) => readonly InjectedError[];
+}
+
+const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
+  'two leaders': {
+    scenario: TWO_LEADERS,
+    seen: ({ us, world, flights }) => {
+      const [seat] = world.leaderships;
+      const isSettled = seat !== undefined && us > seat.sinceUs + 20_000 && us > 1_200_000;
+      return isSettled && getSelfDeclaredLeaders(world).length > 1 && flights().length > 1;
+    },
+    lies: (snapshot) => [...injectGeneralErrors(snapshot), ...injectLeaderErrors(snapshot)],
+  },
+  'a vote refused': {
+    scenario: SPLIT_VOTE,
+    seen: ({ us, flights }) =>
+      flights().some(({ message, sentUs }) => sentUs === us && message['granted'] === false),
+    lies: injectVoteErrors,
+  },
+  'ids on a ring': {
+    scenario: { v: 2, algorithm: 'ring', nodes: 5, seed: '3', view: { messages: 'all' } },
+    seen: ({ us, story }) => story().length > 1 && us > story()[0]!.sentUs,
+    lies: injectIdErrors,
+  },
+  'servers and clients': {
+    scenario: {
+      v: 2,
+      algorithm: 'chubby',
+      nodes: 5,
+      seed: '3',
+      view: { messages: 'all', select: 'c1' },
+    },
+    seen: ({ world, flights }) => world.leaderships.length > 0 && flights().length > 1,
+    lies: injectNodeKindErrors,
+  },
+};
+
+for (const [what, injection] of Object.entries(INJECTION_CASES)) {
+  test(
+    `detects an error injected into any one part of the page: ${what}`,
+    slowUnless(what === 'two leaders'),
+    async ({ page }) => {
+      test.setTimeout(120_000);
+      const conclave = await openAll(page);
+      const moment = await findFirstMoment(injection.scenario, injection.seen);
+      await page.evaluate((hash) => window.location.assign(hash), moment.fragment);
+      await expect
+        .poll(async () => {
+          await page.clock.runFor(UI_SETTLE_MS);
+          return (await capturePageSnapshot(page)).us;
+        })
+        .toBe(moment.us);
+      // Step ahead and back, so that the timeline knows each message's outcome.
+      for (const key of ['.', ',']) {
+        for (let step = 0; step < 20; step += 1) await conclave.page.keyboard.press(key);
+      }
+      await page.clock.runFor(UI_SETTLE_MS);
+      const snapshot = await capturePageSnapshot(page);
+      const expectedStates = (await ReferenceRun.of(moment.scenario)).at(snapshot.us);
+      const verifier = await CaptionVerifier.of(moment.scenario);
+      expect(findMismatches(snapshot, expectedStates).map(({ said: messages }) => messages)).toEqual([]);
+      expect(findCaptionErrors(snapshot, verifier)).toEqual([]);
+      for (const { lie, by, painted: told } of injection.lies(snapshot)) {
+        const caught = [
+          ...findMismatches(told, expectedStates).map(({ claim }) => claim.by),
+          ...findCaptionErrors(told, verifier).map((words) => words.split(':')[0]),
+        ];
+        expect.soft(caught, lie).toContain(by);
+      }
+    },
+  );
+}

@@ -1,0 +1,233 @@
+/**
+ * Property B9: the procedures that every node of the Garcia-Molina variant must follow under any
+ * fault. Each step is checked against its states and messages, not against the rules that the
+ * handler reports.
+ */
+import type { CallMessage, AreYouNormalReply, GarciaMolinaParams, GarciaMolinaState } from '../protocol/types';
+import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import type { RewindableMap } from '../../../properties/rewindable';
+import type { Violation, Property, RunInfo } from '../../../properties/types';
+import { isDeliveryOf, restrictToVariant, getRecipients, getGarciaMolinaTransition } from './stateAccessors';
+
+type Transition = NonNullable<ReturnType<typeof getGarciaMolinaTransition>>;
+type Rank = RunInfo['rank'];
+
+/** True if the step handles the reply to the node's pending call. */
+function isExpectedReply(step: Step, before: GarciaMolinaState, type: string): boolean {
+  if (!isDeliveryOf(step, type) || before.stage === null) return false;
+  const { call } = step.message as unknown as CallMessage;
+  return call === before.call && step.from === before.calling[0];
+}
+
+/** Records the higher and lower nodes that a candidate has called since its election started. */
+function trackCalledNodes(step: Step, node: NodeId, called: RewindableMap<NodeId, readonly NodeId[]>): void {
+  for (const effect of step.effects) {
+    if (effect.do === 'attempt') called.set(node, []);
+    if (effect.do !== 'send') continue;
+    if (effect.message.type !== 'AreYouThere' && effect.message.type !== 'Halt') continue;
+    called.set(node, [...(called.get(node) ?? []), effect.to]);
+  }
+}
+
+/**
+ * Before becoming the coordinator, a node must have halted itself and called every other node in
+ * this election.
+ */
+function checkCalledAllNodes(
+  step: Step,
+  { node, before, after }: Transition,
+  called: RewindableMap<NodeId, readonly NodeId[]>,
+): Violation | null {
+  const isNew = after.c === node && before.c !== node && step.event.kind !== 'start';
+  const isAnnouncing = after.c === node && getRecipients(step, 'NewCoordinator').length > 0;
+  if (!isNew && !(isAnnouncing && before.stage === 'halting')) return null;
+  if (after.h !== node)
+    return createViolation(
+      step,
+      `${node} became the coordinator without halting itself (h = ${after.h ?? 'none'})`,
+      [node],
+    );
+  const calledNodes = called.get(node) ?? [];
+  const uncalledNode = step.world.candidates.find((id) => id !== node && !calledNodes.includes(id));
+  if (uncalledNode === undefined) return null;
+  return createViolation(step, `${node} became the coordinator without calling ${uncalledNode}`, [node, uncalledNode]);
+}
+
+/** A candidate must abandon its election when a higher node replies. */
+function checkYieldsToHigherNode(step: Step, { node, before, after }: Transition): Violation | null {
+  const hasHigherReply = before.stage === 'higher' && isExpectedReply(step, before, 'AreYouThereReply');
+  if (!hasHigherReply || (after.stage === null && after.s === before.s)) return null;
+  return createViolation(
+    step,
+    `${node} continued its election even though ${step.from ?? ''} replied to AreYouThere`,
+    [node],
+  );
+}
+
+/**
+ * A node must stop on Halt, accept only the node that last halted it as coordinator, and accept a
+ * task only from its coordinator.
+ */
+function checkObeysHaltingNode(step: Step, { node, before, after }: Transition): Violation | null {
+  const { from } = step;
+  if (step.event.kind === 'start') return null;
+  const isNew = after.c !== before.c && after.c !== null && after.c !== node;
+  const mayAccept = isDeliveryOf(step, 'NewCoordinator') && before.h === from && before.s === 'ELECTION';
+  if (isNew && !(mayAccept && after.c === from)) {
+    return createViolation(
+      step,
+      `${node} accepted ${after.c ?? ''} as coordinator without having been halted by that node`,
+      [node],
+    );
+  }
+  const becomesNormal = after.s === 'NORMAL' && before.s !== 'NORMAL' && after.c !== node;
+  const mayBecomeNormal = isDeliveryOf(step, 'Ready') && before.c === from && before.s === 'REORGANIZATION';
+  if (becomesNormal && !mayBecomeNormal)
+    return createViolation(step, `${node} entered the NORMAL state without a task from its coordinator`, [
+      node,
+    ]);
+  if (!isDeliveryOf(step, 'Halt')) return null;
+  const yields = after.s === 'ELECTION' && after.h === from && after.c === null;
+  return yields
+    ? null
+    : createViolation(step, `${node} received Halt from ${from ?? ''} but did not stop`, [node]);
+}
+
+/** The type of a reply is the type of its call followed by `Reply`. */
+const CALL_TYPES = ['AreYouThere', 'AreYouNormal', 'Halt', 'NewCoordinator', 'Ready'];
+
+/** A node must reply to every call immediately and report its state truthfully. */
+function checkRepliesCorrectly(step: Step, { node, before }: Transition): Violation | null {
+  const type = CALL_TYPES.find((callType) => isDeliveryOf(step, callType));
+  const { from } = step;
+  if (type === undefined || from === null) return null;
+  if (!getRecipients(step, `${type}Reply`).includes(from)) {
+    return createViolation(step, `${node} did not reply to ${from}`, [node, from]);
+  }
+  if (type !== 'AreYouNormal') return null;
+  const isMisreported = step.effects.some((effect) => {
+    if (effect.do !== 'send' || effect.message.type !== 'AreYouNormalReply') return false;
+    const { normal } = effect.message as unknown as AreYouNormalReply;
+    return normal !== (before.s === 'NORMAL');
+  });
+  return isMisreported
+    ? createViolation(step, `${node} misreported its state in reply to AreYouNormal`, [node])
+    : null;
+}
+
+/**
+ * Halt may be sent only to lower nodes, and NewCoordinator and Ready only to nodes that have
+ * halted.
+ */
+function checkRecipients(step: Step, { node, after }: Transition, rank: Rank): Violation | null {
+  const up = getRecipients(step, 'Halt').find((to) => rank(to) > rank(node));
+  if (up !== undefined)
+    return createViolation(step, `${node} sent Halt to ${up}, which has a higher ID`, [node, up]);
+  const notified = [...getRecipients(step, 'NewCoordinator'), ...getRecipients(step, 'Ready')];
+  const unhaltedNode = notified.find((to) => !after.up.includes(to));
+  if (unhaltedNode === undefined) return null;
+  return createViolation(step, `${node} acted as coordinator of ${unhaltedNode} without halting it first`, [
+    node,
+    unhaltedNode,
+  ]);
+}
+
+/** A coordinator that learns that a node is not NORMAL must start an election. */
+function checkElectsIfNotNormal(step: Step, { node, before }: Transition): Violation | null {
+  if (!isExpectedReply(step, before, 'AreYouNormalReply')) return null;
+  const { normal } = step.message as unknown as AreYouNormalReply;
+  if (normal || step.effects.some((effect) => effect.do === 'attempt')) return null;
+  return createViolation(
+    step,
+    `${node} learned that ${step.from ?? ''} is not in the NORMAL state but did not start an election`,
+    [node],
+  );
+}
+
+/** Returns the timer that must be running in this state, so that the node never waits forever. */
+function getExpectedTimer({ stage, s, c }: GarciaMolinaState, node: NodeId): string {
+  if (stage !== null) return stage === 'asking' ? 'pingWait' : 'callWait';
+  if (s === 'ELECTION' || (c === node && s === 'REORGANIZATION')) return 'coordWait';
+  return c === node ? 'check' : 'silence';
+}
+
+function checkTimerIsRunning(step: Step, { node, after }: Transition): Violation | null {
+  const expectedTimer = getExpectedTimer(after, node);
+  if (expectedTimer === 'check' && step.world.candidates.length === 1) return null;
+  if (step.world.node(node).timers.some(({ name }) => name === expectedTimer)) return null;
+  return createViolation(step, `${node} will wait forever because its ${expectedTimer} timer is not running`, [
+    node,
+  ]);
+}
+
+/** The local time at which a node made a call, and how long it must wait for the reply. */
+interface PendingCall {
+  readonly localUs: Micros;
+  readonly waitUs: Micros;
+}
+
+/**
+ * A node must wait for the full call timeout before giving up, unless the timer is fired manually.
+ */
+function checkFullTimeoutElapsed(
+  step: Step,
+  { node, before }: Transition,
+  pendingCalls: RewindableMap<NodeId, PendingCall>,
+): Violation | null {
+  const { event } = step;
+  const pending = pendingCalls.get(node);
+  const isEnd = event.kind === 'timer' && event.timer?.name === 'callWait';
+  const isOpen = before.stage !== null && before.stage !== 'asking';
+  if (!isEnd || !isOpen || step.byHand || pending === undefined) return null;
+  const waitedUs = step.world.node(node).clock.localUs - pending.localUs;
+  if (waitedUs >= pending.waitUs) return null;
+  const why = `${node} gave up on a call after only ${waitedUs / 1000} ms instead of ${pending.waitUs / 1000} ms`;
+  return createViolation(step, why, [node]);
+}
+
+function trackPendingCalls(step: Step, { node, after }: Transition, pendingCalls: RewindableMap<NodeId, PendingCall>): void {
+  const calls = step.effects.some(
+    (effect) => effect.do === 'send' && CALL_TYPES.includes(effect.message.type),
+  );
+  if (after.stage === null || step.event.kind === 'start') pendingCalls.delete(node);
+  else if (calls) {
+    const { okWaitUs } = step.params as GarciaMolinaParams;
+    pendingCalls.set(node, { localUs: step.world.node(node).clock.localUs, waitUs: okWaitUs });
+  }
+}
+
+export const garciaMolinaProceduresProperty: Property = restrictToVariant('original', {
+  id: 'B9',
+  kind: 'MUST',
+  claim:
+    'No node becomes the coordinator until it has checked every higher node and halted every lower node.',
+  assumes: '',
+  source: 'Garcia-Molina 1982, procedures of the Bully algorithm',
+  start: ({ rank }) => {
+    const called = createRewindableMap<NodeId, readonly NodeId[]>();
+    const pendingCalls = createRewindableMap<NodeId, PendingCall>();
+    const forget = (fact: Fact): void => {
+      if (fact.fact === 'crashed' || fact.fact === 'clock') pendingCalls.delete(fact.node);
+    };
+    return createStatefulChecker([called, pendingCalls], {
+      see: (step, facts) => {
+        facts.forEach(forget);
+        const transition = getGarciaMolinaTransition(step);
+        if (transition === null) return null;
+        trackCalledNodes(step, transition.node, called);
+        const found =
+          checkCalledAllNodes(step, transition, called) ??
+          checkYieldsToHigherNode(step, transition) ??
+          checkObeysHaltingNode(step, transition) ??
+          checkRepliesCorrectly(step, transition) ??
+          checkRecipients(step, transition, rank) ??
+          checkElectsIfNotNormal(step, transition) ??
+          checkFullTimeoutElapsed(step, transition, pendingCalls) ??
+          checkTimerIsRunning(step, transition);
+        trackPendingCalls(step, transition, pendingCalls);
+        return found;
+      },
+    });
+  },
+});

@@ -1,0 +1,95 @@
+/**
+ * Property B3: two leaders may coexist even when all assumptions hold, but for at most one message
+ * delay. A restarted node announces itself immediately, and the lower leader steps down when the
+ * announcement arrives.
+ */
+import type { Fact, NodeId, Step, Micros } from '../../../engine/protocol';
+import { createViolation, createRewindableMap, createStatefulChecker } from '../../../properties/rewindable';
+import type { Property } from '../../../properties/types';
+import { ASSUMPTIONS_TEXT, checkAssumptions, createAssumptionTracker } from './assumptions';
+import { getMaxSafeDelayUs } from './stateAccessors';
+import type { AnyBullyParams } from './stateAccessors';
+
+/** A node that believes it is the leader, and the time since which it has believed so. */
+interface ActiveLeader {
+  readonly node: NodeId;
+  readonly since: Micros;
+}
+
+/** Two simultaneous leaders and the duration of their overlap. */
+interface Overlap {
+  readonly pair: readonly [NodeId, NodeId];
+  readonly us: Micros;
+  readonly event: number;
+  readonly atUs: Micros;
+}
+
+const NO_LEADERS: readonly ActiveLeader[] = [];
+
+/** Returns the leaders after applying the facts. The list normally has one entry. */
+function updateLeaders(
+  leaders: readonly ActiveLeader[],
+  facts: readonly Fact[],
+  us: Micros,
+): readonly ActiveLeader[] {
+  let now = leaders;
+  for (const fact of facts) {
+    if (fact.fact !== 'belief' && fact.fact !== 'crashed') continue;
+    const isLeader = fact.fact === 'belief' && fact.leader === fact.node;
+    const wasLeader = now.some((entry) => entry.node === fact.node);
+    if (isLeader && !wasLeader) now = [...now, { node: fact.node, since: us }];
+    if (!isLeader && wasLeader) now = now.filter((entry) => entry.node !== fact.node);
+  }
+  return now;
+}
+
+/** Returns the two leaders that have overlapped the longest as of this step. */
+function findLongestOverlap(leaders: readonly ActiveLeader[], step: Step): Overlap | null {
+  const { us, number } = step.event;
+  const [first, second] = leaders.slice().sort((a, b) => a.since - b.since);
+  if (first === undefined || second === undefined) return null;
+  return { pair: [first.node, second.node], us: us - second.since, event: number, atUs: us };
+}
+
+function describeOverlap({ pair, us }: Overlap, limitUs: Micros): string {
+  return `${pair[0]} and ${pair[1]} were both coordinators for ${us / 1000} ms, longer than the ${limitUs / 1000} ms bound on message delay`;
+}
+
+export const leaderOverlapProperty: Property = {
+  id: 'B3',
+  kind: 'IF',
+  claim: 'Two coordinators never coexist for longer than one message delay.',
+  assumes: ASSUMPTIONS_TEXT,
+  source:
+    'Coulouris et al., bully algorithm: a restarted node with the highest ID announces itself immediately',
+  start: (run) => {
+    const params = run.params as AnyBullyParams;
+    const allowedUs = getMaxSafeDelayUs(params);
+    const tracker = createAssumptionTracker(params);
+    const currentLeaders = createRewindableMap<'leads', readonly ActiveLeader[]>();
+    const longest = createRewindableMap<'overlap', Overlap>();
+    return createStatefulChecker([...tracker.memory, currentLeaders, longest], {
+      see: (step, facts) => {
+        tracker.see(step);
+        const before = currentLeaders.get('leads') ?? NO_LEADERS;
+        // Use the leaders from before the step, because an overlap that ends in this step lasted
+        // until now.
+        const found = before.length < 2 ? null : findLongestOverlap(before, step);
+        if (found !== null && found.us > (longest.get('overlap')?.us ?? 0)) {
+          longest.set('overlap', found);
+        }
+        if (facts.length > 0) currentLeaders.set('leads', updateLeaders(before, facts, step.event.us));
+        if (found === null || found.us <= allowedUs) return null;
+        return createViolation(step, describeOverlap(found, allowedUs), found.pair);
+      },
+      judge: (_world, faultStats) => {
+        const found = longest.get('overlap');
+        const limitUs = faultStats.delayUsMax;
+        if (found === undefined || found.us <= limitUs) return null;
+        const why = describeOverlap(found, limitUs);
+        return { event: found.event, us: found.atUs, why, nodes: found.pair };
+      },
+      assumed: (faultStats) => checkAssumptions(faultStats, tracker),
+    });
+  },
+};

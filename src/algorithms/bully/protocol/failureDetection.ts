@@ -1,0 +1,36 @@
+/**
+ * Handles a suspected leader failure in Bully. Failure detection is not part of the election
+ * algorithm, so followers use the shared ping-based detector.
+ */
+import { onPingDue } from '../../shared/pingFailureDetector';
+import { getHigherNodes, becomeLeader, recordAttempt, startElection } from './election';
+import type { BullyContext, BullyState } from './types';
+
+/** Pings the leader and, if that starts the ping timeout, records its deadline. */
+export function onPingTimer(s: BullyState, ctx: BullyContext): void {
+  const wasWaiting = s.awaitingPong;
+  onPingDue(s, ctx);
+  if (wasWaiting || !s.awaitingPong) return;
+  s.deadline = { timer: 'pingWait', localUs: ctx.now + ctx.params.pingWaitUs };
+}
+
+/**
+ * Runs when the node suspects its leader, because a PING timed out or the user fired the timeout
+ * manually.
+ */
+export function onSuspect(s: BullyState, ctx: BullyContext): void {
+  ctx.rule('SU1');
+  const { leader } = s;
+  const { shortcut } = ctx.params;
+  const higherNodes = getHigherNodes(ctx);
+  const isOnlyLeaderHigher = higherNodes.length === 1 && higherNodes[0] === leader;
+  if (
+    ctx.given('SU2', shortcut, { shortcut }) &&
+    ctx.when('SU2', isOnlyLeaderHigher, { higherNodes, leader })
+  ) {
+    recordAttempt(s, ctx);
+    becomeLeader(s, 'onlyDeadAbove', ctx);
+    return;
+  }
+  startElection(s, 'suspects', ctx);
+}

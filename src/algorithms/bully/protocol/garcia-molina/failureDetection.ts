@@ -1,0 +1,97 @@
+/**
+ * Failure detection in the Garcia-Molina variant. The coordinator polls the other nodes
+ * periodically (the paper's Check procedure). Followers call a silent coordinator, and halted nodes
+ * eventually time out (the Timeout procedure).
+ */
+import type { NodeId } from '../../../../engine/protocol';
+import type {
+  CallMessage,
+  AreYouNormalReply,
+  GarciaMolinaContext,
+  GarciaMolinaMessageContext,
+  GarciaMolinaState,
+} from '../types';
+import { startSequentialCalls, callNextNode, acceptReply, stopCalls } from './remoteCalls';
+import { startElection, onElectionCallTimeout, onHigherNodeAlive } from './election';
+import { startIdleTimer } from './idleState';
+
+/** The paper's Check procedure: the coordinator asks every other node whether it is NORMAL. */
+export function onCheck(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  // The timer can be fired manually on any node, but only a coordinator in the NORMAL state runs
+  // the check.
+  if (!ctx.given('CK1', s.s === 'NORMAL', { s: s.s })) return;
+  if (!ctx.given('CK1', s.c === ctx.self, { c: s.c })) return;
+  if (!ctx.given('CK1', ctx.peers.length > 0, { nodes: ctx.peers.length })) return;
+  ctx.setTimer('check', ctx.params.pingEveryUs);
+  // The previous check may still be running if many nodes are down.
+  if (!ctx.when('CK1', s.stage === null, { stage: s.stage })) return;
+  startSequentialCalls(s, 'checking', ctx.peers, ctx);
+}
+
+export function onAreYouNormalReply(
+  s: GarciaMolinaState,
+  m: AreYouNormalReply,
+  ctx: GarciaMolinaMessageContext,
+): void {
+  if (!acceptReply('CK2', s, m, ctx)) return;
+  if (ctx.when('CK2', m.normal, { normal: m.normal })) {
+    checkNext(s, ctx);
+    return;
+  }
+  ctx.rule('CK3');
+  startElection(s, 'notNormal', ctx);
+}
+
+function checkNext(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  if (!callNextNode(s, ctx)) stopCalls(s, ctx);
+}
+
+/** Handles a call that timed out. */
+export function onCallWait(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  // A crashed node is no reason for an election, because it makes itself known when it recovers.
+  if (ctx.when('CK4', s.stage === 'checking', { stage: s.stage })) checkNext(s, ctx);
+  else onElectionCallTimeout(s, ctx);
+}
+
+/**
+ * The Timeout procedure in NORMAL or REORGANIZATION: the coordinator has been silent for a full
+ * period.
+ */
+export function onCoordinatorSilent(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  // If the timer was fired manually, the node may be busy or have no other coordinator to call.
+  const { c, stage } = s;
+  const hasCoordinator = c !== null && c !== ctx.self;
+  if (!ctx.given('TO1', s.s !== 'ELECTION', { s: s.s })) return;
+  if (!ctx.given('TO1', hasCoordinator, { c })) return;
+  if (ctx.when('TO1', stage === null, { stage })) startSequentialCalls(s, 'asking', [c as NodeId], ctx);
+}
+
+export function onAreYouThereReply(s: GarciaMolinaState, m: CallMessage, ctx: GarciaMolinaMessageContext): void {
+  if (!acceptReply('AS2', s, m, ctx)) return;
+  if (ctx.when('AS2', s.stage === 'higher', { stage: s.stage })) {
+    onHigherNodeAlive(s, ctx);
+    return;
+  }
+  ctx.rule('TO2');
+  stopCalls(s, ctx);
+  startIdleTimer(s, ctx);
+}
+
+/**
+ * Runs when the coordinator does not reply to AreYouThere, or when the user fires the timeout
+ * manually.
+ */
+export function onSuspect(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  const { stage } = s;
+  const isElecting = stage !== null && stage !== 'asking' && stage !== 'checking';
+  if (ctx.when('TO3', !isElecting, { stage })) startElection(s, 'suspects', ctx);
+}
+
+/**
+ * The Timeout procedure in ELECTION: the node that halted this one has not finished its election.
+ */
+export function onElectionTimeout(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  const isStalled = s.s === 'ELECTION' || (s.s === 'REORGANIZATION' && s.c === ctx.self);
+  if (!ctx.given('TO4', isStalled, { s: s.s, c: s.c })) return;
+  if (ctx.when('TO4', s.stage === null, { stage: s.stage })) startElection(s, 'standstill', ctx);
+}

@@ -1,0 +1,40 @@
+/**
+ * Startup handlers of the Garcia-Molina variant: recovery, and starting with an initial
+ * coordinator.
+ */
+import type { InitialState } from '../../../../engine/protocol';
+import type { GarciaMolinaContext, GarciaMolinaState } from '../types';
+import { initCallIds } from './remoteCalls';
+import { startElection } from './election';
+import { startIdleTimer } from './idleState';
+
+/**
+ * The paper's Recovery procedure. No state survives a crash, so a first start and a restart are the
+ * same.
+ */
+export function onStart(s: GarciaMolinaState, ctx: GarciaMolinaContext): void {
+  ctx.rule('RC1');
+  initCallIds(s, ctx);
+  startElection(s, 'recovered', ctx);
+}
+
+/**
+ * If the scenario sets an initial coordinator, every node starts in the NORMAL state without
+ * sending any message.
+ */
+export function onInitialState(s: GarciaMolinaState, initialState: InitialState, ctx: GarciaMolinaContext): void {
+  const { leader } = initialState;
+  ctx.when('RC2', leader !== null);
+  if (leader === null) {
+    onStart(s, ctx);
+    return;
+  }
+  initCallIds(s, ctx);
+  s.s = 'NORMAL';
+  s.c = leader;
+  s.h = leader;
+  s.d = ctx.all;
+  ctx.becomes(leader === ctx.self ? 'leader' : 'follower', 'seated');
+  ctx.believes(leader, ctx.rank(leader));
+  startIdleTimer(s, ctx);
+}

@@ -1,0 +1,30 @@
+/** Test helpers that run an etcd scenario and expose its server, client and Raft states. */
+import type { Algorithm, NodeId } from '../../../engine/protocol';
+import type { Scenario } from '../../../scenario/types';
+import type { RaftState } from '../../raft/protocol/types';
+import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
+import { algorithm as etcd } from '../index';
+import type { ClientState, StoreState } from '../protocol/types';
+
+export class EtcdTestRun extends ServiceTestRun {
+  store(node: NodeId): StoreState {
+    return this.view.node(node).state as StoreState;
+  }
+
+  client(node: NodeId): ClientState {
+    return this.view.node(node).state as ClientState;
+  }
+
+  raft(node: NodeId): RaftState {
+    return this.view.part(node, 'raft') as RaftState;
+  }
+}
+
+/** Validates a scenario document as strictly as a share link and creates a run from it. */
+export function runScenarioDocument(document: unknown, algorithm: Algorithm = etcd): EtcdTestRun {
+  return new EtcdTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
+}
+
+export function runScenario(scenario: Scenario, algorithm: Algorithm = etcd): EtcdTestRun {
+  return new EtcdTestRun(scenario, algorithm);
+}

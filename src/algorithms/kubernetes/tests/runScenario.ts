@@ -1,0 +1,20 @@
+/** Test helpers for running Kubernetes scenarios and inspecting node state. */
+import type { Algorithm, NodeId } from '../../../engine/protocol';
+import { ServiceTestRun, parseScenarioOrThrow } from '../../shared/testing/serviceTestRun';
+import { algorithm as kubernetes } from '../index';
+import type { CandidateState, ServerStore } from '../protocol/types';
+
+export class KubernetesTestRun extends ServiceTestRun {
+  candidate(node: NodeId): CandidateState {
+    return this.view.node(node).state as CandidateState;
+  }
+
+  stored(): ServerStore {
+    return this.view.node('s1').durable as ServerStore;
+  }
+}
+
+/** Runs a scenario document after validating it as strictly as a share link. */
+export function runScenarioDocument(document: unknown, algorithm: Algorithm = kubernetes): KubernetesTestRun {
+  return new KubernetesTestRun(parseScenarioOrThrow(document, algorithm), algorithm);
+}

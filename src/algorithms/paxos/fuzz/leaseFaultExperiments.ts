@@ -1,0 +1,171 @@
+/**
+ * Fault experiments for PaxosLease. Faults only slow it down, unless restarted acceptors reply too
+ * early or clocks run at different rates. A paused holder does not notice that its lease has
+ * expired.
+ */
+import type { Command, Scenario } from '../../../scenario/types';
+import { hadSplitBrain } from '../../../fuzz/coverage/runQueries';
+import type { FaultExperiment } from '../../../fuzz/coverage/types';
+
+/** Properties that hold in every PaxosLease fault experiment. */
+const SAFETY_PROPERTIES = ['PL3', 'PL4', 'PL5', 'PL6', 'PL7'];
+
+type Params = NonNullable<Scenario['params']>;
+
+/** Creates a three-node cluster in which n1 holds the lease. */
+function createThreeNodeScenario(
+  seed: string,
+  params: Params,
+  commands: readonly Command[],
+  more: Partial<Scenario> = {},
+): Scenario {
+  return {
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 3,
+    seed,
+    commands,
+    untilMs: 20_000,
+    initial: { leader: 'n1' },
+    ...more,
+    params: { variant: 'lease', ...params },
+  };
+}
+
+function defineExperiment(rest: Omit<FaultExperiment, 'algorithm' | 'properties' | 'unbroken'> & Partial<FaultExperiment>): FaultExperiment {
+  return { algorithm: 'paxos', properties: SAFETY_PROPERTIES, unbroken: SAFETY_PROPERTIES, ...rest };
+}
+
+const ISOLATE_HOLDER: Command = { atMs: [1200, 1800], do: 'partition', groups: [['n1'], ['rest']] };
+
+const noRestartWait = defineExperiment({
+  id: 'paxos/lease-restart',
+  what: 'Two nodes hold the lease at the same time because the acceptors forgot that they granted it.',
+  fault: 'restarted acceptors reply immediately (control: they wait for M)',
+  scenario: (seed, isFaulty) =>
+    createThreeNodeScenario(seed, { restartWaitMs: isFaulty ? null : 10_000 }, [
+      ISOLATE_HOLDER,
+      { atMs: [1900, 2500], do: 'crash', node: ['n2', 'n3'] },
+      { atMs: [2600, 3000], do: 'restart', node: ['n2', 'n3'] },
+    ]),
+  isSeen: (run) => hadSplitBrain(run),
+});
+
+const drift = defineExperiment({
+  id: 'paxos/lease-drift',
+  what: 'Two nodes hold the lease at the same time because it expires on the acceptors before it expires on the holder.',
+  fault: 'the holder’s clock runs 20% slow and the other clocks run 20% fast',
+  scenario: (seed, isFaulty) =>
+    createThreeNodeScenario(seed, {}, [ISOLATE_HOLDER], {
+      clocks: isFaulty ? { n1: { ppm: -200_000 }, n2: { ppm: 200_000 }, n3: { ppm: 200_000 } } : {},
+    }),
+  isSeen: (run) => hadSplitBrain(run),
+});
+
+const pause = defineExperiment({
+  id: 'paxos/lease-pause',
+  what: 'A paused holder believes it is still the leader long after another node has legitimately acquired the lease.',
+  fault: 'the holder pauses for twice the lease duration',
+  properties: [...SAFETY_PROPERTIES, 'PL1'],
+  unbroken: [...SAFETY_PROPERTIES, 'PL1'],
+  scenario: (seed, isFaulty) =>
+    createThreeNodeScenario(
+      seed,
+      {},
+      isFaulty
+        ? [
+            {
+              atMs: [1200, 1800],
+              do: 'pause',
+              node: 'n1',
+              forMs: 14_000,
+              resumeFirst: 'messages',
+            },
+          ]
+        : [],
+    ),
+  isSeen: (run) => hadSplitBrain(run),
+});
+
+/**
+ * n3 promises n5's ballot, but the reply is delayed, and n3 restarts and forgets the promise. n1
+ * prepares a lower ballot, which n4 answers before it hears from n5. n5 then acquires the lease.
+ * After a restart wait longer than the lease, n3 accepts n1's old proposal, and n1 counts that
+ * acceptance.
+ */
+function createLateReplyScenario(seed: string, restartWaitMs: number): Scenario {
+  return {
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 5,
+    seed,
+    untilMs: 1500,
+    network: {
+      delayMs: [8, 10],
+      links: {
+        'n5>n4': { delayMs: 300 },
+        'n5>n1': { delayMs: 600 },
+        'n5>n2': { delayMs: 600 },
+        'n3>n5': { delayMs: 840 },
+      },
+    },
+    params: {
+      variant: 'lease',
+      leaseMs: 1000,
+      retryMs: 900,
+      restartWaitMs,
+      proposers: ['n1', 'n5'],
+      proposeAtMs: [250, 0],
+    },
+    commands: [
+      { atMs: 15, do: 'crash', node: 'n3' },
+      { atMs: 16, do: 'restart', node: 'n3' },
+      { atMs: 265, do: 'set', link: { from: 'n1', to: 'n4', oneWay: true, delayMs: 100 } },
+      { atMs: 265, do: 'set', link: { from: 'n1', to: 'n3', oneWay: true, delayMs: 860 } },
+      {
+        atMs: 700,
+        do: 'set',
+        link: { from: 'n5', to: ['n1', 'n4'], oneWay: true, delayMs: [8, 10] },
+      },
+    ],
+  };
+}
+
+const lateReply = defineExperiment({
+  id: 'paxos/lease-late-answer',
+  what: 'A delayed reply lets two nodes hold the lease at the same time, even though M is longer than the lease.',
+  fault: 'M is only slightly longer than the lease (control: the lease plus the retry timeout)',
+  scenario: (seed, isFaulty) => createLateReplyScenario(seed, isFaulty ? 1100 : 1900),
+  isSeen: (run) => hadSplitBrain(run),
+});
+
+export const leaseFaultExperiments: readonly FaultExperiment[] = [noRestartWait, drift, pause, lateReply];
+
+/** The holder releases its lease during an extension, then receives a second release request. */
+export function createReleaseDuringExtensionScenario(seed: string): Scenario {
+  return {
+    ...createThreeNodeScenario(seed, {}, [
+      { atMs: 1025, do: 'act', node: 'n1', action: 'release', args: null },
+      { atMs: 1040, do: 'act', node: 'n1', action: 'release', args: null },
+    ]),
+    network: { delayMs: 10 },
+    untilMs: 1200,
+  };
+}
+
+/** A proposer crashes while its proposal is in flight and then restarts. */
+export function createCrashWhileProposingScenario(seed: string): Scenario {
+  return {
+    v: 2,
+    algorithm: 'paxos',
+    nodes: 3,
+    seed,
+    untilMs: 400,
+    network: { delayMs: 10 },
+    params: { variant: 'lease', proposers: ['n1'] },
+    commands: [
+      { atMs: [21, 39], do: 'crash', node: 'n1' },
+      { atMs: 100, do: 'restart', node: 'n1' },
+    ],
+  };
+}

@@ -1,0 +1,187 @@
+/**
+ * Mutants of PaxosLease. Each injects one bug that the paper warns about or that is easy to
+ * overlook.
+ */
+import type { AnyMessage, MessageContext, LayerState } from '../../../engine/protocol';
+import type { LeaseTransition } from '../properties/lease/stateAccessors';
+import type { Mutant } from '../../../fuzz/mutation/types';
+import { castState, overrideContext, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
+
+const defineMutant = createMutantFactory('paxos', { variants: ['lease'] });
+
+type LeaseState = LeaseTransition['after'];
+
+/** Reads a numeric field from an untyped message. */
+function readNumberField(message: object, name: string): number {
+  return Number((message as { readonly [name: string]: unknown })[name]);
+}
+
+const asLeaseState = (s: LayerState): LeaseState => castState<LeaseState>(s);
+
+function getLeaseUs({ params }: { readonly params: object }): number {
+  return (params as { readonly leaseUs: number }).leaseUs;
+}
+
+/**
+ * O-P11: starts the lease timer when a majority has accepted, instead of before sending Propose.
+ */
+export const startLeaseTimerOnAcceptance: LayerMutation = (part) => {
+  const silent = wrapMessageHandler('PrepareReply', (handle) => (s, m, ctx) => {
+    const setTimer: MessageContext['setTimer'] = (name, us, key) => {
+      if (name !== 'lease') ctx.setTimer(name, us, key);
+    };
+    handle(s, m, overrideContext<MessageContext>(ctx, { setTimer }));
+  });
+  const late = wrapMessageHandler('ProposeReply', (handle) => (s, m, ctx) => {
+    const before = asLeaseState(s).held;
+    asLeaseState(s).untilUs = ctx.now + getLeaseUs(ctx);
+    handle(s, m, ctx);
+    const { held } = asLeaseState(s);
+    if (held !== null && held !== before) ctx.setTimer('lease', getLeaseUs(ctx), held.timer);
+  });
+  return late(silent(part));
+};
+
+const skipsRestartWait: LayerMutation = (part) => ({
+  ...part,
+  onRestart: (s, ctx) => {
+    part.onRestart(s, overrideContext(ctx, { params: { ...ctx.params, restartWaitUs: null } }));
+  },
+});
+
+/**
+ * Any node can send Release, and acceptors clear their accepted proposal regardless of its ballot.
+ */
+const releasesAny: LayerMutation = (part) => {
+  const release = part.actions?.['release'];
+  const clears = wrapMessageHandler('Release', (handle) => (s, m, ctx) => {
+    handle(s, { ...m, b: asLeaseState(s).accepted?.ballot ?? 0 }, ctx);
+  });
+  return {
+    ...clears(part),
+    actions: {
+      release: (s, args, ctx) => {
+        const { held, ballot } = asLeaseState(s);
+        const message: AnyMessage = { type: 'Release', b: ballot };
+        if (held !== null) release?.(s, args, ctx);
+        else for (const to of ctx.all) ctx.send(to, message);
+      },
+    },
+  };
+};
+
+const restartsUncounted: LayerMutation = (part) => ({
+  ...part,
+  onRestart: (s, ctx) => {
+    asLeaseState(s).stable = { restarts: asLeaseState(s).stable.restarts - 1 };
+    part.onRestart(s, ctx);
+  },
+});
+
+const acceptsBelow = wrapMessageHandler('Propose', (handle) => (s, m, ctx) => {
+  const { promised } = asLeaseState(s);
+  asLeaseState(s).promised = 0;
+  handle(s, m, ctx);
+  asLeaseState(s).promised = Math.max(promised, readNumberField(m, 'b'));
+});
+
+/** Exported for the test in which a delayed Propose overwrites a newer acceptance. */
+export const acceptWithoutPromising = wrapMessageHandler('Propose', (handle) => (s, m, ctx) => {
+  const { promised } = asLeaseState(s);
+  handle(s, m, ctx);
+  asLeaseState(s).promised = promised;
+});
+
+const ignoresOtherOwner = wrapMessageHandler('PrepareReply', (handle) => (s, m, ctx) => {
+  handle(s, { ...m, accepted: null, owner: null }, ctx);
+});
+
+const majorityOffByOne = wrapMessageHandler('ProposeReply', (handle) => (s, m, ctx) => {
+  // Removing two acceptors lowers the majority by one.
+  const all = ctx.all.slice(0, Math.max(1, ctx.all.length - 2));
+  handle(s, m, overrideContext<MessageContext>(ctx, { all }));
+});
+
+const keepsExpiredLease = wrapTimerHandler('lease', (handle) => (s, ctx, key) => {
+  if (asLeaseState(s).held?.timer !== key) handle(s, ctx, key);
+});
+
+const forgetsPromise = wrapTimerHandler('accepted', (handle) => (s, ctx, key) => {
+  handle(s, ctx, key);
+  asLeaseState(s).promised = 0;
+});
+
+const expiresEarly = wrapMessageHandler('Propose', (handle) => (s, m, ctx) => {
+  handle(s, { ...m, forUs: Math.ceil(readNumberField(m, 'forUs') / 2) }, ctx);
+});
+
+export const leaseMutants: readonly Mutant[] = [
+  defineMutant(
+    'lease-timer-from-acceptance',
+    'The holder starts its timer when a majority has accepted, not before it proposes.',
+    ['PL1', 'PL2', 'PL3'],
+    startLeaseTimerOnAcceptance,
+  ),
+  defineMutant(
+    'lease-answers-at-once',
+    'A restarted acceptor replies immediately.',
+    ['PL1', 'PL2', 'PL4'],
+    skipsRestartWait,
+  ),
+  defineMutant(
+    'lease-releases-any',
+    'Any node can send Release, and acceptors clear their accepted proposal regardless of its ballot.',
+    ['PL5'],
+    releasesAny,
+  ),
+  defineMutant(
+    'lease-restarts-uncounted',
+    'A proposer does not count its restarts and reuses ballots.',
+    ['PL6'],
+    restartsUncounted,
+  ),
+  defineMutant(
+    'lease-accepts-below',
+    'An acceptor accepts a ballot lower than the one it promised.',
+    ['PL5'],
+    acceptsBelow,
+  ),
+  defineMutant(
+    'lease-accepts-unpromised',
+    'An acceptor that accepts a ballot does not promise it.',
+    ['PL5'],
+    acceptWithoutPromising,
+  ),
+  defineMutant(
+    'lease-takes-any-answer',
+    'A proposer sends Propose even though a majority has accepted another node.',
+    ['PL1', 'PL7'],
+    ignoresOtherOwner,
+  ),
+  defineMutant(
+    'lease-takes-too-few',
+    'A proposer acquires the lease with one acceptance fewer than a majority.',
+    ['PL7'],
+    majorityOffByOne,
+  ),
+  defineMutant(
+    'lease-holds-on',
+    'The holder keeps the lease after its timer expires.',
+    ['PL1', 'PL3'],
+    keepsExpiredLease,
+  ),
+  defineMutant(
+    'lease-forgets-promise',
+    'An acceptor forgets its promise when the accepted proposal expires.',
+    ['PL5'],
+    forgetsPromise,
+  ),
+  defineMutant(
+    'lease-expires-early',
+    'An acceptor keeps a lease for only half its duration.',
+    ['PL5'],
+    expiresEarly,
+  ),
+];

@@ -1,0 +1,119 @@
+/**
+ * Reads what a step proposed, promised, accepted and learned, for the property checkers. Treats the
+ * single decree as slot 0 of a log, and does not use the handlers.
+ */
+import type { MultiPersistentState, MultiState, SinglePersistentState, SingleState } from '../protocol/types';
+import type { AnyMessage, NodeId, Step } from '../../../engine/protocol';
+import { getItem } from '../../../lib/persistentList';
+import type { FaultStats } from '../../../properties/types';
+
+export const DURABLE_DISK_ASSUMPTION = 'No disk is wiped, so promises and accepted values survive every crash.';
+
+/** Returns an explanation if a disk was wiped in this run, and an empty string otherwise. */
+export function describeDiskLoss({ wiped }: FaultStats): string {
+  return wiped > 0 ? 'a disk was wiped, so an acceptor forgot its promises' : '';
+}
+
+/** Returns null for PaxosLease, which these checkers do not cover. */
+export function getConsensusVariant(params: object): 'single' | 'multi' | null {
+  const { variant } = params as { readonly variant?: string };
+  return variant === 'single' || variant === 'multi' ? variant : null;
+}
+
+/**
+ * A value proposed for a slot in a ballot. Single-decree Paxos uses slot 0. A null value is a
+ * no-op.
+ */
+export interface SlotProposal {
+  readonly slot: number;
+  readonly ballot: number;
+  readonly value: string | null;
+}
+
+export function formatValue(value: string | null): string {
+  return value ?? 'a no-op';
+}
+
+/** Returns the messages of this type that a step sent. A broadcast counts once. */
+export function getSentMessages(step: Step, type: string): readonly AnyMessage[] {
+  let found: AnyMessage[] | null = null;
+  for (const effect of step.effects) {
+    if (effect.do !== 'send' || effect.message.type !== type) continue;
+    if (found?.at(-1) === effect.message) continue;
+    found ??= [];
+    found.push(effect.message);
+  }
+  return found ?? [];
+}
+
+function getSlot(message: AnyMessage): number {
+  const slot = message['slot'];
+  return typeof slot === 'number' ? slot : 0;
+}
+
+function getValue(message: AnyMessage): string | null {
+  const value = message['v'] ?? message['command'];
+  return typeof value === 'string' ? value : null;
+}
+
+function toSlotProposal(message: AnyMessage): SlotProposal {
+  return { slot: getSlot(message), ballot: Number(message['b']), value: getValue(message) };
+}
+
+/** Returns the proposals in the Accept messages that the step sent. */
+export function getSentProposals(step: Step): readonly SlotProposal[] {
+  return getSentMessages(step, 'Accept').map(toSlotProposal);
+}
+
+/**
+ * Returns the proposals for which the step sent Accepted. In Multi-Paxos, the value comes from the
+ * acceptor's state.
+ */
+export function getAcceptedProposals(step: Step): readonly SlotProposal[] {
+  const messages = getSentMessages(step, 'Accepted');
+  if (messages.length === 0 || step.node === null) return [];
+  if (getConsensusVariant(step.params) === 'single') return messages.map(toSlotProposal);
+  const { stable } = step.world.node(step.node).state as MultiState;
+  return messages.map((message) => {
+    const one = toSlotProposal(message);
+    return { ...one, value: getItem(stable.accepted, one.slot - 1)?.command ?? null };
+  });
+}
+
+/** Returns the promised ballot that is currently on the node's disk. */
+export function getPersistedPromise(step: Step, node: NodeId): number {
+  return (step.world.node(node).durable as SinglePersistentState | MultiPersistentState).maxBal;
+}
+
+/** Returns the ballot of the slot's accepted value on the node's disk, or 0 if there is none. */
+export function getPersistedAcceptedBallot(step: Step, node: NodeId, slot: number): number {
+  const { durable } = step.world.node(node);
+  if (getConsensusVariant(step.params) === 'single') return (durable as SinglePersistentState).maxVBal;
+  return getItem((durable as MultiPersistentState).accepted, slot - 1)?.bal ?? 0;
+}
+
+/** Returns the values that the node learned in this step. */
+export function getLearnedValues(step: Step): readonly Omit<SlotProposal, 'ballot'>[] {
+  const { before, after } = step;
+  if (before === null || after === null) return [];
+  if (getConsensusVariant(step.params) === 'single') {
+    const value = (after as SingleState).chosen;
+    return value === null || (before as SingleState).chosen === value ? [] : [{ slot: 0, value }];
+  }
+  const { stable: previous } = before as MultiState;
+  const { stable: current } = after as MultiState;
+  const found: Omit<SlotProposal, 'ballot'>[] = [];
+  for (let slot = previous.ledger.length + 1; slot <= current.ledger.length; slot++) {
+    found.push({ slot, value: getItem(current.ledger, slot - 1)?.command ?? null });
+  }
+  return found;
+}
+
+/**
+ * Returns the value that the scenario declares as already chosen. Null except in a node's start
+ * step.
+ */
+export function getInitiallyChosenValue(step: Step): NodeId | null {
+  if (step.event.kind !== 'start' || getConsensusVariant(step.params) !== 'single') return null;
+  return (step.after as SingleState | null)?.chosen ?? null;
+}

@@ -1,0 +1,67 @@
+/**
+ * Mutants of Raft, each with one bug outside Figure 2: in PreVote, CheckQuorum or the state
+ * machine. Random trials rarely expose read bugs, so the fault experiments and the R14 tests cover
+ * those.
+ */
+import type { RaftTransition, getHandledMessage } from '../properties/stateAccessors';
+import { withSmallerQuorum } from './membershipMutants';
+import type { Mutant } from '../../../fuzz/mutation/types';
+import { castState, wrapMessageHandler, wrapTimerHandler } from '../../../fuzz/mutation/mutationHelpers';
+import { createMutantFactory } from '../../../fuzz/mutation/define';
+
+type RaftState = RaftTransition['after'];
+type PreVote = NonNullable<ReturnType<typeof getHandledMessage<'PreVote'>>>;
+
+const createMutant = createMutantFactory('raft');
+
+const adoptsPreVoteTerm = wrapMessageHandler('PreVote', (handle) => (state, m, ctx) => {
+  const { stable } = castState<RaftState>(state);
+  const { term } = m as PreVote;
+  handle(state, m, ctx);
+  if (term <= stable.currentTerm) return;
+  stable.currentTerm = term;
+  stable.votedFor = null;
+  ctx.persist();
+});
+
+const preVoteOffByOne = wrapMessageHandler('PreVoteReply', withSmallerQuorum);
+
+const quorumNotChecked = wrapTimerHandler('quorum', (handle) => (state, ctx, key) => {
+  const s = castState<RaftState>(state);
+  s.active = Object.fromEntries(ctx.peers.map((peer) => [peer, true]));
+  handle(state, ctx, key);
+});
+
+const notApplied = wrapMessageHandler('AppendEntries', (handle) => (state, m, ctx) => {
+  const s = castState<RaftState>(state);
+  const { machine } = s;
+  handle(state, m, ctx);
+  if (Object.keys(machine).length > 0) s.machine = machine;
+});
+
+export const optionalFeatureMutants: readonly Mutant[] = [
+  createMutant(
+    'pre-vote-adopts-term',
+    'A voter adopts the term proposed in a PreVote.',
+    ['R15'],
+    adoptsPreVoteTerm,
+  ),
+  createMutant(
+    'pre-vote-by-fewer',
+    'A pre-candidate starts an election with one pre-vote fewer than a majority.',
+    ['R15'],
+    preVoteOffByOne,
+  ),
+  createMutant(
+    'quorum-not-checked',
+    'A leader counts all followers as active, whether or not they have responded.',
+    ['R16'],
+    quorumNotChecked,
+  ),
+  createMutant(
+    'not-applied',
+    'A follower marks entries as applied without updating its state machine.',
+    ['R5'],
+    notApplied,
+  ),
+];

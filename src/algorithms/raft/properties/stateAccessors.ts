@@ -1,0 +1,129 @@
+/**
+ * Typed accessors that let property checkers read Raft states, logs and messages from a step
+ * without depending on the handlers.
+ */
+import type { AnyMessage, Step } from '../../../engine/protocol';
+import { getItem } from '../../../lib/persistentList';
+import type {
+  ClusterConfiguration,
+  LogEntry,
+  RaftLog,
+  RaftMessages,
+  RaftPersistentState,
+  RaftState,
+} from '../protocol/types';
+import { findSends, getMajoritySize, readStep } from '../../../properties/steps';
+import type { SendFinder, NodeTransition as SteppedNode } from '../../../properties/steps';
+
+/** A server's state before and after a step. */
+export type RaftTransition = SteppedNode<RaftState>;
+
+/** Caches the most recent step, because every checker asks for the same one. */
+let lastStep: Step | null = null;
+let lastTransition: RaftTransition | null = null;
+
+/** Returns null if the step did not run on a server. */
+export function getRaftTransition(step: Step): RaftTransition | null {
+  if (step === lastStep) return lastTransition;
+  lastStep = step;
+  lastTransition = readStep<RaftState>(step);
+  return lastTransition;
+}
+
+/** Returns the server's transition if it becomes the leader in this step, otherwise null. */
+export function getNewLeader(step: Step): RaftTransition | null {
+  const transition = getRaftTransition(step);
+  if (transition === null || transition.after.role !== 'leader') return null;
+  const wasLeader = transition.before.role === 'leader';
+  const sameTerm = transition.before.stable.currentTerm === transition.after.stable.currentTerm;
+  return wasLeader && sameTerm ? null : transition;
+}
+
+export function getDurableState(step: Step, node: string): RaftPersistentState {
+  return step.world.node(node).durable as RaftPersistentState;
+}
+
+/** Returns the message handled in this step if it has the given type, otherwise null. */
+export function getHandledMessage<T extends keyof RaftMessages & string>(
+  step: Step,
+  type: T,
+): RaftMessages[T] | null {
+  if (step.message === null || step.message.type !== type || step.after === null) return null;
+  return step.message as AnyMessage & RaftMessages[T];
+}
+
+/** Returns the messages of the given type that the step sent, with their recipients. */
+export const getSentMessages: SendFinder<RaftMessages> = findSends;
+
+/** `index` is 1-based, as in the paper. */
+export function getLogEntry(log: RaftLog, index: number): LogEntry | undefined {
+  return getItem(log, index - 1);
+}
+
+/** True if the entry is within the log's length but has been replaced by a snapshot. */
+export function isCompacted(log: RaftLog, index: number): boolean {
+  return index >= 1 && index <= log.length && getLogEntry(log, index) === undefined;
+}
+
+/** True if the log has this entry at `index` or has compacted that index. */
+export function hasEntry(log: RaftLog, index: number, entry: LogEntry | undefined): boolean {
+  return isCompacted(log, index) || isSameEntry(getLogEntry(log, index), entry);
+}
+
+export function isSameEntry(a: LogEntry | undefined, b: LogEntry | undefined): boolean {
+  return a !== undefined && b !== undefined && a.term === b.term && a.command === b.command;
+}
+
+/**
+ * Counts the leading entries that two logs share. Identical chunk objects are not compared entry by
+ * entry, and an entry compacted in either log counts as shared.
+ */
+export function getCommonPrefixLength(a: RaftLog, b: RaftLog): number {
+  if (a === b) return a.length;
+  let shared = 0;
+  for (let c = 0; c < a.chunks.length; c++) {
+    const left = a.chunks[c];
+    const right = b.chunks[c];
+    if (left === undefined || right === undefined) return shared;
+    if (left === right) {
+      shared += left.length;
+      continue;
+    }
+    for (let i = 0; i < left.length; i++) {
+      const [a, b] = [left[i] ?? null, right[i] ?? null];
+      const isGone = i < right.length && (a === null || b === null);
+      if (a !== b && !isGone && !isSameEntry(left[i], right[i])) return shared;
+      shared += 1;
+    }
+    if (left.length !== right.length) return shared;
+  }
+  return shared;
+}
+
+/** Voters and learners. In a joint configuration a voter may be listed twice. */
+export function listMembers({ voters, old, learners }: ClusterConfiguration): readonly string[] {
+  return [...voters, ...(old ?? []), ...learners];
+}
+
+/**
+ * Progress toward a majority. In a joint configuration, it describes the group that is further from
+ * its majority.
+ */
+export interface QuorumCount {
+  readonly have: number;
+  readonly needed: number;
+  readonly voters: number;
+}
+
+/** Counts how many of the given nodes are voters in this configuration. */
+export function countQuorum({ voters, old }: ClusterConfiguration, nodes: readonly string[]): QuorumCount {
+  const [first, second] = [voters, old ?? voters].map((group): QuorumCount => {
+    const have = group.filter((id) => nodes.includes(id)).length;
+    return { have, needed: getMajoritySize(group), voters: group.length };
+  }) as [QuorumCount, QuorumCount];
+  return second.have - second.needed < first.have - first.needed ? second : first;
+}
+
+export function isMajority({ have, needed }: QuorumCount): boolean {
+  return have >= needed;
+}

@@ -1,0 +1,113 @@
+/**
+ * Tracks whether a leader still has a majority: CheckQuorum (etcd-io/raft) and the leader lease
+ * (thesis 6.4.1; as in hashicorp/raft, the leader steps down when it expires). With either, a
+ * server that hears from a leader ignores vote requests (thesis 4.2.3).
+ */
+import type { Micros, NodeId } from '../../../engine/protocol';
+import { getOwn } from '../../../lib/getOwn';
+import { countVoters, getMajorityValue } from './membership';
+import { NO_FLAGS } from './state';
+import { becomeFollower, setKnownLeader } from './terms';
+import { hasActiveLeader, usesLeaderLease, getLeaseDurationUs, setRaftTimer } from './timing';
+import type { RaftContext, RaftMessageContext, RaftParams, RaftState } from './types';
+
+/**
+ * True if heartbeat rounds are numbered, so that a leader knows which round a majority has
+ * acknowledged.
+ */
+export function usesHeartbeatRounds({ leaderLease, reads }: RaftParams): boolean {
+  return leaderLease || reads === 'lease' || reads === 'readIndex';
+}
+
+/** A new leader starts with no acknowledged rounds and no lease. */
+export function startQuorumTracking(s: RaftState, ctx: RaftContext): void {
+  const { checkQuorum } = ctx.params;
+  s.round = 0;
+  s.leaseUntilUs = 0;
+  s.handedOver = false;
+  if (checkQuorum) setRaftTimer(s, 'quorum', getQuorumIntervalUs(ctx.params), ctx);
+  if (usesLeaderLease(ctx.params)) ctx.setTimer('lease', getLeaseDurationUs(ctx.params));
+}
+
+/** Steps down without changing the term. The server does not know of another leader. */
+export function stepDown(s: RaftState, why: string, ctx: RaftContext): void {
+  becomeFollower(s, s.stable.currentTerm, why, ctx);
+  setKnownLeader(s, null, ctx);
+}
+
+// CheckQuorum
+
+function getQuorumIntervalUs({ quorumUs: us, electionTimeoutUsMin }: RaftParams): Micros {
+  return us ?? electionTimeoutUsMin;
+}
+
+/** Periodically checks that a majority has replied since the last check. */
+export function onQuorumTimer(s: RaftState, ctx: RaftContext): void {
+  if (s.role !== 'leader') return; // The timer was fired manually on a server that is not the leader.
+  const { have: active, needed } = countVoters(
+    s.members,
+    (voter) => voter === ctx.self || getOwn(s.active, voter) === true,
+  );
+  if (!ctx.when('CQ1', active >= needed, { active, needed })) {
+    ctx.rule('CQ2');
+    stepDown(s, 'noQuorum', ctx);
+    return;
+  }
+  s.active = NO_FLAGS;
+  setRaftTimer(s, 'quorum', getQuorumIntervalUs(ctx.params), ctx);
+}
+
+/**
+ * True if this server ignores a vote request for `term` because it has a leader. A request that is
+ * part of a leadership transfer is never ignored.
+ */
+export function shouldIgnoreVoteRequest(
+  s: RaftState,
+  term: number,
+  transfer: boolean,
+  ctx: RaftMessageContext,
+): boolean {
+  const { checkQuorum, leaderLease } = ctx.params;
+  if (!(checkQuorum || leaderLease) || transfer || term <= s.stable.currentTerm) return false;
+  const { role, leaderHint: leader } = s;
+  return ctx.when('CQ3', hasActiveLeader(s, ctx.now, ctx.params), { role, leader });
+}
+
+// Leader lease
+
+/** A reply shows that the follower still accepts this server as the leader of its term. */
+export function recordFollowerReply(s: RaftState, from: NodeId, round: number, ctx: RaftContext): void {
+  if (ctx.params.checkQuorum && getOwn(s.active, from) !== true)
+    s.active = { ...s.active, [from]: true };
+  if (round === 0 || round <= (getOwn(s.answeredRound, from) ?? 0)) return;
+  s.answeredRound = { ...s.answeredRound, [from]: round };
+  renewLease(s, ctx);
+}
+
+/**
+ * Returns the last round acknowledged by a majority, counting this server, or 0 if there is none.
+ */
+export function getConfirmedRound(s: RaftState, self: NodeId): number {
+  return getMajorityValue(s.members, (voter) =>
+    voter === self ? s.round : (getOwn(s.answeredRound, voter) ?? 0),
+  );
+}
+
+/** The lease runs from the send time of the last round that a majority has acknowledged. */
+export function renewLease(s: RaftState, ctx: RaftContext): void {
+  if (!usesLeaderLease(ctx.params)) return;
+  const confirmed = getConfirmedRound(s, ctx.self);
+  const last = s.openRounds.findLast(({ round }) => round <= confirmed);
+  if (!ctx.when('LL1', last !== undefined, { confirmed }) || last === undefined) return;
+  s.openRounds = s.openRounds.filter(({ round }) => round > confirmed);
+  s.leaseLengthUs = getLeaseDurationUs(ctx.params);
+  s.leaseUntilUs = last.sentUs + s.leaseLengthUs;
+  ctx.setTimer('lease', Math.max(0, s.leaseUntilUs - ctx.now));
+}
+
+/** The lease expired before a majority renewed it. */
+export function onLeaseTimer(s: RaftState, ctx: RaftContext): void {
+  if (s.role !== 'leader') return; // The timer was fired manually on a server that is not the leader.
+  ctx.rule('LL2');
+  stepDown(s, 'leaseOver', ctx);
+}

@@ -1,0 +1,36 @@
+/** The commit rule. Raft §5.3 and §5.4.2. */
+import { getOwn } from '../../../lib/getOwn';
+import { getLastLogIndex, getTermAt } from './log';
+import { commitUpTo } from './stateMachine';
+import { getMajorityValue } from './membership';
+import { compactLog } from './snapshots';
+import type { RaftContext, RaftState } from './types';
+
+/**
+ * Commits up to the highest index stored on a majority, but only if that entry is from the leader's
+ * own term. The leader's whole log must be on disk. Returns true if the commit index advanced.
+ */
+export function advanceCommit(s: RaftState, ctx: RaftContext): boolean {
+  const { commitIndex, matchIndex, members } = s;
+  const { currentTerm, log } = s.stable;
+  const index = getMajorityValue(members, (voter) =>
+    voter === ctx.self ? getLastLogIndex(log) : (getOwn(matchIndex, voter) ?? 0),
+  );
+  if (!ctx.given('C1', index > commitIndex, { index, commitIndex })) return false;
+  const entryTerm = getTermAt(log, index);
+  if (!ctx.when('C1', entryTerm === currentTerm, { entryTerm, currentTerm })) {
+    ctx.rule('C2');
+    return false;
+  }
+  commitUpTo(s, index);
+  compactLog(s, ctx);
+  return true;
+}
+
+/**
+ * True if an entry from the leader's own term is committed. Only then does the leader know every
+ * earlier commit, and that no server lacking that entry can be elected.
+ */
+export function hasCommittedInCurrentTerm({ commitIndex, stable }: RaftState): boolean {
+  return getTermAt(stable.log, commitIndex) === stable.currentTerm;
+}

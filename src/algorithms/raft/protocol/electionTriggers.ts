@@ -1,0 +1,33 @@
+/**
+ * The two events that make a server start an election: an election timeout and the leader's
+ * TimeoutNow (Raft §5.2; thesis 3.10 and 9.6).
+ */
+import { startElection } from './election';
+import { isVoter, canStartElection } from './membership';
+import { startPreVote } from './preVote';
+import { updateTerm } from './terms';
+import type { RaftContext, RaftMessageContext, RaftState, TimeoutNow } from './types';
+
+export function onElectionTimeout(s: RaftState, ctx: RaftContext): void {
+  if (ctx.when('E3', s.role === 'leader')) return;
+  if (ctx.when('MC9', !canStartElection(s, ctx))) {
+    s.electionTimeoutUs = 0;
+    return;
+  }
+  if (ctx.when('PV1', ctx.params.preVote)) startPreVote(s, ctx);
+  else startElection(s, 'timeout', false, ctx);
+}
+
+/** A leadership transfer skips the pre-vote, and voters must not ignore its vote requests. */
+export function onTimeoutNow(s: RaftState, m: TimeoutNow, ctx: RaftMessageContext): void {
+  const termIsNew = updateTerm(s, m.term, m.leader, ctx);
+  const { role } = s;
+  const { currentTerm } = s.stable;
+  const isIgnored = m.term < currentTerm || role === 'leader' || !isVoter(s.members, ctx.self);
+  if (ctx.when('TN1', isIgnored, { asked: m.term, currentTerm, role })) {
+    if (termIsNew) ctx.persist();
+    return;
+  }
+  ctx.rule('TN2');
+  startElection(s, 'told', true, ctx);
+}

@@ -1,0 +1,181 @@
+/**
+ * The leader's side of log replication: becoming the leader, heartbeats, AppendEntries replies and
+ * client requests (Raft §5.3).
+ */
+import type { ClientOperation } from '../../../engine/protocol';
+import { getOwn } from '../../../lib/getOwn';
+import { append } from '../../../lib/persistentList';
+import { continueMembershipChange, isMembershipChangePending } from './membershipChanges';
+import { advanceCommit } from './commitRule';
+import { startQuorumTracking, recordFollowerReply } from './checkQuorumAndLease';
+import { getLastLogIndex } from './log';
+import { isClusterMember, getOtherMembers } from './membership';
+import { mayPredateRemoval, recordAppend } from './peerProgress';
+import { serveReadyReads, onRead, canReadBypassLog, enqueueRead } from './reads';
+import { MAX_ENTRIES_PER_MESSAGE, isPeerMissingEntries, sendEntries, broadcastAppendEntries } from './sendAppendEntries';
+import { needsSnapshot, sendSnapshot } from './snapshots';
+import { NO_FLAGS, NO_PEERS, NO_READS, NO_ROUNDS, NO_VOTES } from './state';
+import { setKnownLeader, updateTerm } from './terms';
+import { setRaftTimer } from './timing';
+import { sendTimeoutNow, isCaughtUp } from './leadershipTransfer';
+import type {
+  AppendEntriesReply,
+  NumberByPeer,
+  LogEntry,
+  RaftContext,
+  RaftMessageContext,
+  RaftState,
+} from './types';
+
+/** Makes the election winner the leader and announces it immediately with AppendEntries. */
+export function becomeLeader(s: RaftState, why: string, ctx: RaftContext): void {
+  ctx.rule('L1');
+  s.role = 'leader';
+  s.votes = NO_VOTES;
+  ctx.becomes('leader', why);
+  setKnownLeader(s, ctx.self, ctx);
+  ctx.cancelTimer('election');
+  s.electionTimeoutUs = 0;
+  initLeaderState(s, ctx);
+
+  const needsEntry = ctx.when('L2', ctx.params.noop) || ctx.when('MC10', isMembershipChangePending(s));
+  if (needsEntry) {
+    s.stable.log = append(s.stable.log, { term: s.stable.currentTerm, command: null });
+  }
+  setRaftTimer(s, 'heartbeat', ctx.params.heartbeatUs, ctx);
+  broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx);
+  if (needsEntry) {
+    ctx.persist();
+    advanceCommit(s, ctx);
+  }
+}
+
+/**
+ * A new leader optimistically assumes that every peer has its whole log (`nextIndex`), but has
+ * confirmed none of it (`matchIndex`).
+ */
+export function initLeaderState(s: RaftState, ctx: RaftContext): void {
+  const next: { [node: string]: number } = {};
+  const match: { [node: string]: number } = {};
+  for (const peer of ctx.peers) {
+    next[peer] = getLastLogIndex(s.stable.log) + 1;
+    match[peer] = 0;
+  }
+  s.nextIndex = next;
+  s.matchIndex = match;
+  s.overdue = NO_FLAGS;
+  s.active = NO_FLAGS;
+  s.answeredRound = NO_PEERS;
+  s.openRounds = NO_ROUNDS;
+  s.transferee = null;
+  s.wanted = null;
+  s.reading = NO_READS;
+  startQuorumTracking(s, ctx);
+}
+
+/**
+ * Heartbeats carry no entries, because entries are sent when they are appended. This avoids
+ * resending the log to a crashed server on every heartbeat.
+ */
+export function onHeartbeat(s: RaftState, ctx: RaftContext): void {
+  if (s.role !== 'leader') return; // The timer was fired manually on a server that is not the leader.
+  ctx.rule('L3');
+  setRaftTimer(s, 'heartbeat', ctx.params.heartbeatUs, ctx);
+  broadcastAppendEntries(s, 0, ctx);
+
+  const overdue: { [peer: string]: boolean } = {};
+  for (const peer of getOtherMembers(s, ctx)) if (isPeerMissingEntries(s, peer)) overdue[peer] = true;
+  s.overdue = overdue;
+  continueMembershipChange(s, ctx);
+}
+
+export function onAppendEntriesReply(
+  s: RaftState,
+  m: AppendEntriesReply,
+  ctx: RaftMessageContext,
+): void {
+  if (updateTerm(s, m.term, null, ctx)) {
+    ctx.persist();
+    return;
+  }
+  const { role } = s;
+  const { currentTerm } = s.stable;
+  const isIgnored = role !== 'leader' || m.term < currentTerm || !isClusterMember(s.members, ctx.from);
+  if (ctx.when('AER1', isIgnored, { role, asked: m.term, currentTerm })) return;
+  recordFollowerReply(s, ctx.from, m.round ?? 0, ctx);
+  if (ctx.when('AER2', m.success)) onAppendSuccess(s, m.matchIndex, ctx);
+  else onAppendRejected(s, m.hint ?? 0, ctx); // The hint is null only for a stale term, which is handled above.
+  serveReadyReads(s, ctx);
+  continueMembershipChange(s, ctx);
+}
+
+/** The follower has acknowledged the leader's log up to index `stored`. */
+function onAppendSuccess(s: RaftState, stored: number, ctx: RaftMessageContext): void {
+  const match = getOwn(s.matchIndex, ctx.from) ?? 0;
+  const next = getOwn(s.nextIndex, ctx.from) ?? 1;
+  const isAhead = stored > match && !mayPredateRemoval(s, ctx.from, stored);
+  if (isAhead) s.matchIndex = withPeerValue(s.matchIndex, ctx.from, stored);
+  if (stored >= next) s.nextIndex = withPeerValue(s.nextIndex, ctx.from, stored + 1);
+  // TimeoutNow is sent only once. If it is lost, the transfer fails.
+  const isTransfereeAhead = isAhead && s.transferee === ctx.from;
+  if (isTransfereeAhead && isCaughtUp(s, ctx.from)) sendTimeoutNow(s, ctx.from, ctx);
+  if (isAhead && advanceCommit(s, ctx)) {
+    broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx); // Followers learn of the commit without waiting for a heartbeat.
+    return;
+  }
+  if (!isPeerMissingEntries(s, ctx.from)) return;
+  // The missing entries are already in flight, unless they did not fit in the last message or were
+  // lost.
+  const wasLeftBehind = stored >= next && getLastLogIndex(s.stable.log) >= next + MAX_ENTRIES_PER_MESSAGE;
+  if (!wasLeftBehind && getOwn(s.overdue, ctx.from) !== true) return;
+  s.overdue = { ...s.overdue, [ctx.from]: false };
+  sendEntries(s, ctx.from, ctx);
+}
+
+/** The follower failed the consistency check, so retry from an earlier index. */
+function onAppendRejected(s: RaftState, hint: number, ctx: RaftMessageContext): void {
+  ctx.rule('AER3');
+  if (needsSnapshot(s, ctx.from, hint)) {
+    sendSnapshot(s, ctx.from, ctx);
+    return;
+  }
+  const lowest = (getOwn(s.matchIndex, ctx.from) ?? 0) + 1;
+  const lowered = Math.max(lowest, hint + 1);
+  if (lowered >= (getOwn(s.nextIndex, ctx.from) ?? 1)) return; // The rejection is late or a duplicate.
+  s.nextIndex = withPeerValue(s.nextIndex, ctx.from, lowered);
+  if (isPeerMissingEntries(s, ctx.from)) sendEntries(s, ctx.from, ctx);
+}
+
+/** Handles a client request. Only the leader may append to its log. */
+export function onRequest(s: RaftState, op: ClientOperation, ctx: RaftContext): void {
+  const { leaderHint: leader } = s;
+  const isLocalRead = 'get' in op && ctx.params.reads === 'local';
+  if (!isLocalRead && ctx.when('CR2', s.role !== 'leader', { leader })) {
+    ctx.note(leader === null ? 'rejected: leader unknown' : `rejected: redirected to ${leader}`);
+    ctx.refuse('notLeader');
+    return;
+  }
+  if ('get' in op && canReadBypassLog(ctx.params)) {
+    onRead(s, op.get, ctx);
+    return;
+  }
+  if (ctx.when('CR3', s.transferee !== null, { target: s.transferee })) {
+    ctx.note(`rejected: transferring leadership to ${s.transferee}`);
+    ctx.refuse('transferPending');
+    return;
+  }
+  ctx.rule('CR1', { index: getLastLogIndex(s.stable.log) + 1 });
+  const entry: LogEntry = { term: s.stable.currentTerm, command: JSON.stringify(op) };
+  s.stable.log = append(s.stable.log, entry);
+  recordAppend(s, ctx);
+  if ('get' in op) enqueueRead(s, op.get, { round: null, index: getLastLogIndex(s.stable.log) });
+  broadcastAppendEntries(s, MAX_ENTRIES_PER_MESSAGE, ctx);
+  // Followers can store the entry in parallel with this write. The leader's own copy counts once
+  // the write completes.
+  ctx.persist();
+  if (advanceCommit(s, ctx)) serveReadyReads(s, ctx);
+}
+
+function withPeerValue(map: NumberByPeer, node: string, value: number): NumberByPeer {
+  return { ...map, [node]: value };
+}

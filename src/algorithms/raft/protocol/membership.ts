@@ -1,0 +1,153 @@
+/**
+ * Cluster membership and majorities. A configuration is a log entry, and a server uses the last one
+ * in its log as soon as it is stored, whether or not it is committed (Raft thesis 4.1 and 4.3).
+ */
+import type { NodeEnv, NodeId } from '../../../engine/protocol';
+import { getItem } from '../../../lib/persistentList';
+import { getMajoritySize, getHighestReachedByMajority } from '../../shared/quorum';
+import type {
+  ClusterConfiguration,
+  LogEntry,
+  ActiveConfiguration,
+  RaftContext,
+  RaftParams,
+  RaftPersistentState,
+  RaftState,
+} from './types';
+
+type ClusterEnv = Pick<NodeEnv<RaftParams>, 'all' | 'params'>;
+
+export function getInitialMembers({ all, params }: ClusterEnv): ActiveConfiguration {
+  const voters = params.members === null ? all : all.slice(0, params.members);
+  return { index: 0, voters, old: null, learners: [] };
+}
+
+// Configuration entries
+
+/** No client request starts with this prefix. */
+const CONFIGURATION_PREFIX = '{"members":';
+
+export function createConfigurationEntry({ voters, old, learners }: ClusterConfiguration, term: number): LogEntry {
+  return { term, command: JSON.stringify({ members: { voters, old, learners } }) };
+}
+
+export function isConfigurationEntry({ command }: LogEntry): boolean {
+  return command !== null && command.startsWith(CONFIGURATION_PREFIX);
+}
+
+/**
+ * Returns the last configuration among the first `end` entries, falling back to the snapshot's and
+ * then to the initial configuration.
+ */
+export function findLatestConfiguration({ log, snapshot }: RaftPersistentState, end: number, env: ClusterEnv): ActiveConfiguration {
+  const first = snapshot?.index ?? 0;
+  for (let index = end; index > first; index--) {
+    const entry = getItem(log, index - 1);
+    if (entry === undefined || !isConfigurationEntry(entry)) continue;
+    const { members } = JSON.parse(entry.command ?? '') as { readonly members: ClusterConfiguration };
+    return { index, ...members };
+  }
+  return snapshot?.members ?? getInitialMembers(env);
+}
+
+/**
+ * Updates the server's configuration after its log was truncated from `cutFrom` (0 if it was not
+ * truncated) and the `stored` entries were appended.
+ */
+export function updateMembersFromLog(
+  s: RaftState,
+  cutFrom: number,
+  stored: readonly LogEntry[],
+  ctx: RaftContext,
+): void {
+  const isCut = cutFrom > 0 && s.members.index >= cutFrom;
+  if (!isCut && !stored.some(isConfigurationEntry)) return;
+  const members = findLatestConfiguration(s.stable, s.stable.log.length, ctx);
+  if (!isCut && members.index === s.members.index) return;
+  ctx.rule('MC8', { isCut });
+  const role = getFollowerRole(members, ctx.self);
+  if (role !== getFollowerRole(s.members, ctx.self)) ctx.becomes(role, 'members');
+  s.members = members;
+}
+
+// Member roles
+
+export function isVoter({ voters, old }: ClusterConfiguration, id: NodeId): boolean {
+  return voters.includes(id) || (old !== null && old.includes(id));
+}
+
+export function isClusterMember(members: ClusterConfiguration, id: NodeId): boolean {
+  return isVoter(members, id) || members.learners.includes(id);
+}
+
+/** Returns the displayed role of a server that is neither a leader nor a candidate. */
+export function getFollowerRole(
+  members: ClusterConfiguration,
+  id: NodeId,
+): 'follower' | 'learner' | 'outside' {
+  if (isVoter(members, id)) return 'follower';
+  return members.learners.includes(id) ? 'learner' : 'outside';
+}
+
+/** Returns all other servers that receive the log, in node list order. */
+export function getOtherMembers({ members }: RaftState, ctx: RaftContext): readonly NodeId[] {
+  if (members.voters === ctx.all) return ctx.peers; // Fast path for the common case of a membership that never changes.
+  return ctx.peers.filter((id) => isClusterMember(members, id));
+}
+
+/** Returns the voters other than this server, in node list order. */
+export function getOtherVoters({ members }: RaftState, ctx: RaftContext): readonly NodeId[] {
+  if (members.voters === ctx.all) return ctx.peers;
+  return ctx.peers.filter((id) => isVoter(members, id));
+}
+
+/**
+ * A voter can start elections. So can a voter removed by the last change, until it knows that the
+ * change is committed, because the others may still need it (Raft thesis 4.2.2).
+ */
+export function canStartElection({ members, commitIndex, stable }: RaftState, ctx: RaftContext): boolean {
+  if (members.voters === ctx.all || isVoter(members, ctx.self)) return true;
+  if (members.index <= commitIndex) return false;
+  return isVoter(findLatestConfiguration(stable, members.index - 1, ctx), ctx.self);
+}
+
+// Majorities
+
+/**
+ * Returns the highest value that a majority has reached. A joint configuration needs a majority of
+ * both groups.
+ */
+export function getMajorityValue(
+  { voters, old }: ClusterConfiguration,
+  getValue: (voter: NodeId) => number,
+): number {
+  const number = getHighestReachedByMajority(voters.map(getValue));
+  return old === null ? number : Math.min(number, getHighestReachedByMajority(old.map(getValue)));
+}
+
+/** Progress toward a majority. */
+export interface VoterCount {
+  readonly have: number;
+  readonly needed: number;
+  readonly voters: number;
+}
+
+/**
+ * Counts the matching voters. In a joint configuration, returns the count of the group that is
+ * further from its majority.
+ */
+export function countVoters(
+  { voters, old }: ClusterConfiguration,
+  isCounted: (voter: NodeId) => boolean,
+): VoterCount {
+  const count = countInGroup(voters, isCounted);
+  const other = old === null ? count : countInGroup(old, isCounted);
+  return other.have - other.needed < count.have - count.needed ? other : count;
+}
+
+function countInGroup(group: readonly NodeId[], isCounted: (voter: NodeId) => boolean): VoterCount {
+  const { length: voters } = group;
+  let have = 0;
+  for (const voter of group) if (isCounted(voter)) have += 1;
+  return { have, needed: getMajoritySize(voters), voters };
+}

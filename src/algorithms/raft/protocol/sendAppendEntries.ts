@@ -1,0 +1,77 @@
+/**
+ * Builds and sends a leader's AppendEntries messages (Raft §5.3). When leases or ReadIndex are in
+ * use, each broadcast starts a numbered round, which the replies echo.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import { getOwn } from '../../../lib/getOwn';
+import { slice } from '../../../lib/persistentList';
+import { usesHeartbeatRounds, renewLease } from './checkQuorumAndLease';
+import { getLastLogIndex, getTermAt } from './log';
+import { isClusterMember, getOtherVoters, getOtherMembers } from './membership';
+import { usesLeaderLease } from './timing';
+import type { LogEntry, RaftContext, RaftMessages, RaftState } from './types';
+
+/** Any remaining entries are sent once a full batch has been acknowledged. */
+export const MAX_ENTRIES_PER_MESSAGE = 64;
+
+const NO_ENTRIES: readonly LogEntry[] = [];
+
+type AppendEntriesMessage = { readonly type: 'AppendEntries' } & RaftMessages['AppendEntries'];
+
+/** True if the peer is a member and its `nextIndex` is within the leader's log. */
+export function isPeerMissingEntries(s: RaftState, peer: NodeId): boolean {
+  return (getOwn(s.nextIndex, peer) ?? 1) <= getLastLogIndex(s.stable.log) && isClusterMember(s.members, peer);
+}
+
+/**
+ * Sends AppendEntries to every other member, with up to `maxEntries` of the entries that it lacks.
+ */
+export function broadcastAppendEntries(s: RaftState, maxEntries: number, ctx: RaftContext): void {
+  startRound(s, ctx);
+  let message: AppendEntriesMessage | null = null;
+  let builtFor = 0;
+  for (const peer of getOtherMembers(s, ctx)) {
+    const next = getOwn(s.nextIndex, peer) ?? 1;
+    if (message === null || next !== builtFor) {
+      message = buildAppendEntries(s, next, maxEntries, ctx);
+      builtFor = next;
+    }
+    ctx.send(peer, message);
+  }
+  if (getOtherVoters(s, ctx).length === 0) renewLease(s, ctx); // A sole voter needs no acknowledgments.
+}
+
+/** Sends one server as many of its missing entries as fit in a message. */
+export function sendEntries(s: RaftState, to: NodeId, ctx: RaftContext): void {
+  ctx.send(to, buildAppendEntries(s, getOwn(s.nextIndex, to) ?? 1, MAX_ENTRIES_PER_MESSAGE, ctx));
+}
+
+function startRound(s: RaftState, ctx: RaftContext): void {
+  if (!usesHeartbeatRounds(ctx.params)) return;
+  s.round += 1;
+  if (!usesLeaderLease(ctx.params)) return;
+  s.openRounds = [...s.openRounds, { round: s.round, sentUs: ctx.now }];
+}
+
+function buildAppendEntries(
+  s: RaftState,
+  next: number,
+  maxEntries: number,
+  ctx: RaftContext,
+): AppendEntriesMessage {
+  const { currentTerm, log, snapshot } = s.stable;
+  // Compacted entries cannot be sent. A follower that lacks them rejects the message and then
+  // receives the snapshot.
+  const prevIndex = Math.max(next - 1, snapshot?.index ?? 0);
+  const isEmpty = maxEntries === 0 || prevIndex === getLastLogIndex(log);
+  const message: AppendEntriesMessage = {
+    type: 'AppendEntries',
+    term: currentTerm,
+    leader: ctx.self,
+    prevIndex,
+    prevTerm: getTermAt(log, prevIndex),
+    entries: isEmpty ? NO_ENTRIES : slice(log, prevIndex, prevIndex + maxEntries),
+    leaderCommit: s.commitIndex,
+  };
+  return usesHeartbeatRounds(ctx.params) ? Object.assign(message, { round: s.round }) : message;
+}

@@ -1,0 +1,34 @@
+/**
+ * Counts replies to RequestVote and PreVote. Only the first reply from each voter counts (Raft
+ * §5.2).
+ */
+import { getOwn } from '../../../lib/getOwn';
+import { countVoters } from './membership';
+import type { VoterCount } from './membership';
+import type { RaftMessageContext, RaftState } from './types';
+
+/** The vote count after the latest reply. */
+export interface VoteTally {
+  readonly granted: VoterCount;
+  /**
+   * The voters that have not rejected the request, which is the most votes the candidate can still
+   * get.
+   */
+  readonly possible: VoterCount;
+}
+
+/** Records the sender's reply and returns the updated tally. */
+export function recordVoteReply(s: RaftState, granted: boolean, ctx: RaftMessageContext): VoteTally {
+  if (getOwn(s.votes, ctx.from) === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
+  const { members, votes } = s;
+  return {
+    granted: countVoters(members, (voter) => getOwn(votes, voter) === true),
+    possible: countVoters(members, (voter) => getOwn(votes, voter) !== false),
+  };
+}
+
+/** Returns the values that the vote-counting rules record for their captions. */
+export function getTallyValues(isGranted: boolean, { granted, possible }: VoteTally) {
+  const { have: yes, needed: majority, voters } = granted;
+  return { granted: isGranted, yes, no: possible.voters - possible.have, majority, voters };
+}

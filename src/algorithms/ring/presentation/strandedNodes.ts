@@ -1,0 +1,36 @@
+/**
+ * Detects nodes that will never learn of the leader, because their election stalled at a crashed
+ * node or a partition and they have no timer running. Reports the cause and a remedy.
+ */
+import type { NodeId, StrandedNodes, WorldView } from '../../../engine/protocol';
+import { getNeighbor } from '../protocol/topology';
+
+/**
+ * `isBidirectional`: elections use both directions of the ring. `canReelect`: a new election
+ * started by the leader gets past the waiting nodes and all the way around the ring.
+ */
+export function createStrandedNodeDetector(isBidirectional: boolean, canReelect: boolean) {
+  return ({ candidates, node, linked }: WorldView, leader: NodeId): StrandedNodes | null => {
+    const leaderless = candidates.filter((id) => node(id).up && node(id).belief.leader === null);
+    const isIdle = (id: NodeId): boolean => {
+      const { paused, writingUntilUs, inbox, timers } = node(id);
+      return !paused && writingUntilUs === null && inbox === 0 && timers.length === 0;
+    };
+    if (leaderless.length === 0 || !leaderless.every(isIdle)) return null;
+    const values = { leader, others: leaderless.join(', ') };
+    const crashedNode = candidates.find((id) => !node(id).up);
+    if (crashedNode !== undefined) {
+      const phrase = { key: 'stranded.gap', values: { ...values, gap: crashedNode } };
+      return { phrase, remedy: 'restart', node: crashedNode };
+    }
+    const isPartitioned = candidates.some((id) => {
+      const next = getNeighbor(candidates, id, 'right');
+      return next !== id && (!linked(id, next) || (isBidirectional && !linked(next, id)));
+    });
+    if (isPartitioned) return { phrase: { key: 'stranded.torn', values }, remedy: 'heal' };
+    const phrase = { key: `stranded.${leaderless.length === 1 ? 'one' : 'many'}`, values };
+    // Waiting nodes discard every ID that is worse than their own, so only the leader's ID can get
+    // through.
+    return canReelect ? { phrase, remedy: 'timeout', node: leader } : { phrase, remedy: 'replay' };
+  };
+}

@@ -1,0 +1,76 @@
+/**
+ * Role transitions that all ring elections share: becoming a candidate, becoming a relay and
+ * adopting a leader. Each protocol decides for itself which node wins.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import { stopPinging, startPinging } from '../../shared/pingFailureDetector';
+import { findNodeById } from './topology';
+import type { RingContext, RingState } from './types';
+
+/**
+ * Joins the election with the node's own ID. `why` is the reason that the UI shows for the role
+ * change.
+ */
+export function becomeCandidate(s: RingState, why: string, ctx: RingContext): void {
+  recordAttempt(s, ctx);
+  stopPinging(s, ctx);
+  s.status = 'running';
+  s.leader = null;
+  ctx.becomes('running', why);
+  ctx.believes(null, null);
+  if (ctx.params.restartUs !== null) ctx.setTimer('restart', ctx.params.restartUs);
+}
+
+/** Makes the node a participant that forwards messages but does not compete. */
+export function becomeRelay(s: RingState, why: string, ctx: RingContext): void {
+  if (s.status === 'outbid') return;
+  stopPinging(s, ctx);
+  s.status = 'outbid';
+  s.leader = null;
+  ctx.becomes('outbid', why);
+  ctx.believes(null, null);
+}
+
+/** Ends the node's part in the election and makes it the leader or a follower. */
+export function adoptLeader(s: RingState, leader: NodeId | null, why: string, ctx: RingContext): void {
+  stopPinging(s, ctx);
+  if (ctx.params.restartUs !== null) ctx.cancelTimer('restart');
+  s.status = 'settled';
+  s.leader = leader;
+  s.answered = [];
+  s.tid = null;
+  s.ntid = null;
+  const isLeader = leader === ctx.self;
+  ctx.becomes(isLeader ? 'leader' : 'follower', why);
+  ctx.believes(leader, leader === null ? null : ctx.rank(leader));
+  if (!isLeader) startPinging(ctx);
+}
+
+/** Like `adoptLeader`, but takes the leader's numeric ID. */
+export function adoptLeaderById(s: RingState, id: number, why: string, ctx: RingContext): void {
+  adoptLeader(s, findNodeById(id, ctx), why, ctx);
+}
+
+/**
+ * Called when no other node acknowledges a message, so this node assumes that it is alone on the
+ * ring.
+ */
+export function becomeLeaderAlone(s: RingState, ctx: RingContext): void {
+  s.members = [ctx.self];
+  adoptLeader(s, ctx.self, 'alone', ctx);
+}
+
+/** True while the node is a candidate or a relay in an election. */
+export function isParticipant(s: RingState): boolean {
+  return s.status === 'running' || s.status === 'outbid';
+}
+
+/**
+ * Gives this election an attempt number for the UI. Ring elections have no terms, so the number is
+ * derived from the node's index and its election count. It is unique across nodes and is never
+ * sent.
+ */
+function recordAttempt(s: RingState, ctx: RingContext): void {
+  ctx.attempt(s.bids * ctx.all.length + ctx.all.indexOf(ctx.self) + 1);
+  s.bids += 1;
+}

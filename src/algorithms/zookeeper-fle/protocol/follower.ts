@@ -1,0 +1,182 @@
+/**
+ * The follower's side of leader activation and broadcast: connecting, accepting an epoch from one
+ * leader, synchronizing the log and storing proposals. Source: Learner.java, Follower.java, and
+ * ZooKeeper Internals, Leader Activation.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import { append } from '../../../lib/persistentList';
+import { startElection } from './startElection';
+import { getZxidEpoch, getLastZxid, getPrefixLength, getNextZxid, replaceLogSuffix } from './zxid';
+import type {
+  Commit,
+  FleContext,
+  FleMessageContext,
+  FleState,
+  LeaderInfo,
+  Log,
+  NewLeader,
+  Proposal,
+  UpToDate,
+} from './types';
+
+/**
+ * The number of times a follower tries to connect before giving up. Source:
+ * Learner.connectToLeader.
+ */
+export const MAX_CONNECT_ATTEMPTS = 5;
+
+/** DE2: another server was elected, so this server connects to it. */
+export function startFollowing(s: FleState, ctx: FleContext): void {
+  ctx.rule('DE2');
+  s.state = 'FOLLOWING';
+  s.zab = 'DISCOVERY';
+  s.tries = 1;
+  ctx.becomes('joining', 'decided');
+  sendFollowerInfo(s, ctx);
+}
+
+/**
+ * Opens a connection to the leader. Connecting, and each reply while joining, may take up to
+ * initLimit.
+ */
+function sendFollowerInfo(s: FleState, ctx: FleContext): void {
+  ctx.setTimer('initLimit', ctx.params.initLimitUs);
+  const { acceptedEpoch } = s.stable;
+  ctx.send(s.vote.leader, { type: 'FOLLOWERINFO', acceptedEpoch });
+}
+
+/** Retries a refused connection after the retry delay. */
+export function onConnectRetry(s: FleState, ctx: FleContext): void {
+  if (s.state !== 'FOLLOWING' || s.zab !== 'DISCOVERY') return; // The check above ignores a timer that was fired manually in the wrong state.
+  ctx.rule('CN1');
+  s.tries += 1;
+  sendFollowerInfo(s, ctx);
+}
+
+/** True if `from` is this follower's leader and the follower is in the given Zab phase. */
+function isFromLeaderInPhase(s: FleState, from: NodeId, zab: FleState['zab']): boolean {
+  return s.state === 'FOLLOWING' && s.vote.leader === from && s.zab === zab;
+}
+
+export function onLeaderInfo(s: FleState, m: LeaderInfo, ctx: FleMessageContext): void {
+  if (!isFromLeaderInPhase(s, ctx.from, 'DISCOVERY')) return;
+  const { acceptedEpoch, currentEpoch, log } = s.stable;
+  if (ctx.when('BR1', m.epoch < acceptedEpoch, { epoch: m.epoch, acceptedEpoch })) {
+    startElection(s, 'oldEpoch', ctx);
+    return;
+  }
+  s.zab = 'SYNCHRONIZATION';
+  ctx.cancelTimer('connect');
+  ctx.setTimer('initLimit', ctx.params.initLimitUs);
+  const zxid = getLastZxid(log);
+  if (ctx.when('LI2', m.epoch === acceptedEpoch, { epoch: m.epoch, acceptedEpoch })) {
+    ctx.reply({ type: 'ACKEPOCH', currentEpoch: null, zxid });
+    return;
+  }
+  ctx.rule('LI1');
+  s.stable.acceptedEpoch = m.epoch;
+  ctx.persist();
+  ctx.reply({ type: 'ACKEPOCH', currentEpoch, zxid });
+}
+
+/** Returns the log after applying NEWLEADER, or null if the log lacks the transaction `m.after`. */
+function computeSyncedLog(log: Log, m: NewLeader): Log | null {
+  return replaceLogSuffix(log, m.after, m.entries);
+}
+
+/**
+ * True if NEWLEADER would truncate entries from the same leader, which means that the message is
+ * stale. This cannot happen on a real connection, but the user can hold a message back.
+ */
+function isOutdated(log: Log, m: NewLeader): boolean {
+  const after = computeSyncedLog(log, m);
+  return after !== null && getZxidEpoch(getLastZxid(log)) === m.epoch && after.length < log.length;
+}
+
+export function onNewLeader(s: FleState, m: NewLeader, ctx: FleMessageContext): void {
+  if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || m.epoch !== s.stable.acceptedEpoch) return;
+  if (isOutdated(s.stable.log, m)) return;
+  const log = computeSyncedLog(s.stable.log, m);
+  if (ctx.when('BR1', log === null, { after: m.after }) || log === null) {
+    startElection(s, 'gap', ctx);
+    return;
+  }
+  ctx.rule('NL1');
+  s.stable.log = log;
+  s.stable.currentEpoch = m.epoch;
+  s.synced = true;
+  ctx.setTimer('initLimit', ctx.params.initLimitUs);
+  ctx.persist();
+  ctx.believes(ctx.from, m.epoch);
+  ctx.reply({ type: 'ACK', epoch: m.epoch, zxid: getLastZxid(log) });
+}
+
+export function onUpToDate(s: FleState, m: UpToDate, ctx: FleMessageContext): void {
+  if (!isFromLeaderInPhase(s, ctx.from, 'SYNCHRONIZATION') || !s.synced) return;
+  if (m.epoch !== s.stable.currentEpoch) return;
+  ctx.rule('UD1');
+  s.zab = 'BROADCAST';
+  // With the new epoch in the vote, all followers report the same vote to joining servers, however
+  // they found the leader.
+  s.vote = { ...s.vote, peerEpoch: m.epoch };
+  commitUpTo(s, m.committed);
+  ctx.cancelTimer('initLimit');
+  ctx.setTimer('syncLimit', ctx.params.syncLimitUs);
+  ctx.becomes('following', 'upToDate');
+}
+
+/** True if this follower has synchronized its log with `from` in the given epoch. */
+export function isSyncedWithLeader(s: FleState, from: NodeId, epoch: number): boolean {
+  const isJoined = s.state === 'FOLLOWING' && s.vote.leader === from && s.synced;
+  return isJoined && epoch === s.stable.currentEpoch;
+}
+
+export function onProposal(s: FleState, m: Proposal, ctx: FleMessageContext): void {
+  if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
+  resetSyncLimitTimer(s, ctx);
+  const { log } = s.stable;
+  if (m.zxid <= getLastZxid(log)) return; // The check above skips a duplicate proposal that NEWLEADER already contained.
+  const next = getNextZxid(log, m.epoch);
+  if (ctx.when('BR1', m.zxid !== next, { its: m.zxid, next })) {
+    startElection(s, 'gap', ctx);
+    return;
+  }
+  ctx.rule('PR1');
+  s.stable.log = append(log, { zxid: m.zxid, command: m.command });
+  ctx.persist();
+  ctx.reply({ type: 'ACK', epoch: m.epoch, zxid: m.zxid });
+}
+
+export function onCommit(s: FleState, m: Commit, ctx: FleMessageContext): void {
+  if (!isSyncedWithLeader(s, ctx.from, m.epoch)) return;
+  resetSyncLimitTimer(s, ctx);
+  const last = getLastZxid(s.stable.log);
+  if (ctx.when('BR1', m.zxid > last, { its: m.zxid, last })) {
+    startElection(s, 'gap', ctx);
+    return;
+  }
+  ctx.rule('CM1');
+  commitUpTo(s, m.zxid);
+}
+
+/** Commits up to `zxid` if the log contains it. The commit point never decreases. */
+export function commitUpTo(s: FleState, zxid: number): void {
+  const known = getPrefixLength(s.stable.log, zxid) >= 0 ? zxid : 0;
+  s.committed = Math.max(s.committed, known);
+}
+
+/** Restarts the leader timeout after a message from the leader. */
+export function resetSyncLimitTimer(s: FleState, ctx: FleContext): void {
+  if (s.zab !== 'BROADCAST') return;
+  ctx.setTimer('syncLimit', ctx.params.syncLimitUs);
+}
+
+/**
+ * Starts an election because the leader timed out. Also runs when the user makes this server
+ * suspect its leader.
+ */
+export function onSyncLimit(s: FleState, ctx: FleContext): void {
+  if (s.state !== 'FOLLOWING') return; // The check above ignores a timer that was fired manually in the wrong state.
+  ctx.rule('SL1');
+  startElection(s, 'silence', ctx);
+}

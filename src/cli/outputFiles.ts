@@ -1,0 +1,25 @@
+/** Output files of the CLI. */
+import { createUsageError } from './exitCodes';
+import type { OutputOptions } from './fileGuard';
+import type { CliIo, LineWriter } from './io';
+
+/** Opens an output file. One that cannot be written, or that is also an input, is a usage error. */
+export async function openOutput(path: string, io: CliIo, options?: OutputOptions): Promise<LineWriter> {
+  try {
+    return await io.lines(path, options);
+  } catch (error) {
+    const why = error instanceof Error ? error.message : String(error);
+    throw createUsageError(`Cannot write ${path}: ${why}.`);
+  }
+}
+
+export async function writeLines(
+  path: string,
+  lines: Iterable<string>,
+  io: CliIo,
+  options?: OutputOptions,
+): Promise<void> {
+  const sink = await openOutput(path, io, options);
+  for (const line of lines) await sink.line(line);
+  await sink.close();
+}

@@ -1,0 +1,55 @@
+/** The `link` and `open` subcommands: convert a scenario to a share link and back, without loss. */
+import { encodeLink } from '../scenario/shareLink';
+import { getCurrentVersions, withVersions } from '../scenario/versions';
+import type { CliArgs } from './args';
+import type { ExitCode } from './exitCodes';
+import type { CliIo } from './io';
+import { printOutput } from './output';
+import { summarizeScenario } from './summaries';
+import { EXIT_CODES, formatProblem, createInvalidInputError, createUsageError } from './exitCodes';
+import { verifyLinkReproduces } from './reproducibility';
+import { openScenarioSource } from './inputSource';
+
+/** Validates the `--base` URL and removes its fragment. */
+export function parseBaseUrl(text: string): string {
+  if (!URL.canParse(text))
+    throw createUsageError(
+      `--base must be an absolute URL, such as https://example.org/conclave/, not '${text}'.`,
+    );
+  const url = new URL(text);
+  url.hash = '';
+  return url.href;
+}
+
+/**
+ * `link FILE [--base URL]`: prints `{"link": "#s=..."}`. The base URL, if given, precedes the
+ * fragment.
+ */
+export async function runLinkCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const { given, options } = args;
+  const [source = ''] = given;
+  const base = options['base'] === undefined ? '' : parseBaseUrl(options['base']);
+  const { scenario, algorithm } = await openScenarioSource(source, io);
+  const encoded = encodeLink({ scenario, made: getCurrentVersions(algorithm) });
+  if (!encoded.ok) throw createInvalidInputError('The scenario', encoded.problems, 'converted to a share link');
+  for (const note of encoded.notes ?? []) io.say(`Note: ${formatProblem(note)}`);
+  const url = base + encoded.value;
+  printOutput(args, io, { json: { link: url }, summarize: () => [url] });
+  return EXIT_CODES.fine;
+}
+
+/**
+ * `open LINK`: prints the link's scenario and versions as a file, and reports whether its run is
+ * reproduced.
+ */
+export async function runOpenCommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
+  const [source = ''] = args.given;
+  const loaded = await openScenarioSource(source, io);
+  const { scenario } = loaded.saved ?? loaded;
+  const file = withVersions(scenario, loaded.made ?? getCurrentVersions(loaded.algorithm));
+  printOutput(args, io, {
+    json: file,
+    summarize: (width) => summarizeScenario(scenario, width),
+  });
+  return verifyLinkReproduces(loaded, io) ? EXIT_CODES.fine : EXIT_CODES.nondeterminism;
+}

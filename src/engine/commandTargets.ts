@@ -1,0 +1,147 @@
+/**
+ * Resolves a command's targets: node IDs, or roles that are looked up when the command is executed.
+ */
+import { RandomStream } from '../lib/random';
+import type { Actor } from './actor';
+import type { SkipReason } from './skipReasons';
+import type { CommandSpec } from './runSpec';
+import type { CommandTarget, CommandTargets } from '../scenario/types';
+import type { World } from './world';
+
+/**
+ * The actors (and the send index of the message) that a command affected, or the reason it was
+ * skipped.
+ */
+export type CommandResult = SkipReason | { readonly actors: readonly Actor[]; readonly message?: number };
+
+/**
+ * Creates a command's random stream. The first draw picks its time, and later draws pick its
+ * targets.
+ */
+export function createCommandStream(seed: string, spec: CommandSpec): RandomStream {
+  return new RandomStream(`${seed}/command:${spec.key}`);
+}
+
+/** Resolves the targets of one command, and remembers which actors it has already selected. */
+export class TargetResolver {
+  private readonly named = new Set<number>();
+  /** Created lazily, because most commands name their nodes and need no randomness. */
+  private cachedStream: RandomStream | null = null;
+
+  constructor(
+    private readonly world: World,
+    private readonly spec: CommandSpec,
+  ) {}
+
+  private get stream(): RandomStream {
+    if (this.cachedStream === null) {
+      this.cachedStream = createCommandStream(this.world.spec.seed, this.spec);
+      this.cachedStream.draw();
+    }
+    return this.cachedStream;
+  }
+
+  /** Returns the targeted actors in the order given, or the reason there are none. */
+  find(targets: CommandTargets): readonly Actor[] | SkipReason {
+    const list = typeof targets === 'string' ? [targets] : targets;
+    const found: Actor[] = [];
+    for (const target of list) {
+      const matches = this.findOne(target);
+      if (typeof matches === 'string') return matches;
+      for (const actor of matches) this.named.add(actor.index);
+      found.push(...matches);
+    }
+    return found.length === 0 ? 'noTarget' : found;
+  }
+
+  /** Applies `act` to each target. The command is skipped only if it applies to none of them. */
+  each(targets: CommandTargets, act: (actor: Actor) => SkipReason | null): CommandResult {
+    const found = this.find(targets);
+    if (typeof found === 'string') return found;
+    let why: SkipReason = 'noTarget';
+    const done = found.filter((actor) => {
+      const skipReason = act(actor);
+      if (skipReason !== null) why = skipReason;
+      return skipReason === null;
+    });
+    return done.length === 0 ? why : { actors: done };
+  }
+
+  /** Returns the next random number in [0, 1) from the command's stream. */
+  draw(): number {
+    return this.stream.draw();
+  }
+
+  private findOne(target: CommandTarget): readonly Actor[] | SkipReason {
+    switch (target) {
+      case 'leader':
+        return this.leader();
+      case 'store-leader':
+        return this.storeLeader();
+      case 'follower':
+      case 'any':
+        return this.pickRandom(target);
+      case 'crashed': {
+        const last = this.world.actors[this.world.lastCrashed];
+        return last === undefined || last.up ? 'noCrashed' : [last];
+      }
+      case 'rest':
+        return this.world.actors.filter((actor) => !this.named.has(actor.index));
+      default: {
+        const actor = this.world.actors[this.world.view.indexOf(target)];
+        return actor === undefined ? 'noTarget' : [actor];
+      }
+    }
+  }
+
+  /**
+   * Returns the most recently established leader, or else the running node with the highest attempt
+   * that believes it is the leader.
+   */
+  private leader(): readonly Actor[] | SkipReason {
+    const { actors, leaderships, view } = this.world;
+    let latest = leaderships[0];
+    for (const leadership of leaderships)
+      if (latest !== undefined && leadership.sinceUs >= latest.sinceUs) latest = leadership;
+    if (latest !== undefined) return [actors[view.indexOf(latest.node)] as Actor];
+    let best: Actor | null = null;
+    for (const actor of actors) {
+      if (!actor.candidate || !actor.up || actor.leader !== actor.id) continue;
+      if (best === null || (actor.attempt ?? 0) > (best.attempt ?? 0)) best = actor;
+    }
+    best ??= this.findStartingLeader();
+    return best === null ? 'noLeader' : [best];
+  }
+
+  /** The scenario's `initial.leader`, until that node has started and taken its role. */
+  private findStartingLeader(): Actor | null {
+    const { actors, spec, view } = this.world;
+    const actor = actors[view.indexOf(spec.initial.state?.leader ?? '')];
+    return actor?.up === true && actor.incarnation === 1 && actor.role === '' ? actor : null;
+  }
+
+  /** The leader among the replicas of a service, where the algorithm has one. */
+  private storeLeader(): readonly Actor[] | SkipReason {
+    const { actors, spec, view } = this.world;
+    const actor = actors[view.indexOf(spec.algorithm.storeLeader?.(view) ?? '')];
+    return actor === undefined ? 'noLeader' : [actor];
+  }
+
+  /**
+   * Picks a random running candidate that the command has not selected yet. Always uses exactly one
+   * draw.
+   */
+  private pickRandom(target: 'follower' | 'any'): readonly Actor[] | SkipReason {
+    const draw = this.stream.draw();
+    const startingLeader = this.findStartingLeader();
+    const eligible = this.world.actors.filter(
+      (actor) =>
+        actor.candidate &&
+        actor.up &&
+        !this.named.has(actor.index) &&
+        (target === 'any' || (actor.leader !== actor.id && actor !== startingLeader)),
+    );
+    const chosen = eligible[Math.floor(draw * eligible.length)];
+    return chosen === undefined ? 'noTarget' : [chosen];
+  }
+}

@@ -1,0 +1,388 @@
+/**
+ * Handles due items: delivers, drops or queues a message, fires a timer, or completes a disk write.
+ * Each method handles at most one event.
+ */
+import { isBusy } from './actor';
+import type { Actor, ExternalRequest, MessageEnvelope, InboxItem, LayerRuntime, TimerSlot } from './actor';
+import type { LayerContext } from './handlerContext';
+import { EffectExecutor } from './handlerEffects';
+import { hashTextCached } from './messageHashing';
+import type { NodeId, ProtocolLayer, LayerState, Step } from './protocol';
+import { findLeadershipChanges } from './leadership';
+import { FATE, EVENT_KIND } from './trace';
+import type { QueueItem, World } from './world';
+
+/** The states of an actor's layers, outermost first; null if no observer needs them. */
+type LayerStates = readonly LayerState[] | null;
+
+export class EventStepper {
+  readonly effects: EffectExecutor;
+  /** True if the user or a hold determined when the current event happens. */
+  private byHand = false;
+  /**
+   * A grant can expire without any belief changing, so under the `granted` rule leadership is
+   * rechecked after every event.
+   */
+  private readonly isGranted: boolean;
+
+  constructor(private readonly world: World) {
+    this.effects = new EffectExecutor(world);
+    this.isGranted = world.spec.algorithm.leadershipRule === 'granted';
+  }
+
+
+  /** Starts an event: counts it and adds its header to the hash and the trace. */
+  begin(kind: number, actor: Actor | null, ref: number): void {
+    const { world } = this;
+    world.events++;
+    world.instantCount++;
+    this.byHand = false;
+    const index = actor === null ? -1 : actor.index;
+    world.hash.number(world.us);
+    world.hash.word(kind);
+    world.hash.word(index);
+    const { observer } = world;
+    observer?.trace?.addEvent(world.us, kind, index, ref);
+    world.effects = observer !== null && observer.onStep !== null ? [] : null;
+    world.reasons = world.effects !== null && observer?.reasons === true ? [] : null;
+  }
+
+  /** Finishes an event in which no handler ran. */
+  finish(actor: Actor | null = null, flying: MessageEnvelope | null = null): void {
+    this.updateLeadershipsIfNeeded();
+    if (this.world.effects !== null) this.notifyObserver(actor, null, null, flying);
+  }
+
+  /** Finishes an event in which a node acted. `before` is null unless an observer is attached. */
+  private finishStep(actor: Actor, before: LayerStates, flying: MessageEnvelope | null): void {
+    this.updateLeadershipsIfNeeded();
+    if (this.world.effects !== null) this.notifyObserver(actor, before, this.states(actor), flying);
+  }
+
+  private notifyObserver(actor: Actor | null, before: LayerStates, after: LayerStates, flying: MessageEnvelope | null): void {
+    const { world } = this;
+    const trace = world.observer?.trace ?? null;
+    const number = world.events - 1;
+    const effects = world.effects ?? [];
+    const { reasons } = world;
+    world.effects = null;
+    world.reasons = null;
+    const step: Step = {
+      event: trace === null ? this.createUntracedEvent(number) : trace.event(number),
+      node: actor?.id ?? null,
+      part: actor?.parts[0]?.name ?? '',
+      before: before?.[0] ?? null,
+      after: after?.[0] ?? null,
+      within: { before, after },
+      effects,
+      message: flying?.message ?? null,
+      from: flying === null ? null : this.senderOf(flying),
+      byHand: this.byHand,
+      params: world.params,
+      world: world.view,
+    };
+    // A spread inside the literal above would make every step slow to build.
+    world.observer?.onStep?.(reasons === null ? step : { ...step, reasons });
+  }
+
+  /**
+   * Creates an event record for a replay without a trace. Only its number and time are meaningful.
+   */
+  private createUntracedEvent(number: number): Step['event'] {
+    const nothing = { actor: null, message: null, timer: null, command: null } as const;
+    return { number, us: this.world.us, kind: 'command', ...nothing, sends: [0, 0] };
+  }
+
+  private updateLeadershipsIfNeeded(): void {
+    if (this.world.leadershipDirty || this.isGranted) this.updateLeaderships();
+  }
+
+  private updateLeaderships(): void {
+    const { world } = this;
+    world.leadershipDirty = false;
+    const { spec, actors, links, us } = world;
+    for (const change of findLeadershipChanges(spec.algorithm, actors, links, world.leaderships, us, world.view)) {
+      if ('seated' in change) {
+        world.leaderships = [...world.leaderships, change.seated];
+        const { node, attempt } = change.seated;
+        world.fact({ fact: 'seated', node, attempt });
+      } else {
+        world.leaderships = world.leaderships.filter((leadership) => leadership !== change.unseated);
+        const { node, attempt } = change.unseated;
+        world.fact({ fact: 'unseated', node, attempt, why: change.why });
+      }
+    }
+  }
+
+  /**
+   * Prepares the current event for a handler call. Returns the prior states if an observer is
+   * attached.
+   */
+  private open(actor: Actor): LayerStates {
+    const before = this.states(actor);
+    this.effects.open(actor);
+    return before;
+  }
+
+  /** Returns the current states of all layers, or null if no observer is attached. */
+  private states(actor: Actor): LayerStates {
+    if (this.world.effects === null) return null;
+    const { parts } = actor;
+    return parts.length === 1 ? [(parts[0] as LayerRuntime).state] : parts.map(({ state }) => state);
+  }
+
+  /** Finishes the step after its handler has returned. */
+  private close(actor: Actor, before: LayerStates, flying: MessageEnvelope | null): void {
+    this.effects.close(actor);
+    this.finishStep(actor, before, flying);
+  }
+
+  /** Runs a handler of the outermost layer as the current event's step. */
+  private handle(actor: Actor, invoke: (runtime: LayerRuntime, ctx: LayerContext) => void): void {
+    const before = this.open(actor);
+    invoke(actor.parts[0] as LayerRuntime, this.effects.contextOf(actor, 0));
+    this.close(actor, before, null);
+  }
+
+
+  /** Handles an item that `DueItemFilter` accepted, as one event. */
+  handleItem(item: QueueItem): void {
+    const actor = this.world.actors[item.actor] as Actor;
+    switch (item.due) {
+      case 'message':
+        this.arrive(actor, item.flying as MessageEnvelope);
+        break;
+      case 'timer':
+        this.fireTimer(actor, item.slot);
+        break;
+      case 'inbox':
+        this.handleNextInboxItem(actor);
+        break;
+      case 'written':
+        this.completeWrite(actor);
+        break;
+      case 'start':
+        this.start(actor);
+        break;
+      case 'restart':
+      case 'spawn':
+        this.begin(EVENT_KIND.restart, actor, -1);
+        if (item.due === 'spawn') this.world.revive(actor);
+        actor.started = true;
+        this.handle(actor, (runtime, ctx) => {
+          runtime.part.onRestart(runtime.state, ctx);
+          this.startWorkloadLayer(actor, 'onRestart');
+        });
+        this.drain(actor);
+        break;
+      case 'asked':
+        this.handleRequest(actor, item.asked as ExternalRequest);
+        break;
+      case 'resume':
+        this.begin(EVENT_KIND.command, null, item.command);
+        this.resume(actor);
+        this.finish();
+        break;
+    }
+  }
+
+  /**
+   * Starts the workload's layer in the same step. The other layers do not know about it and cannot
+   * start it.
+   */
+  private startWorkloadLayer(actor: Actor, how: 'onStart' | 'onRestart'): void {
+    const last = actor.parts.length - 1;
+    const { part, state } = actor.parts[last] as LayerRuntime;
+    if (last > 0 && part.plain === true) part[how](state, this.effects.contextOf(actor, last));
+  }
+
+  private start(actor: Actor): void {
+    const { state: initialState } = this.world.spec.initial;
+    this.begin(EVENT_KIND.start, actor, -1);
+    this.world.starting = true;
+    actor.started = true;
+    this.handle(actor, (runtime, ctx) => {
+      const { part } = runtime;
+      if (initialState === null || part.onInitialState === undefined) part.onStart(runtime.state, ctx);
+      else part.onInitialState(runtime.state, initialState, ctx);
+      this.startWorkloadLayer(actor, 'onStart');
+    });
+    this.world.starting = false;
+    this.drain(actor);
+  }
+
+
+  private arrive(actor: Actor, flying: MessageEnvelope): void {
+    const { world } = this;
+    if (flying.plannedFate !== 0) return this.drop(actor, flying, flying.plannedFate);
+    if (world.links.isCut(flying.from, flying.to)) return this.drop(actor, flying, FATE.cut);
+    if (world.links.isBlocked(flying.from, flying.to, flying.type.wire)) {
+      return this.drop(actor, flying, FATE.blocked);
+    }
+    if (!actor.up && world.spec.crashedInbox === 'lost') {
+      return this.drop(actor, flying, FATE.crashed);
+    }
+    if (!actor.up || isBusy(actor) || actor.inbox.length > 0) return this.wait(actor, flying);
+    this.deliver(actor, flying);
+  }
+
+  private beginMessage(kind: number, actor: Actor, flying: MessageEnvelope): void {
+    this.begin(kind, actor, flying.sent);
+    this.byHand = flying.byHand;
+    const { hash } = this.world;
+    hash.word(flying.from);
+    hash.word(flying.number);
+    hash.word(flying.copy ? 1 : 0);
+  }
+
+  private endMessage(flying: MessageEnvelope, fate: number): void {
+    if (flying.sent < 0) return;
+    if (fate !== FATE.waiting) this.world.inFlight--;
+    this.world.observer?.trace?.endSend(flying.sent, fate);
+  }
+
+  private senderOf(flying: MessageEnvelope): NodeId {
+    return (this.world.actors[flying.from] as Actor).id;
+  }
+
+  private drop(actor: Actor, flying: MessageEnvelope, fate: number): void {
+    this.beginMessage(EVENT_KIND.drop, actor, flying);
+    this.world.hash.word(fate);
+    this.world.links.breakConnection(flying.from, flying.to);
+    this.endMessage(flying, fate);
+    // A message with a planned fate reached the inbox before the crash, so its connection is closed
+    // rather than refused.
+    const isRefused = fate === FATE.crashed && flying.plannedFate === 0 && actor.isHostUp;
+    if (isRefused) this.effects.refuseConnection(actor, flying);
+    this.finish(actor, flying);
+  }
+
+  private wait(actor: Actor, flying: MessageEnvelope): void {
+    this.beginMessage(EVENT_KIND.arrive, actor, flying);
+    this.endMessage(flying, FATE.waiting);
+    actor.inbox.push({ what: 'message', flying });
+    this.finish(actor, flying);
+  }
+
+  private deliver(actor: Actor, flying: MessageEnvelope): void {
+    this.beginMessage(EVENT_KIND.deliver, actor, flying);
+    this.endMessage(flying, FATE.delivered);
+    const { message, type } = flying;
+    const runtime = actor.parts[flying.part] as LayerRuntime;
+    const handler = runtime.part === type.part ? type.handler : runtime.part.on[type.name];
+    if (handler === undefined) throw new Error(`${actor.id} has no handler for ${message.type}`);
+    const ctx = this.effects.contextOf(actor, flying.part);
+    ctx.from = this.senderOf(flying);
+    const before = this.open(actor);
+    const { onConnect } = runtime.part;
+    if (onConnect !== undefined && this.isOverNewConnection(runtime.part, flying)) {
+      onConnect(runtime.state, ctx);
+    }
+    handler(runtime.state, message, ctx);
+    this.close(actor, before, flying);
+  }
+
+  /** The message that closes a connection still belongs to the old connection. */
+  private isOverNewConnection({ connection }: ProtocolLayer, flying: MessageEnvelope): boolean {
+    if (flying.type.name === connection?.closed) return false;
+    return this.world.links.isNewConnection(flying.from, flying.to);
+  }
+
+
+  private fireTimer(actor: Actor, index: number): void {
+    const slot = actor.slots[index] as TimerSlot;
+    const { part, name, key } = slot;
+    slot.armed = false;
+    if (slot.entrySeq === slot.seq) slot.entrySeq = -1;
+    const partName = actor.parts[part]?.name ?? '';
+    this.begin(EVENT_KIND.timer, actor, this.world.observer?.trace?.timerId(partName, name, key) ?? -1);
+    this.byHand = slot.byHand;
+    slot.byHand = false;
+    this.world.hash.word(slot.word);
+    if (key !== '') this.world.hash.word(hashTextCached(key));
+    const runtime = actor.parts[part] as LayerRuntime;
+    const handler = runtime.part.timeouts[name];
+    if (handler === undefined) throw new Error(`${actor.id} has no handler for timer ${name}`);
+    const before = this.open(actor);
+    handler(runtime.state, this.effects.contextOf(actor, part), key);
+    this.close(actor, before, null);
+  }
+
+  private completeWrite(actor: Actor): void {
+    this.begin(EVENT_KIND.written, actor, -1);
+    const before = this.states(actor);
+    this.effects.release(actor);
+    this.drain(actor);
+    this.finishStep(actor, before, null);
+  }
+
+  /** Passes a client request or named action to the node's outermost layer. */
+  private handleRequest(actor: Actor, request: ExternalRequest): void {
+    const { hash } = this.world;
+    if ('op' in request) {
+      const { op } = request;
+      this.begin(EVENT_KIND.request, actor, -1);
+      for (const text of 'put' in op ? op.put : [op.get]) hash.word(hashTextCached(text));
+      this.handle(actor, (runtime, ctx) => {
+        this.effects.command = request.command;
+        runtime.part.onRequest?.(runtime.state, op, ctx);
+      });
+      return;
+    }
+    const { action, args } = request;
+    this.begin(EVENT_KIND.act, actor, -1);
+    hash.word(hashTextCached(action));
+    this.handle(actor, (runtime, ctx) => {
+      this.effects.command = request.command;
+      runtime.part.actions?.[action]?.(runtime.state, args, ctx);
+    });
+  }
+
+
+  /** Schedules a non-empty inbox to be handled, item by item, starting now. */
+  drain(actor: Actor): void {
+    if (actor.draining || actor.inbox.length === 0 || isBusy(actor)) return;
+    actor.draining = true;
+    this.world.schedule(this.world.us, 'inbox', actor);
+  }
+
+  private handleNextInboxItem(actor: Actor): void {
+    actor.draining = false;
+    const first = actor.inbox.shift() as InboxItem;
+    if (first.what === 'message' && first.flying.sent >= 0) this.world.instantBacklog++;
+    switch (first.what) {
+      case 'message':
+        this.deliver(actor, first.flying);
+        break;
+      case 'timer':
+        this.fireTimer(actor, first.slot);
+        break;
+      case 'asked':
+        this.handleRequest(actor, first.asked);
+        break;
+      case 'written':
+        this.completeWrite(actor);
+        break;
+    }
+    this.drain(actor);
+  }
+
+  /** Resumes a paused actor, and orders its inbox according to `resumeFirst`. */
+  resume(actor: Actor): void {
+    const first = actor.resumeFirst;
+    actor.paused = false;
+    const rank = (item: InboxItem): number => {
+      if (item.what === 'written') return 0;
+      return (item.what === 'timer') === (first === 'timers') ? 1 : 2;
+    };
+    actor.inbox = actor.inbox
+      .map((item, position) => ({ item, place: position }))
+      .sort((a, b) => rank(a.item) - rank(b.item) || a.place - b.place)
+      .map(({ item }) => item);
+    this.world.fact({ fact: 'resumed', node: actor.id });
+    if (actor.inbox[0]?.what === 'written') {
+      actor.draining = true;
+      this.world.schedule(this.world.us, 'inbox', actor);
+    } else this.drain(actor);
+  }
+}

@@ -1,0 +1,517 @@
+/**
+ * Applies the effects that handlers request: sends, timers, disk writes, roles and beliefs. After a
+ * `persist()` with nonzero latency, all further effects are deferred until the write completes.
+ */
+import { getLocalTime, createUnarmedTimer } from './actor';
+import type {
+  Actor,
+  DeferredEffect,
+  MessageEnvelope,
+  CompiledMessageType,
+  LayerRuntime,
+  PendingWrite,
+  TimerSlot,
+} from './actor';
+import { toTrueDueTime } from './clock';
+import { LayerContext } from './handlerContext';
+import type { LayerRuleDecision, HandlerHost } from './handlerContext';
+import { sampleDelay } from './networkDelay';
+import { hashMessageFields, hashTextCached } from './messageHashing';
+import type { AnyMessage, Attempt, Json, SkipReason, NodeId, LayerCall, Micros } from './protocol';
+import { FATE } from './trace';
+import type { World } from './world';
+
+/** Tags that identify each kind of effect in the trace hash. Append only. */
+const EFFECT_HASH_TAGS = {
+  send: 101,
+  timer: 102,
+  persist: 103,
+  becomes: 104,
+  believes: 105,
+  spawn: 106,
+} as const;
+
+/** A disk write started by the handler that is still running. */
+interface StartedWrite {
+  readonly untilUs: Micros;
+  readonly writeUs: Micros;
+  readonly visibleStates: PendingWrite['states'];
+  readonly durables: PendingWrite['durables'];
+  readonly effects: DeferredEffect[];
+}
+
+/**
+ * Creating all envelopes from one literal gives them one object shape, which keeps the hot path
+ * fast.
+ */
+function createEnvelope(
+  sent: number,
+  sender: Actor,
+  to: number,
+  part: number,
+  type: CompiledMessageType,
+  message: AnyMessage,
+  number: number,
+  copy: boolean,
+  sentUs: Micros,
+  arrivesUs: Micros,
+  plannedFate: number,
+): MessageEnvelope {
+  const from = sender.index;
+  const byHand = false;
+  return { sent, from, to, part, type, message, number, copy, sentUs, arrivesUs, plannedFate, byHand };
+}
+
+function findMessageType({ types }: LayerRuntime, name: string): CompiledMessageType | undefined {
+  for (const type of types) if (type.name === name) return type;
+  return undefined;
+}
+
+/** Returns -1 for an unknown ID. With so few actors, a linear search is faster than a map. */
+function findActorIndex(actors: readonly Actor[], id: NodeId): number {
+  let at = actors.length - 1;
+  while (at >= 0 && (actors[at] as Actor).id !== id) at--;
+  return at;
+}
+
+export class EffectExecutor implements HandlerHost {
+  private readonly contexts: readonly (readonly LayerContext[])[];
+  private startedWrite: StartedWrite | null = null;
+  private persisted = false;
+  wantsReasons = false;
+  /** Index of the `request` or `act` command whose handler is running; null otherwise. */
+  command: number | null = null;
+
+  constructor(private readonly world: World) {
+    this.contexts = world.actors.map((actor) =>
+      actor.parts.map((runtime, part) => new LayerContext(this, actor, part, runtime)),
+    );
+  }
+
+  get us(): Micros {
+    return this.world.us;
+  }
+  get params(): object {
+    return this.world.params;
+  }
+
+  contextOf(actor: Actor, part: number): LayerContext {
+    return (this.contexts[actor.index] as readonly LayerContext[])[part] as LayerContext;
+  }
+
+  /**
+   * Prepares for a handler call. While an observer is attached, the handler gets copies of the
+   * states.
+   */
+  open(actor: Actor): void {
+    this.startedWrite = null;
+    this.persisted = false;
+    this.command = null;
+    this.wantsReasons = this.world.reasons !== null;
+    if (this.world.effects === null) return;
+    for (const runtime of actor.parts) runtime.state = runtime.part.copyState(runtime.state);
+  }
+
+  /**
+   * Finishes a handler call. If the handler started a disk write, its later changes are deferred
+   * until the write completes.
+   */
+  close(actor: Actor): void {
+    const startedWrite = this.startedWrite;
+    if (startedWrite === null) return;
+    this.startedWrite = null;
+    actor.writeTurns++;
+    actor.writing = {
+      untilUs: startedWrite.untilUs,
+      turn: actor.writeTurns,
+      writeUs: startedWrite.writeUs,
+      states: actor.parts.map((runtime) => runtime.state),
+      durables: startedWrite.durables,
+      effects: startedWrite.effects,
+    };
+    actor.parts.forEach((runtime, part) => {
+      runtime.state = startedWrite.visibleStates[part] as (typeof startedWrite.visibleStates)[number];
+    });
+    this.awaitWrite(actor, startedWrite.untilUs);
+  }
+
+  /** Schedules the completion of the current write, unless the disk is stuck. */
+  awaitWrite(actor: Actor, untilUs: Micros): void {
+    if (!actor.stuck) this.world.schedule(untilUs, 'written', actor, actor.writeTurns);
+  }
+
+  /** Completes the pending write and applies its deferred state and effects. */
+  release(actor: Actor): void {
+    const writing = actor.writing as PendingWrite;
+    actor.writing = null;
+    this.wantsReasons = this.world.reasons !== null;
+    actor.parts.forEach((runtime, part) => {
+      runtime.durable = writing.durables[part] as object;
+      // A copy, because a snapshot may share the pending state.
+      runtime.state = runtime.part.copyState(
+        writing.states[part] as (typeof writing.states)[number],
+      );
+    });
+    for (const effect of writing.effects) this.apply(actor, effect);
+  }
+
+  private apply(actor: Actor, effect: DeferredEffect): void {
+    switch (effect.do) {
+      case 'send':
+        return this.send(actor, effect.part, effect.to, effect.message);
+      case 'setTimer':
+        return this.setTimer(actor, effect.part, effect.name, effect.us, effect.key);
+      case 'cancelTimer':
+        return this.cancelTimer(actor, effect.part, effect.name, effect.key);
+      case 'becomes':
+        return this.becomes(actor, effect.part, effect.role, effect.why);
+      case 'believes':
+        return this.believes(actor, effect.part, effect.leader, effect.attempt);
+      case 'attempt':
+        return this.attempt(actor, effect.part, effect.key);
+      case 'rule':
+        return this.rule(actor, effect.part, effect.id);
+      case 'reason':
+        return this.reason(actor, effect.part, effect.reason);
+      case 'note':
+        return this.note(actor, effect.part, effect.text);
+      case 'spawn':
+        return this.spawn(actor, effect.node, effect.us);
+    }
+  }
+
+
+  send(actor: Actor, part: number, to: NodeId, unprefixedMessage: AnyMessage): void {
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'send', part, to, message: unprefixedMessage });
+      return;
+    }
+    const { world } = this;
+    const runtime = actor.parts[part] as Actor['parts'][number];
+    const type = findMessageType(runtime, unprefixedMessage.type);
+    const target = findActorIndex(world.actors, to);
+    if (type === undefined || target < 0) {
+      throw new Error(`${actor.id} sent ${unprefixedMessage.type} to ${to}: no such message type or node`);
+    }
+    // Messages of embedded layers carry their prefixed wire name as their type.
+    const message = part === 0 ? unprefixedMessage : { ...unprefixedMessage, type: type.wire };
+    const { hash, us } = world;
+    hash.word(EFFECT_HASH_TAGS.send);
+    hash.word(target);
+    hash.word(type.word);
+    hashMessageFields(hash, type.schema, message);
+    if (target === actor.index) {
+      world.scheduleMessageNow(
+        actor,
+        createEnvelope(-1, actor, target, part, type, message, 0, false, us, us, 0),
+      );
+      world.effects?.push({ do: 'send', sent: -1, to, message });
+      return;
+    }
+    this.transmit(actor, runtime, target, this.findReceivingLayer(target, part, runtime.name), type, message);
+  }
+
+  /** Notifies every node connected to a crashed process that the connection has closed. */
+  closeConnections(crashed: Actor): void {
+    const { world } = this;
+    for (const other of world.actors) {
+      for (const [at, runtime] of other.parts.entries()) {
+        const { connection } = runtime.part;
+        if (other === crashed || !other.up || connection === undefined) continue;
+        const isOpen =
+          connection.isOpen(runtime.state, crashed.id) || this.startsConnected(other, runtime, crashed);
+        if (!isOpen) continue;
+        const type = findMessageType(runtime, connection.closed) as CompiledMessageType;
+        world.hash.word(EFFECT_HASH_TAGS.send);
+        world.hash.word(other.index);
+        world.hash.word(type.word);
+        const sender = crashed.parts.find(({ name }) => name === runtime.name) ?? crashed.parts[0]!;
+        this.transmit(crashed, sender, other.index, at, type, { type: type.wire });
+      }
+    }
+  }
+
+  /** An initial leader and its followers are connected at 0 ms, even before their states say so. */
+  private startsConnected(actor: Actor, { part }: LayerRuntime, peer: Actor): boolean {
+    if (actor.started || actor.incarnation > 1 || part.onInitialState === undefined) return false;
+    const leader = this.world.spec.initial.state?.leader;
+    return leader === actor.id || leader === peer.id;
+  }
+
+  /** Sends the reply, if any, of a crashed process's host to a message that has just arrived. */
+  refuseConnection(crashed: Actor, { from, part, type, message }: MessageEnvelope): void {
+    const reply = crashed.parts[part]?.part.refuse?.({ ...message, type: type.name }) ?? null;
+    if (reply === null || from === crashed.index) return;
+    this.send(crashed, part, (this.world.actors[from] as Actor).id, reply);
+  }
+
+  /** Sends a message over its link. `at` is the index of the receiving layer. */
+  private transmit(
+    actor: Actor,
+    runtime: LayerRuntime,
+    target: number,
+    at: number,
+    type: CompiledMessageType,
+    message: AnyMessage,
+  ): void {
+    const { world } = this;
+    const { us } = world;
+    const link = actor.index * world.actors.length + target;
+    const rules = world.links.rulesOf(link);
+    // Always draw four numbers, so that a link's settings never shift the random numbers of later
+    // sends.
+    const { net } = runtime;
+    const lossDraw = net.draw();
+    const duplicateDraw = net.draw();
+    const delayDraw = net.draw();
+    const lateDraw = net.draw();
+    const ordered = runtime.part.ordered === true;
+    const planned = us + sampleDelay(rules.delay, delayDraw);
+    const inOrder = rules.fifo || ordered;
+    const due = inOrder ? world.links.inOrder(link, planned) : world.links.noteDue(link, planned);
+    const number = world.links.nextNumber(link);
+    const plannedFate = lossDraw < rules.loss ? FATE.lost : 0;
+    const sent = world.sendCount++;
+    world.observer?.sends?.add(world.events - 1, type.wire);
+    this.launch(createEnvelope(sent, actor, target, at, type, message, number, false, us, due, plannedFate));
+    if (ordered || duplicateDraw >= rules.duplicate) return;
+    const late = us + sampleDelay(rules.delay, lateDraw);
+    const copyDue = inOrder ? world.links.inOrder(link, late) : world.links.noteDue(link, late);
+    const copy = world.sendCount++;
+    this.launch(createEnvelope(copy, actor, target, at, type, message, number, true, us, copyDue, 0));
+  }
+
+  /** Finds the receiver's layer with the sender's layer name, falling back to the same index. */
+  private findReceivingLayer(target: number, part: number, name: string): number {
+    const { parts } = this.world.actors[target] as Actor;
+    if (parts[part]?.name === name) return part;
+    const named = parts.findIndex((other) => other.name === name);
+    return named < 0 ? part : named;
+  }
+
+  /**
+   * Schedules a message's arrival. A lost message is dropped halfway, which is when the loss
+   * becomes visible.
+   */
+  launch(flying: MessageEnvelope): void {
+    const { world } = this;
+    const { sentUs, arrivesUs, from, to, type, number, copy } = flying;
+    const receiver = world.actors[to] as Actor;
+    const endsUs =
+      flying.plannedFate === FATE.lost ? sentUs + Math.floor((arrivesUs - sentUs) / 2) : arrivesUs;
+    world.scheduleMessage(endsUs, receiver, flying);
+    world.inFlight++;
+    world.observer?.trace?.addSend(from, to, type.wire, number, copy, arrivesUs);
+    if (world.effects === null) return;
+    const { sent, message } = flying;
+    world.effects.push({ do: 'send', sent, to: receiver.id, message });
+  }
+
+
+  /** Returns the slot index for a (layer, name, key) timer, creating the slot on first use. */
+  slotOf(actor: Actor, part: number, name: string, key: string): number {
+    const { slots } = actor;
+    for (let i = 0; i < slots.length; i++) {
+      const slot = slots[i] as TimerSlot;
+      if (slot.name === name && slot.key === key && slot.part === part) return i;
+    }
+    const known = actor.parts[part]?.part.timers.includes(name) ?? false;
+    if (!known) throw new Error(`${actor.id} has no timer named ${name}`);
+    slots.push(createUnarmedTimer(part, name, key));
+    return slots.length - 1;
+  }
+
+  setTimer(actor: Actor, part: number, name: string, duration: Micros, key: string): void {
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'setTimer', part, name, us: duration, key });
+      return;
+    }
+    const { world } = this;
+    if (!Number.isSafeInteger(duration) || duration < 0) {
+      throw new Error(
+        `${actor.id} set timer ${name} to ${duration}, which is not a valid duration`,
+      );
+    }
+    const first = world.starting && world.spec.initial.timers === 'random';
+    const us = first ? world.init.between(0, duration) : duration;
+    const { clock } = actor;
+    const localDue = getLocalTime(actor, world.us) + us;
+    const due = clock.ppm === 0 ? world.us + us : toTrueDueTime(clock, localDue, world.us);
+    const index = this.slotOf(actor, part, name, key);
+    const slot = actor.slots[index] as TimerSlot;
+    slot.setUs = world.us;
+    this.arm(actor, index, due, localDue);
+    world.hash.word(EFFECT_HASH_TAGS.timer);
+    world.hash.word(slot.word);
+    if (key !== '') world.hash.word(hashTextCached(key));
+    world.hash.number(us);
+    world.effects?.push({ do: 'setTimer', name, key, us });
+  }
+
+  /**
+   * Arms a timer slot for `due` (true time) and `localDue` (local time). Reuses the existing queue
+   * entry unless that entry is later.
+   */
+  arm(actor: Actor, index: number, due: Micros, localDue: Micros): void {
+    const { world } = this;
+    const slot = actor.slots[index] as TimerSlot;
+    slot.armed = true;
+    slot.byHand = false;
+    slot.dueUs = due;
+    slot.localUs = localDue;
+    slot.seq = world.nextSeq();
+    if (world.spec.manualTimers === true) return;
+    if (slot.entrySeq >= 0 && slot.entryUs <= due) return;
+    slot.entryUs = due;
+    slot.entrySeq = slot.seq;
+    world.scheduleTimer(due, actor, index, slot.seq);
+  }
+
+  cancelTimer(actor: Actor, part: number, name: string, key: string): void {
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'cancelTimer', part, name, key });
+      return;
+    }
+    const slot = actor.slots[this.slotOf(actor, part, name, key)] as TimerSlot;
+    if (!slot.armed) return;
+    slot.armed = false;
+    this.world.effects?.push({ do: 'cancelTimer', name, key });
+  }
+
+
+  persist(actor: Actor): void {
+    if (this.persisted) throw new Error(`${actor.id} called persist() twice in one step`);
+    this.persisted = true;
+    const { world } = this;
+    const { loUs, hiUs } = actor.writeTime;
+    const drawnUs = loUs === hiUs ? loUs : actor.disk.between(loUs, hiUs);
+    // A zero-latency write completes within its step, which must not happen on a stuck disk.
+    const writeUs = actor.stuck ? Math.max(1, drawnUs) : drawnUs;
+    // A leader's write may change the set of voters.
+    if (actor.leader === actor.id && world.spec.algorithm.voters) world.leadershipDirty = true;
+    world.hash.word(EFFECT_HASH_TAGS.persist);
+    world.effects?.push({ do: 'persist', writeUs });
+    if (writeUs === 0) {
+      for (const runtime of actor.parts) runtime.durable = { ...runtime.state.stable };
+      return;
+    }
+    const durables = actor.parts.map((runtime) => ({ ...runtime.state.stable }));
+    const visibleStates = actor.parts.map((runtime) => runtime.part.copyState(runtime.state));
+    const untilUs = actor.stuck ? Infinity : world.us + writeUs;
+    this.startedWrite = { untilUs, writeUs, visibleStates, durables, effects: [] };
+    // Always record rule decisions from here on, because an observer may attach before the write
+    // completes.
+    this.wantsReasons = true;
+  }
+
+  becomes(actor: Actor, part: number, role: string, why: string): void {
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'becomes', part, role, why });
+      return;
+    }
+    const { world } = this;
+    world.hash.word(EFFECT_HASH_TAGS.becomes);
+    world.hash.word(hashTextCached(role));
+    if (part !== 0) return;
+    world.effects?.push({ do: 'becomes', role, why });
+    if (actor.role === role) return;
+    actor.role = role;
+    world.fact({ fact: 'role', node: actor.id, role, why });
+  }
+
+  believes(actor: Actor, part: number, leader: NodeId | null, attempt: Attempt | null): void {
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'believes', part, leader, attempt });
+      return;
+    }
+    const { world } = this;
+    world.hash.word(EFFECT_HASH_TAGS.believes);
+    world.hash.word(leader === null ? -1 : findActorIndex(world.actors, leader));
+    world.hash.number(attempt ?? -1);
+    if (part !== 0) return;
+    world.effects?.push({ do: 'believes', leader, attempt });
+    if (actor.leader === leader && actor.attempt === attempt) return;
+    actor.leader = leader;
+    actor.attempt = attempt;
+    world.leadershipDirty = true;
+    world.fact({ fact: 'belief', node: actor.id, leader, attempt });
+    const last = actor.parts.length - 1;
+    const { part: app, state } = actor.parts[last] as Actor['parts'][number];
+    const leads = { leader, mine: leader === actor.id, token: attempt };
+    app.onLeads?.(state, leads, this.contextOf(actor, last));
+  }
+
+  attempt(actor: Actor, part: number, key: Attempt): void {
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'attempt', part, key });
+      return;
+    }
+    if (part !== 0) return;
+    this.world.effects?.push({ do: 'attempt', key });
+    this.world.fact({ fact: 'attempt', node: actor.id, key });
+  }
+
+
+  rule(actor: Actor, part: number, id: string): void {
+    if (this.startedWrite !== null) this.startedWrite.effects.push({ do: 'rule', part, id });
+    else if (this.world.effects !== null) {
+      const name = actor.parts[part]?.name ?? '';
+      this.world.effects.push({ do: 'rule', id: part === 0 ? id : `${name}:${id}`, part: name });
+    }
+  }
+
+  reason(actor: Actor, part: number, reason: LayerRuleDecision): void {
+    if (this.startedWrite !== null) this.startedWrite.effects.push({ do: 'reason', part, reason });
+    else {
+      const name = actor.parts[part]?.name ?? '';
+      const rule = part === 0 ? reason.rule : `${name}:${reason.rule}`;
+      this.world.reasons?.push({ ...reason, rule, part: name });
+    }
+  }
+
+  note(actor: Actor, part: number, text: string): void {
+    if (this.startedWrite !== null) this.startedWrite.effects.push({ do: 'note', part, text });
+    else this.world.effects?.push({ do: 'note', text });
+  }
+
+  /**
+   * Only the outermost layer can refuse a command. An embedded layer's refusal concerns only the
+   * layer above it.
+   */
+  refuse(actor: Actor, part: number, why: SkipReason): void {
+    if (part !== 0 || this.command === null) return;
+    this.world.fact({ fact: 'refused', index: this.command, node: actor.id, why });
+  }
+
+  down(actor: Actor, part: number, call: LayerCall): Json {
+    const below = actor.parts[part + 1];
+    const handler = below?.part.calls?.[call.call];
+    if (below === undefined || handler === undefined) {
+      throw new Error(`${actor.id} has no part below ${actor.parts[part]?.name} for ${call.call}`);
+    }
+    return handler(below.state, call, this.contextOf(actor, part + 1));
+  }
+
+  up(actor: Actor, part: number, event: LayerCall): void {
+    const above = actor.parts[part - 1];
+    // Having no layer above is not an error: the outermost layer emits `applies` whether or not
+    // anything listens.
+    above?.part.ups?.[event.call]?.(above.state, event, this.contextOf(actor, part - 1));
+  }
+
+  spawn(actor: Actor, node: NodeId, us: Micros): void {
+    if (this.startedWrite !== null) {
+      this.startedWrite.effects.push({ do: 'spawn', node, us });
+      return;
+    }
+    const { world } = this;
+    const target = world.actors[world.view.indexOf(node)];
+    if (target === undefined) throw new Error(`${actor.id} spawned ${node}: there is no such node`);
+    world.hash.word(EFFECT_HASH_TAGS.spawn);
+    world.hash.word(target.index);
+    world.hash.number(us);
+    // A running node is not respawned. If it goes down in the meantime, another node must detect
+    // that first.
+    if (!target.up) world.schedule(world.us + us, 'spawn', target);
+  }
+}

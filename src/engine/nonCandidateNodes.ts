@@ -1,0 +1,21 @@
+/**
+ * Converts an algorithm's non-candidate nodes (`Algorithm.otherNodes`, such as the clients of a
+ * service) to the kernel's format.
+ */
+import type { Algorithm, Json, NodeId } from './protocol';
+import type { ActorSpec } from './runSpec';
+
+type Params = { readonly [name: string]: Json };
+
+/**
+ * Returns actor specs for the non-candidate nodes, in list order. They never outrank a candidate.
+ */
+export function getNonCandidateSpecs(algorithm: Algorithm, given: Params): readonly ActorSpec[] {
+  const otherNodes = algorithm.otherNodes?.(given) ?? [];
+  return otherNodes.map(({ id, kind, priority = 0 }) => ({ id, kind, candidate: false, priority }));
+}
+
+/** Returns the IDs of the non-candidate nodes, in list order. */
+export function getNonCandidateIds(algorithm: Algorithm, given: Params): readonly NodeId[] {
+  return (algorithm.otherNodes?.(given) ?? []).map(({ id }) => id);
+}

@@ -1,0 +1,46 @@
+/** Exports the events of a time range as text for other programs. */
+import type { Micros } from '../engine/protocol';
+import { getPresetTimeWindow } from '../scene/timeline/timeWindow';
+import type { RunView } from '../session/types';
+import { iterateTraceEvents } from '../session/traceEvents';
+import { formatMermaidDiagram } from './mermaid';
+import { formatShivizLog } from './shiviz';
+import { createExportFormatter } from './formatter';
+
+export const EVENT_FORMAT_EXTENSIONS = { mermaid: 'mmd', shiviz: 'log', ndjson: 'ndjson' } as const;
+export type EventLogFormat = keyof typeof EVENT_FORMAT_EXTENSIONS;
+
+/** Both bounds are inclusive. */
+export interface ExportTimeRange {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+}
+
+/**
+ * Returns the range of the election at the playhead, from its cause until it settles. The range may
+ * extend past the simulated part of the run.
+ */
+export function getDefaultExportRange(run: RunView): ExportTimeRange {
+  const { fromUs, spanUs } = getPresetTimeWindow('election', run, run.frontier.us);
+  return { fromUs, toUs: fromUs + spanUs };
+}
+
+export interface EventLogOptions {
+  readonly format: EventLogFormat;
+  readonly range: ExportTimeRange;
+  /** Include routine traffic, such as heartbeats, in a sequence diagram. */
+  readonly all: boolean;
+}
+
+export function formatEventLog(run: RunView, { format, range, all }: EventLogOptions): readonly string[] {
+  const from = run.trace.countAt(range.fromUs - 1);
+  const to = run.trace.countAt(range.toUs);
+  switch (format) {
+    case 'mermaid':
+      return formatMermaidDiagram(run, createExportFormatter(run.algorithm), { from, to }, all);
+    case 'shiviz':
+      return formatShivizLog(run, createExportFormatter(run.algorithm), { from, to });
+    case 'ndjson':
+      return Array.from(iterateTraceEvents(run, from, to), (event) => JSON.stringify(event));
+  }
+}

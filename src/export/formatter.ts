@@ -1,0 +1,57 @@
+/**
+ * Translates and formats the text of exports, using the UI, narration and algorithm texts. Works in
+ * both the browser and the CLI.
+ */
+import type { TOptions } from 'i18next';
+import { createInstance } from 'i18next';
+import type { Algorithm, Micros, Phrase } from '../engine/protocol';
+import { narrationTexts as narration } from '../narration/narrationTexts';
+import { NARRATION_NAMESPACE, formatPhrase } from '../narration/phraseFormat';
+import type { SceneViewOptions } from '../scene/types';
+import { formatAxisTick, formatTime } from '../i18n/format';
+import { legendTexts } from '../i18n/en/legend';
+import { pageTexts } from '../i18n/en/page';
+import { timeTexts } from '../i18n/en/time';
+import { timelineTexts } from '../i18n/en/timeline';
+import { formatZoomedAxisTick } from '../i18n/axis';
+
+/** English is the only language so far. */
+const LANGUAGE = 'en';
+
+export interface ExportFormatter {
+  /** Translates a UI text key. */
+  readonly t: SceneViewOptions['words'];
+  /** Translates one of the algorithm's text keys. */
+  readonly words: SceneViewOptions['words'];
+  readonly say: (phrase: Phrase) => string;
+  readonly instant: (us: Micros) => string;
+  readonly axis: (us: Micros) => string;
+  /** Formats an axis label with enough decimals to distinguish ticks that are `stepUs` apart. */
+  readonly fineAxis: (us: Micros, stepUs: Micros) => string;
+}
+
+export function createExportFormatter({ presentation }: Pick<Algorithm, 'presentation'>): ExportFormatter {
+  const i18n = createInstance();
+  const uiTexts = { ...pageTexts, ...legendTexts, ...timeTexts, ...timelineTexts };
+  void i18n.init({
+    lng: LANGUAGE,
+    resources: { [LANGUAGE]: { page: uiTexts, face: presentation.texts.en, [NARRATION_NAMESPACE]: narration } },
+    keySeparator: false,
+    nsSeparator: ':',
+    interpolation: { escapeValue: false },
+    initAsync: false,
+  });
+  const createTranslator =
+    (ns: string): SceneViewOptions['words'] =>
+    (key, values: TOptions = {}) =>
+      i18n.t(key, { ns, ...values });
+  const words = createTranslator('face');
+  return {
+    t: createTranslator('page'),
+    words,
+    say: (phrase) => formatPhrase(phrase, words),
+    instant: (us) => formatTime(us, LANGUAGE),
+    axis: (us) => formatAxisTick(us, LANGUAGE),
+    fineAxis: (us, stepUs) => formatZoomedAxisTick(us, stepUs, LANGUAGE),
+  };
+}

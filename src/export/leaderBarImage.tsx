@@ -1,0 +1,121 @@
+/** Exports the leader bar, which shows who led when, as an image with a legend. */
+import type { ReactNode } from 'react';
+import type { Micros } from '../engine/protocol';
+import { LeaderBarPatterns } from '../render/leader-bar/LeaderBarPatterns';
+import { LeaderBarTimeAxis, SelfDeclaredLeaderLabels, LeaderBarEventMarkers, LeaderBarBody, TALL_LEADER_BAR_ROWS } from '../render/leader-bar/LeaderBarBody';
+import { getKeyEventMarkers } from '../scene/leader-bar/keyEventMarkers';
+import { isSplitBrain } from '../narration/leaderConflict';
+import { buildLeaderBarLayout } from '../scene/leader-bar/leaderBarLayout';
+import type { LeaderBarLayout } from '../scene/leader-bar/leaderBarTypes';
+import { getRunMetricsEndUs } from '../session/runEnd';
+import type { RunView } from '../session/types';
+import { renderReactInto } from './reactToSvg';
+import type { SvgDrawing } from './svgDocument';
+import type { SymbolLegend } from './symbolLegend';
+import { drawSymbolLegend } from './symbolLegend';
+import type { ExportFormatter } from './formatter';
+import { SvgNode } from './svgTree';
+
+const MARGIN = 24;
+const LEGEND_GAP = 12;
+
+/** Legend entries for the unlabeled parts: leaderless gaps and self-belief lines. */
+function buildExtraLegendEntries({ gaps, lines }: Pick<LeaderBarLayout, 'gaps' | 'lines'>, { t }: ExportFormatter) {
+  const gap = (
+    <rect className="strip__gap" x={0} y={-6} width={13} height={12} fill="url(#strip-hatch)" />
+  );
+  const line = <rect className="strip__belief" x={0} y={-2} width={13} height={3} />;
+  return [
+    ...(gaps.length > 0 ? [{ name: 'gap', drawn: gap, text: t('stripKey.gap') }] : []),
+    ...(lines.length > 0 ? [{ name: 'line', drawn: line, text: t('stripKey.believes') }] : []),
+  ];
+}
+
+interface DrawnLeaderBar {
+  readonly drawn: ReactNode;
+  readonly picture: LeaderBarLayout;
+}
+
+/**
+ * Draws the leader bar at the origin. `name` keeps its element IDs distinct from those of other
+ * bars in the same image.
+ */
+export function drawLeaderBar(
+  run: RunView,
+  formatter: ExportFormatter,
+  width: number,
+  spanUs: Micros,
+  name = 'strip',
+): DrawnLeaderBar {
+  const picture = buildLeaderBarLayout({
+    reigns: run.reigns,
+    selfBeliefs: run.selfBeliefs,
+    facts: run.facts,
+    canBothLead: (reigns) => isSplitBrain(run, reigns),
+    moments: getKeyEventMarkers(run),
+    spanUs,
+    frontierUs: run.frontier.us,
+    widthPx: width,
+    nodes: run.world.candidates,
+  });
+  const all = { picture, rows: TALL_LEADER_BAR_ROWS, words: formatter };
+  const x = (us: number): number => (Math.min(us, spanUs) / spanUs) * width;
+  const headX = x(run.playhead.us);
+  const baseY = TALL_LEADER_BAR_ROWS.band + TALL_LEADER_BAR_ROWS.bandHeight - 0.5;
+  const foot = TALL_LEADER_BAR_ROWS.marks + 8;
+  const drawn = (
+    <g className="strip">
+      <clipPath id={`${name}-known`}>
+        <rect x={0} y={0} width={x(run.frontier.us)} height={TALL_LEADER_BAR_ROWS.height} />
+      </clipPath>
+      <line className="strip__base" x1={0} x2={width} y1={baseY} y2={baseY} />
+      <g clipPath={`url(#${name}-known)`}>
+        <LeaderBarBody {...all} atUs={run.playhead.us} countedUs={getRunMetricsEndUs(run)} />
+      </g>
+      <LeaderBarEventMarkers {...all} />
+      <rect className="strip__pale" x={headX} y={0} width={width - headX} height={foot} />
+      <LeaderBarTimeAxis {...all} />
+      <SelfDeclaredLeaderLabels {...all} knownX={x(run.frontier.us)} headX={headX} />
+      <g className="strip__head" transform={`translate(${headX} 0)`}>
+        <line x1={0} x2={0} y1={3} y2={foot} />
+        <circle cx={0} cy={4} r={4} />
+      </g>
+    </g>
+  );
+  return { drawn, picture };
+}
+
+/** Draws one legend for the symbols of all the given leader bars. */
+export function drawLeaderBarLegend(leaderBars: readonly DrawnLeaderBar[], formatter: ExportFormatter, width: number): SymbolLegend {
+  const marks = leaderBars.flatMap(({ picture }) => picture.marks);
+  const seen = new Set(marks.flatMap(({ signs }) => signs.map(({ kind }) => kind)));
+  const gaps = leaderBars.flatMap(({ picture }) => picture.gaps);
+  const lines = leaderBars.flatMap(({ picture }) => picture.lines);
+  return drawSymbolLegend(seen, formatter, width, buildExtraLegendEntries({ gaps, lines }, formatter));
+}
+
+/**
+ * Spans only the simulated part of the run. Unlike the app, an image needs no space for future
+ * events.
+ */
+export function drawLeaderBarWithLegend(run: RunView, formatter: ExportFormatter, widthPx: number): SvgDrawing {
+  const width = widthPx - 2 * MARGIN;
+  const leaderBar = drawLeaderBar(run, formatter, width, Math.max(1, run.frontier.us));
+  const legend = drawLeaderBarLegend([leaderBar], formatter, width);
+  const shape = new SvgNode('g');
+  renderReactInto(
+    shape,
+    <g transform={`translate(${MARGIN} ${MARGIN})`}>
+      <LeaderBarPatterns />
+      {leaderBar.drawn}
+      <g transform={`translate(0 ${TALL_LEADER_BAR_ROWS.height + LEGEND_GAP})`}>{legend.drawn}</g>
+    </g>,
+  );
+  return {
+    shape,
+    width: widthPx,
+    height: 2 * MARGIN + TALL_LEADER_BAR_ROWS.height + LEGEND_GAP + legend.height,
+    title: run.scenario.name ?? '',
+    text: formatter.t('strip.label'),
+  };
+}

@@ -1,0 +1,81 @@
+/**
+ * Wraps a drawing in an SVG document with a background, a size and an embedded font. The result
+ * needs no external style sheet, script or URL.
+ */
+import font from '@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2?inline';
+import { prepend } from 'domutils';
+import type { ExportTheme } from './inlineStyles';
+import { inlineStyles, getThemeTokens } from './inlineStyles';
+import { SvgNode, appendSvgNode, serializeSvg } from './svgTree';
+
+export interface ImageStyle {
+  readonly look: ExportTheme;
+  /** Omit the background. */
+  readonly transparent: boolean;
+}
+
+/** A drawing in its own units, with a title and a description for screen readers. */
+export interface SvgDrawing {
+  readonly shape: SvgNode;
+  readonly width: number;
+  readonly height: number;
+  readonly title: string;
+  readonly text: string;
+}
+
+const FONT_FAMILY = 'Atkinson Hyperlegible Next';
+/**
+ * Common fonts of similar width, for viewers that ignore embedded fonts. Some viewers read only the
+ * first name in a list, so the app's font is set in an `@supports` rule that only browsers apply.
+ */
+const FALLBACK_FONTS = 'Arial, Liberation Sans, Helvetica, sans-serif';
+
+const FONT_CSS = [
+  `@font-face{font-family:'${FONT_FAMILY}';font-weight:200 800;src:url(${font}) format('woff2')}`,
+  `@supports(display:grid){text{font-family:'${FONT_FAMILY}',${FALLBACK_FONTS};font-variant-numeric:tabular-nums}}`,
+].join('');
+
+/** Centers a drawing on a larger canvas. */
+export function centerDrawing(drawing: SvgDrawing, width: number, height: number): SvgDrawing {
+  const shape = new SvgNode('g');
+  const x = Math.max(0, Math.round((width - drawing.width) / 2));
+  const y = Math.max(0, Math.round((height - drawing.height) / 2));
+  drawing.shape.setAttribute('transform', `translate(${x} ${y})`);
+  shape.appendChild(drawing.shape);
+  return {
+    ...drawing,
+    shape,
+    width: Math.max(width, drawing.width),
+    height: Math.max(height, drawing.height),
+  };
+}
+
+/** `scale` is the number of image pixels per unit of the drawing. */
+export function renderSvgDocument(
+  { shape, width, height, title, text }: SvgDrawing,
+  style: ImageStyle,
+  scale = 1,
+): string {
+  const svg = new SvgNode('svg', {
+    xmlns: 'http://www.w3.org/2000/svg',
+    width: Math.round(width * scale),
+    height: Math.round(height * scale),
+    viewBox: `0 0 ${width} ${height}`,
+    'font-family': FALLBACK_FONTS,
+    // The app's base font size, inherited by text that sets none.
+    'font-size': 15,
+  });
+  svg.appendChild(shape);
+  inlineStyles(shape, style.look);
+  const before: SvgNode[] = [];
+  if (title !== '') before.push(appendSvgNode(new SvgNode('g'), 'title', {}, title));
+  if (text !== '') before.push(appendSvgNode(new SvgNode('g'), 'desc', {}, text));
+  before.push(appendSvgNode(new SvgNode('g'), 'style', {}, FONT_CSS));
+  if (!style.transparent) {
+    before.push(
+      new SvgNode('rect', { width, height, fill: getThemeTokens(style.look)['--ground'] ?? 'none' }),
+    );
+  }
+  for (const one of before) prepend(shape, one);
+  return `${serializeSvg(svg)}\n`;
+}

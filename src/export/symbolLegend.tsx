@@ -1,0 +1,56 @@
+/** The legend under an exported image that explains its event symbols. */
+import type { ReactNode } from 'react';
+import type { EventSymbol } from '../narration/keyEvent';
+import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../narration/keyEvent';
+import { KeyEventIcon } from '../render/leader-bar/KeyEventIcon';
+import { estimateTextWidth } from '../scene/fontMetrics';
+import type { ExportFormatter } from './formatter';
+
+const TEXT_PX = 14;
+const LINE_PX = 24;
+const ENTRY_GAP_PX = 20;
+const SYMBOL_PX = 20;
+
+export interface SymbolLegend {
+  readonly drawn: ReactNode;
+  readonly height: number;
+}
+
+interface Entry {
+  readonly name: string;
+  readonly drawn: ReactNode;
+  readonly text: string;
+}
+
+/** `extraEntries` are listed before the symbols. */
+export function drawSymbolLegend(
+  seen: ReadonlySet<EventSymbol>,
+  { t }: ExportFormatter,
+  width: number,
+  extraEntries: readonly Entry[] = [],
+): SymbolLegend {
+  const symbols = EVENT_SYMBOLS_BY_SEVERITY.filter((sign) => seen.has(sign)).map((name) => ({
+    name,
+    text: t(`strip.${name}`),
+    drawn: <KeyEventIcon look={EVENT_SYMBOL_STYLES[name]} x={6} />,
+  }));
+  let [x, line] = [0, 0];
+  const placed = [...extraEntries, ...symbols].map((entry) => {
+    const entryPx = SYMBOL_PX + estimateTextWidth(entry.text, TEXT_PX);
+    if (x > 0 && x + entryPx > width) [x, line] = [0, line + 1];
+    const place = { ...entry, x, y: (line + 0.5) * LINE_PX };
+    x += entryPx + ENTRY_GAP_PX;
+    return place;
+  });
+  return {
+    height: placed.length === 0 ? 0 : (line + 1) * LINE_PX,
+    drawn: placed.map(({ name, drawn, text, ...at }) => (
+      <g key={name} transform={`translate(${at.x} ${at.y})`}>
+        {drawn}
+        <text x={SYMBOL_PX} y={5} fontSize={TEXT_PX} fill="var(--muted)">
+          {text}
+        </text>
+      </g>
+    )),
+  };
+}

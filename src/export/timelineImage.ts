@@ -1,0 +1,120 @@
+/**
+ * Exports the timeline as an image by running the app's canvas painter on a context that produces
+ * SVG.
+ */
+import { getCaptionAttemptLabelKey } from '../narration/attemptPhrase';
+import { KEY_EVENT_KINDS } from '../narration/keyEvent';
+import { getKeyEvents } from '../narration/keyEventList';
+import { TimelinePainter } from '../render/timeline/timelinePainter';
+import { MessageHistogram } from '../scene/timeline/messageHistogram';
+import { TimelineMessageIndex } from '../scene/timeline/messageIndex';
+import { MessageKindRegistry } from '../scene/timeline/messageKinds';
+import { buildTimelineScene } from '../scene/timeline/buildTimelineScene';
+import { NodeStatusHistory } from '../scene/timeline/nodeStatusHistory';
+import type { TimelineScene, TimelineView } from '../scene/timeline/types';
+import type { TimeWindow } from '../scene/timeline/timeWindow';
+import type { RunView } from '../session/types';
+import { renderReactInto } from './reactToSvg';
+import type { ExportTheme } from './inlineStyles';
+import { getThemeTokens } from './inlineStyles';
+import { SvgPath2D, SvgCanvasContext } from './svgCanvas';
+import type { SvgDrawing } from './svgDocument';
+import { drawSymbolLegend } from './symbolLegend';
+import type { ExportFormatter } from './formatter';
+import { SvgNode, appendSvgNode } from './svgTree';
+
+const ID = 'timeline';
+
+/**
+ * Message types are found by replay, so the timeline is built again once the visible ones are
+ * resolved.
+ */
+function buildResolvedTimeline(run: RunView, view: TimelineView): TimelineScene {
+  const index = new TimelineMessageIndex(run, run.revision);
+  index.extend(Infinity);
+  const kinds = new MessageKindRegistry(run);
+  const spans = new NodeStatusHistory(run);
+  spans.extend();
+  const sources = { run, index, kinds, spans, bins: new MessageHistogram(index), cone: null };
+  const first = buildTimelineScene(sources, view);
+  if (first.unknown.length === 0) return first;
+  for (const sent of first.unknown) kinds.resolve(sent);
+  return buildTimelineScene(sources, view);
+}
+
+const MARGIN = 24;
+const LEGEND_GAP = 8;
+/** Top padding that keeps the event symbols away from the edge. */
+const TOP = 8;
+
+export function drawTimeline(
+  run: RunView,
+  formatter: ExportFormatter,
+  theme: ExportTheme,
+  { width, height }: { readonly width: number; readonly height: number },
+  window: TimeWindow,
+): SvgDrawing {
+  const { t, words } = formatter;
+  const visibleKeyEvents = getKeyEvents(run).all.filter(
+    (keyEvent) => keyEvent.us >= window.fromUs && keyEvent.us <= window.fromUs + window.spanUs,
+  );
+  const legend = drawSymbolLegend(
+    new Set(visibleKeyEvents.map(({ kind }) => KEY_EVENT_KINDS[kind].sign)),
+    formatter,
+    width - 2 * MARGIN,
+  );
+  const plotHeight = height - TOP - legend.height - LEGEND_GAP - (legend.height > 0 ? MARGIN / 2 : 0);
+  const picture = buildResolvedTimeline(run, {
+    window,
+    width,
+    height: plotHeight,
+    message: null,
+    cursor: null,
+    selectedNode: null,
+    hiddenKey: '',
+    axis: formatter.fineAxis,
+    attempt: (attempt) => {
+      const badge = getCaptionAttemptLabelKey(run);
+      return badge === null ? '' : t('timeline.attempt', { word: words(badge), attempt });
+    },
+    initials: false,
+    loop: { fromUs: null, toUs: null },
+  });
+  const colors = getThemeTokens(theme);
+  const token = (name: string): string => colors[`--${name}`] ?? '';
+  const shape = new SvgNode('g');
+  const context = new SvgCanvasContext(appendSvgNode(shape, 'g', { transform: `translate(0 ${TOP})` }), ID);
+  const painter = new TimelinePainter(
+    context as unknown as CanvasRenderingContext2D,
+    (px) => context.tile(px) as unknown as HTMLCanvasElement,
+    (d) => new SvgPath2D(d) as unknown as Path2D,
+  );
+  painter.paint(
+    picture,
+    {
+      ground: token('ground'),
+      ink: token('ink'),
+      muted: token('muted'),
+      edge: token('edge'),
+      line: token('line'),
+      lead: token('lead'),
+      blue: token('blue'),
+      green: token('green'),
+      alarm: token('alarm'),
+      focus: token('focus'),
+      font: '',
+    },
+    1,
+  );
+  const below = appendSvgNode(shape, 'g', {
+    transform: `translate(${MARGIN} ${TOP + plotHeight + LEGEND_GAP})`,
+  });
+  renderReactInto(below, legend.drawn);
+  return {
+    shape,
+    width,
+    height,
+    title: run.scenario.name ?? '',
+    text: t('timeline.region'),
+  };
+}

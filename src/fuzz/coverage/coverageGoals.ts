@@ -1,0 +1,71 @@
+/**
+ * The coverage goals that fuzzing must reach at least once: every rule, message and timer, a
+ * restart from every role, and each algorithm's own goals.
+ */
+import { findInFolder } from '../../lib/findInFolder';
+import type { Algorithm } from '../../engine/protocol';
+import { listVariants } from '../../engine/variants';
+import { getTimerNames, getMessageWireNames } from '../../scenario/algorithmCompatibility';
+import { RoleTracker, createCoverageGoal } from './observers';
+import type { CoverageObserver, CoverageGoal, AlgorithmCoverage } from './types';
+
+const files = import.meta.glob<{ readonly coverageGoals: AlgorithmCoverage }>(
+  '../../{algorithms,workloads}/*/fuzz/coverageGoals.ts',
+  {
+    eager: true,
+  },
+);
+
+function getAlgorithmCoverage({ id }: Algorithm): AlgorithmCoverage {
+  return findInFolder(files, id)?.coverageGoals ?? {};
+}
+
+/** Observes the goals that all algorithms share: messages, timers, rules and restarts. */
+const observeCommonGoals: CoverageObserver = (_run, markReached) => {
+  const roles = new RoleTracker();
+  return (step, facts) => {
+    const { kind, timer } = step.event;
+    if (kind === 'deliver' && step.message !== null) markReached(`handled:${step.message.type}`);
+    if (kind === 'timer' && timer !== null) markReached(`rings:${timer.name}`);
+    for (const effect of step.effects) if (effect.do === 'rule') markReached(`rule:${effect.id}`);
+    for (const fact of facts) {
+      const crashedRole = roles.note(fact);
+      if (crashedRole !== null) markReached(`restart:${crashedRole}`);
+    }
+  };
+};
+
+export function listCoverageGoals(algorithm: Algorithm): readonly CoverageGoal[] {
+  const { own = [], elsewhere } = getAlgorithmCoverage(algorithm);
+  // The order of the roles affects only the order of the report's rows.
+  const variants = listVariants(algorithm);
+  const all = (names: (variant: Algorithm) => readonly string[]): readonly string[] => [
+    ...new Set(variants.flatMap(names)),
+  ];
+  const roles = all(({ presentation }) =>
+    Object.keys(presentation.roles).filter((role) => presentation.roles[role]?.isOptional !== true),
+  );
+  return [
+    ...all(({ rules }) => rules.map(({ id }) => id)).map((id) =>
+      createCoverageGoal(`rule:${id}`, `Rule ${id} is applied`, {
+        where: elsewhere?.[`rule:${id}`] ?? 'swarm',
+      }),
+    ),
+    ...all(getMessageWireNames).map((type) =>
+      createCoverageGoal(`handled:${type}`, `${type} is handled`, {
+        where: elsewhere?.[`handled:${type}`] ?? 'swarm',
+      }),
+    ),
+    ...all(getTimerNames).map((name) => createCoverageGoal(`rings:${name}`, `Timer ${name} fires`)),
+    ...roles.map((role) =>
+      createCoverageGoal(`restart:${role}`, `A node in the ${role} role crashes and restarts`, {
+        where: elsewhere?.[`restart:${role}`] ?? 'crashes',
+      }),
+    ),
+    ...own,
+  ];
+}
+
+export function listCoverageObservers(algorithm: Algorithm): readonly CoverageObserver[] {
+  return [observeCommonGoals, ...(getAlgorithmCoverage(algorithm).lookouts ?? [])];
+}

@@ -1,0 +1,176 @@
+/**
+ * Generates a fuzz trial from a seed: a random cluster, a fault phase and a recovery phase. The
+ * result is an ordinary scenario, so a share link or one command replays it. Start at
+ * `generateTrial`.
+ */
+import { selectVariant } from '../engine/variants';
+import { Kernel } from '../engine/kernel';
+import type { Algorithm, NodeId, Micros } from '../engine/protocol';
+import { buildRunSpec } from '../scenario/buildRunSpec';
+import type { Command, Scenario } from '../scenario/types';
+import { buildRecoveryCommands, pickCoreNodes, getMinCoreSize } from './recoveryPhase';
+import type { RecoveryPlan } from './recoveryPhase';
+import { TrialRandom } from './trialRandom';
+import type { FaultClass } from './faultClasses';
+import { listFaultClasses, pickFaultClasses } from './faultClasses';
+import { MAX_TIMEOUT_SCALE, generateDiskFaults, generateRandomFaults } from './randomFaults';
+import type { FaultContext } from './randomFaults';
+import { addManualCommands } from './messageFaults';
+import { generateClusterSetup } from './randomCluster';
+import type { ClusterSetup } from './randomCluster';
+
+export interface FuzzTrial {
+  readonly seed: string;
+  /** An ordinary scenario that `run` accepts and that a share link can hold. */
+  readonly scenario: Scenario;
+  /** The enabled fault classes. */
+  readonly classes: readonly FaultClass[];
+  /** The nodes that are repaired and must then make progress. */
+  readonly core: readonly NodeId[];
+  /** The time at which the faults stop and the core is repaired. */
+  readonly calmUs: Micros;
+  /** The time from which progress is required, after the effects of the faults have drained. */
+  readonly demandUs: Micros;
+  /** The time at which the core's new leader is crashed, or null if it is not. */
+  readonly blowUs: Micros | null;
+  /** The deadline for the core to have a leader: the second one, if the first was crashed. */
+  readonly deadlineUs: Micros;
+  /** The time for which the core must keep its leader. */
+  readonly stayUs: Micros;
+  /** The longest timeout among the parameters. Deadlines are multiples of it. */
+  readonly longestUs: Micros;
+  readonly endUs: Micros;
+}
+
+export interface TrialOptions {
+  /** The classes to choose from at random. Defaults to all that apply to the algorithm. */
+  readonly classes?: readonly FaultClass[];
+  /** Enables exactly these classes instead of a random subset. */
+  readonly exactly?: readonly FaultClass[];
+  readonly nodes?: number;
+  /** Also allow slow and stuck disks. */
+  readonly disks?: boolean;
+}
+
+/** The core must have a leader within this multiple of the longest timeout. */
+const RECOVERY_DEADLINE_UNITS = 50;
+/** The core's leader is crashed after this multiple of the longest timeout. */
+const LEADER_CRASH_UNITS = 5;
+/** The core must keep its leader for this multiple of the longest timeout. */
+const STABLE_LEADER_UNITS = 4;
+
+const msToUs = (ms: number): Micros => Math.round(ms * 1000);
+const roundToMicrosecond = (ms: number): number => Math.round(ms * 1000) / 1000;
+
+const disklessCache = new WeakMap<Algorithm, boolean>();
+
+/**
+ * True if the algorithm never writes to disk, so that disk loss cannot harm it. Determined from a
+ * short run, to avoid special cases per algorithm.
+ */
+export function isDiskless(algorithm: Algorithm): boolean {
+  const known = disklessCache.get(algorithm);
+  if (known !== undefined) return known;
+  const kernel = new Kernel(buildRunSpec({ v: 2, algorithm: algorithm.id, nodes: 3 }, algorithm));
+  let writes = false;
+  kernel.observe({
+    trace: null,
+    facts: null,
+    onStep: (step) => {
+      if (step.effects.some((effect) => effect.do === 'persist')) writes = true;
+    },
+  });
+  for (let events = 0; events < 500 && !writes && kernel.step(); events++);
+  disklessCache.set(algorithm, !writes);
+  return !writes;
+}
+
+/** Picks the core and the times of the recovery phase. */
+function generateRecoveryPlan(algorithm: Algorithm, setting: ClusterSetup, draws: TrialRandom): RecoveryPlan {
+  const { ids, shortestMs, longestMs } = setting;
+  const calmMs = roundToMicrosecond(longestMs * draws.integer(3, 12) + 200);
+  // A message of the fault phase takes at most six times the shortest timeout, and a manual command
+  // may delay it twice.
+  const drainMs = roundToMicrosecond(shortestMs * 13);
+  const demandMs = roundToMicrosecond(calmMs + drainMs + MAX_TIMEOUT_SCALE * longestMs + shortestMs);
+  const core = pickCoreNodes(algorithm, ids, draws);
+  const canLose = algorithm.recovers !== false && core.length > getMinCoreSize(algorithm, ids);
+  const blowMs = canLose && draws.chance(1, 2) ? roundToMicrosecond(demandMs + LEADER_CRASH_UNITS * longestMs) : null;
+  return { core, calmMs, drainMs, demandMs, blowMs };
+}
+
+/** Picks the times in the fault phase at which the simulated user acts. */
+function pickCommandTimes(
+  isOn: boolean,
+  maxCount: number,
+  fromMs: number,
+  plan: RecoveryPlan,
+  draws: TrialRandom,
+): Micros[] {
+  if (!isOn) return [];
+  return Array.from({ length: draws.integer(1, maxCount) }, () => msToUs(draws.ms(fromMs, plan.calmMs)));
+}
+
+/**
+ * Adds disk faults to one trial in three. They use a separate random stream, so the rest of the
+ * trial is unaffected.
+ */
+function maybeGenerateDiskFaults(
+  context: FaultContext,
+  seed: string,
+  { disks = false }: TrialOptions,
+): readonly Command[] {
+  const draws = new TrialRandom(`disks/${context.algorithm.id}/${seed}`);
+  return disks && draws.chance(1, 3) ? generateDiskFaults({ ...context, draws }) : [];
+}
+
+/** A seed always gives the same trial, as long as the generator and the algorithm are unchanged. */
+export function generateTrial(baseAlgorithm: Algorithm, seed: string, options: TrialOptions = {}): FuzzTrial {
+  const draws = new TrialRandom(`trial/${baseAlgorithm.id}/${seed}`);
+  const classes = options.classes ?? listFaultClasses(baseAlgorithm, isDiskless(baseAlgorithm));
+  const picked = pickFaultClasses(classes, draws);
+  const on = options.exactly === undefined ? picked : new Set(options.exactly);
+  const setting = generateClusterSetup(baseAlgorithm, seed, on, draws, options.nodes);
+  const algorithm = selectVariant(baseAlgorithm, setting.scenario.params);
+  const plan = generateRecoveryPlan(algorithm, setting, draws);
+  const { shortestMs, longestMs, scenario } = setting;
+  // The initial state must be persisted before the first fault.
+  const fromMs = roundToMicrosecond(shortestMs);
+  const untilMs = roundToMicrosecond(plan.calmMs - 0.001);
+  // A chosen fault class may not apply to the chosen variant.
+  const possible = new Set(listFaultClasses(algorithm, true).filter((one) => on.has(one)));
+  const context = { algorithm, setting, draws, fromMs, untilMs, on: possible };
+  const faults = [...generateRandomFaults(context), ...maybeGenerateDiskFaults(context, seed, options)];
+  const recovery = buildRecoveryCommands(algorithm, setting, plan, faults, draws);
+  const stayMs = STABLE_LEADER_UNITS * longestMs;
+  const deadlineMs = roundToMicrosecond((plan.blowMs ?? plan.demandMs) + RECOVERY_DEADLINE_UNITS * longestMs);
+  const endMs = roundToMicrosecond(deadlineMs + stayMs);
+  const script: Scenario = { ...scenario, commands: sortByTime([...faults, ...recovery]), untilMs: endMs };
+  const manualPlan = {
+    messageUs: pickCommandTimes(on.has('message'), 10, fromMs, plan, draws),
+    chooseUs: pickCommandTimes(on.has('hold'), 12, fromMs, plan, draws),
+    delayMsMax: shortestMs * 3,
+    untilUs: msToUs(plan.calmMs),
+  };
+  return {
+    seed,
+    scenario: { ...script, commands: addManualCommands(script, algorithm, manualPlan, draws) },
+    classes: [...on].filter((one) => possible.has(one)),
+    core: plan.core,
+    calmUs: msToUs(plan.calmMs),
+    demandUs: msToUs(plan.demandMs),
+    blowUs: plan.blowMs === null ? null : msToUs(plan.blowMs),
+    deadlineUs: msToUs(deadlineMs),
+    stayUs: msToUs(stayMs),
+    longestUs: msToUs(longestMs),
+    endUs: msToUs(endMs),
+  };
+}
+
+/** A stable sort: commands with the same time keep their order. */
+function sortByTime(commands: readonly Command[]): readonly Command[] {
+  return commands
+    .map((command, index) => ({ command, index }))
+    .sort((a, b) => Number(a.command.atMs) - Number(b.command.atMs) || a.index - b.index)
+    .map(({ command }) => command);
+}

@@ -1,0 +1,274 @@
+/**
+ * Generates the initial cluster of a fuzz trial: its size, parameters, network, disks and clocks.
+ * Uses only the algorithm's declarations, with no special cases per algorithm.
+ */
+import type { Algorithm, Json, NodeId, ParamSpec } from '../engine/protocol';
+import { getNonCandidateIds } from '../engine/nonCandidateNodes';
+import { applyVariant } from '../engine/variants';
+import { supportsInitialState, supportsClientRequests } from '../scenario/algorithmCompatibility';
+import { getCandidateIds, getCandidatePriorities } from '../scenario/nodeList';
+import type {
+  NetworkDelay,
+  InitialConfig,
+  LinkRules,
+  NetworkConfig,
+  Scenario,
+  WorkloadConfig,
+} from '../scenario/types';
+import { TrialRandom } from './trialRandom';
+import type { FaultClass } from './faultClasses';
+
+/** A generated cluster and its fault-free network settings. */
+export interface ClusterSetup {
+  /** The scenario without any commands. */
+  readonly scenario: Scenario;
+  readonly ids: readonly NodeId[];
+  /** The candidates in `ids` plus the algorithm's other nodes. A fault may target any of them. */
+  readonly everyone: readonly NodeId[];
+  /** The link rules after the faults stop: short delays and no loss. */
+  readonly calmRules: LinkRules;
+  /** The values of the parameters that a command may change during the run. */
+  readonly liveParams: { readonly [name: string]: Json };
+  /** The shortest and longest durations among the parameters. */
+  readonly shortestMs: number;
+  readonly longestMs: number;
+}
+
+const LONG_TAIL_REACH = 2.4;
+
+type Params = { readonly [name: string]: Json };
+
+/** One trial in this many uses a parameter's real default instead of its shorter fuzzing value. */
+const USE_DEFAULT_ONE_IN = 50;
+
+/** Returns the parameter's shorter fuzzing value (`trial`) or, occasionally, its default. */
+function pickBaseValue({ trial, default: baseValue }: ParamSpec, random: TrialRandom): Json {
+  return trial === undefined || random.chance(1, USE_DEFAULT_ONE_IN) ? baseValue : trial;
+}
+
+/** Picks a value near the parameter's default. The shared `scale` keeps durations in proportion. */
+function generateParam(spec: ParamSpec, scale: number, random: TrialRandom): Json {
+  const near = (ms: number): number => Math.round(ms * scale * random.integer(88, 112) * 10) / 1000;
+  const baseValue = pickBaseValue(spec, random);
+  if (spec.shape === 'flag') return random.chance(1, 2);
+  if (spec.shape === 'choice') return random.pick(spec.choices ?? []);
+  if (spec.shape === 'choiceOrNodes') return random.pick(spec.choices ?? []);
+  if (spec.unit === 'count' && spec.typical !== undefined) {
+    return random.chance(1, 2) ? spec.typical : baseValue;
+  }
+  if (spec.unit !== 'ms' || spec.shape === 'numbers') return baseValue;
+  if (baseValue === null && typeof spec.typical === 'number') {
+    return random.chance(1, 2) ? near(spec.typical) : null;
+  }
+  if (typeof baseValue === 'number') return near(baseValue);
+  if (!Array.isArray(baseValue)) return baseValue;
+  return [near(Number(baseValue[0])), near(Number(baseValue[1]))];
+}
+
+function generateParams(
+  { params, variantNames }: Algorithm,
+  variant: string | null,
+  random: TrialRandom,
+): Params {
+  const given: { [name: string]: Json } = {};
+  const scale = random.pick([0.5, 1, 1, 1, 1, 2]);
+  const usesDefaults = random.chance(1, 4);
+  for (const spec of params) {
+    const value = generateParam(spec, scale, random);
+    given[spec.name] = usesDefaults ? (spec.trial ?? spec.default) : value;
+  }
+  if (variant !== null) given['variant'] = variant;
+  else if (variantNames.length > 0) given['variant'] = random.pick(variantNames);
+  return given;
+}
+
+/**
+ * Returns the duration parameters in milliseconds. Lists of numbers are skipped, because they are
+ * timestamps and may be 0.
+ */
+function listDurationsMs({ params, presentation, resolveParams }: Algorithm, given: Params): readonly number[] {
+  const times = params
+    .filter(({ unit, shape }) => unit === 'ms' && shape !== 'numbers')
+    .flatMap(({ name }) => given[name] ?? [])
+    .filter((value) => typeof value === 'number');
+  if (times.length > 0) return times;
+  const { routineUs, detectionUs } = presentation.periods(resolveParams(given));
+  return [routineUs / 1000, detectionUs / 1000];
+}
+
+/** Picks a delay distribution of any kind, bounded by `maxMs`. */
+export function generateDelay(maxMs: number, random: TrialRandom): NetworkDelay {
+  const top = random.ms(maxMs / 10, maxMs);
+  const low = random.ms(top / 20, top);
+  switch (random.integer(0, 3)) {
+    case 0:
+      return top;
+    case 1:
+      return [low, top];
+    default: {
+      const p50 = random.ms(top / 20, top / 2);
+      // The maximum delay is `LONG_TAIL_REACH` times as far from the median as the 99th percentile
+      // is.
+      const p99 = p50 + Math.max(0.001, Math.floor(((top - p50) * 1000) / LONG_TAIL_REACH) / 1000);
+      const dist = random.pick(['normal', 'longTail'] as const);
+      return { dist, p50, p99: Math.round(p99 * 1000) / 1000, min: random.ms(0.001, p50) };
+    }
+  }
+}
+
+function generateNodes(random: TrialRandom, nodes: number | undefined): Scenario['nodes'] {
+  const count = nodes ?? (random.chance(1, 12) ? random.integer(8, 12) : random.integer(1, 7));
+  if (random.chance(2, 3)) return count;
+  const ranks = random.shuffled(Array.from({ length: count }, (_, index) => 10 * (index + 1)));
+  return ranks.map((priority, index) => ({ id: `n${index + 1}`, priority }));
+}
+
+/**
+ * Generates logs that could occur together in a real run. Each term has one leader that extends an
+ * earlier log, and each node holds a prefix of one of those logs. The first node has the most
+ * up-to-date log.
+ */
+function generateLogs(ids: readonly NodeId[], random: TrialRandom): Map<NodeId, readonly number[]> {
+  const histories: (readonly number[])[] = [[]];
+  const terms = random.integer(1, 4);
+  for (let term = 1; term <= terms; term++) {
+    const base = random.pick(histories);
+    const kept = base.slice(0, random.integer(0, base.length));
+    const added = Array.from({ length: random.integer(1, 3) }, () => term);
+    histories.push([...kept, ...added]);
+  }
+  const logs = new Map<NodeId, readonly number[]>();
+  for (const [index, id] of ids.entries()) {
+    const history = index === 0 ? (histories[terms] ?? []) : random.pick(histories);
+    logs.set(id, index === 0 ? history : history.slice(0, random.integer(0, history.length)));
+  }
+  return logs;
+}
+
+function generateInitialState(algorithm: Algorithm, nodes: Scenario['nodes'], random: TrialRandom): InitialConfig {
+  const timers = random.pick(['fresh', 'random'] as const);
+  if (!supportsInitialState(algorithm) || random.chance(3, 4)) return { timers };
+  const ids = getCandidateIds(nodes);
+  if (!supportsClientRequests(algorithm)) {
+    const ranks = getCandidatePriorities(nodes);
+    return { timers, leader: ids[ranks.indexOf(Math.max(...ranks))] ?? 'n1' };
+  }
+  const order = random.shuffled(ids);
+  const logs = generateLogs(order, random);
+  const named = ids.filter((id) => (logs.get(id) ?? []).length > 0);
+  return {
+    timers,
+    ...(random.chance(1, 2) && { leader: order[0] ?? 'n1' }),
+    ...(random.chance(2, 3) && {
+      logs: Object.fromEntries(named.map((id) => [id, logs.get(id) ?? []])),
+    }),
+  };
+}
+
+function generateNetwork(
+  ids: readonly NodeId[],
+  calmRules: LinkRules,
+  maxDelayMs: number,
+  on: ReadonlySet<FaultClass>,
+  random: TrialRandom,
+): NetworkConfig {
+  const hasLongDelays = on.has('delay') && random.chance(1, 3);
+  const links: { [link: string]: LinkRules } = {};
+  if (on.has('links') && ids.length > 1) {
+    for (let count = random.integer(1, 3); count > 0; count--) {
+      const [from = '', to = ''] = random.shuffled(ids);
+      links[`${from}>${to}`] = { delayMs: generateDelay(maxDelayMs, random), fifo: random.chance(1, 3) };
+    }
+  }
+  return {
+    ...calmRules,
+    ...(hasLongDelays && { delayMs: generateDelay(maxDelayMs, random) }),
+    ...(on.has('loss') && { loss: random.integer(0, 30) / 100 }),
+    ...(on.has('duplicate') && { duplicate: random.integer(0, 30) / 100 }),
+    links,
+    crashedInbox: random.pick(['lost', 'kept'] as const),
+  };
+}
+
+function generateClocks(
+  ids: readonly NodeId[],
+  on: ReadonlySet<FaultClass>,
+  random: TrialRandom,
+): NonNullable<Scenario['clocks']> {
+  const clocks: { [node: NodeId]: { ppm?: number; offsetMs?: number } } = {};
+  for (const id of ids) {
+    if (random.chance(1, 2)) continue;
+    const ppm = on.has('clock') ? random.integer(-200_000, 200_000) : 0;
+    clocks[id] = { ppm, offsetMs: random.ms(-5000, 5000) };
+  }
+  return clocks;
+}
+
+/** A workload's durations are scaled up when the algorithm's longest timeout exceeds this. */
+const WORKLOAD_REFERENCE_MS = 2000;
+
+/**
+ * Picks the workload's parameters from a separate random stream, so that the rest of the trial is
+ * unaffected. A slow algorithm gets a slow workload, because hours of rapid requests would show
+ * nothing new.
+ */
+function generateWorkload(
+  { id, workload }: Algorithm,
+  longestMs: number,
+  seed: string,
+): WorkloadConfig | null {
+  if (workload === undefined) return null;
+  const random = new TrialRandom(`workload/${workload.id}/${id}/${seed}`);
+  const chosen: { [name: string]: Json } = {};
+  const scale = Math.max(1, longestMs / WORKLOAD_REFERENCE_MS);
+  for (const spec of workload.params) chosen[spec.name] = generateParam(spec, scale, random);
+  return { kind: workload.id, ...chosen };
+}
+
+/** `nodes` fixes the cluster size, which is otherwise random. */
+export function generateClusterSetup(
+  baseAlgorithm: Algorithm,
+  seed: string,
+  on: ReadonlySet<FaultClass>,
+  random: TrialRandom,
+  nodes?: number,
+): ClusterSetup {
+  const variant = baseAlgorithm.variants === undefined ? null : random.pick(baseAlgorithm.variantNames);
+  const algorithm = applyVariant(baseAlgorithm, variant);
+  const list = generateNodes(random, nodes);
+  const ids = getCandidateIds(list);
+  const params = generateParams(algorithm, variant, random);
+  const times = listDurationsMs(algorithm, params);
+  const shortestMs = Math.min(...times);
+  const longestMs = Math.max(...times);
+  const workload = generateWorkload(algorithm, longestMs, seed);
+  const given = workload === null ? params : { ...params, workload };
+  const everyone = [...ids, ...getNonCandidateIds(algorithm, given)];
+  const delayMs = generateDelay(shortestMs / 5, random);
+  const calmRules = { delayMs, loss: 0, duplicate: 0, fifo: random.chance(1, 3) };
+  const live = algorithm.params.filter((spec) => spec.live === true).map(({ name }) => name);
+  // A server writes for all its clients. If its disk cannot keep up, their retries keep it
+  // overloaded forever.
+  const writers = everyone.length > ids.length ? Math.max(1, ids.length / 3) : 1;
+  const slowDisk = random.ms(0, shortestMs / writers / (random.chance(1, 4) ? 5 : 20));
+  return {
+    scenario: {
+      v: 2,
+      algorithm: algorithm.id,
+      nodes: list,
+      seed,
+      params,
+      ...(workload && { workload }),
+      network: generateNetwork(everyone, calmRules, shortestMs * 6, on, random),
+      disk: { writeMs: random.chance(1, 3) ? 0 : [0, slowDisk] },
+      clocks: generateClocks(everyone, on, random),
+      initial: generateInitialState(algorithm, list, random),
+    },
+    ids,
+    everyone,
+    calmRules,
+    liveParams: Object.fromEntries(live.map((name) => [name, params[name] ?? null])),
+    shortestMs,
+    longestMs,
+  };
+}

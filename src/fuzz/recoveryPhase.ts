@@ -1,0 +1,165 @@
+/**
+ * The recovery phase of a fuzz trial. The faults stop, a core of connected nodes is repaired, and
+ * all other nodes are excluded. Once the effects of the faults have drained, the core must make
+ * progress. Its leader is often crashed once more, to check that the core detects the failure
+ * without being prompted.
+ */
+import type { Algorithm, NodeId } from '../engine/protocol';
+import { supportsClientRequests } from '../scenario/algorithmCompatibility';
+import type { Command } from '../scenario/types';
+import type { TrialRandom } from './trialRandom';
+import type { ClusterSetup } from './randomCluster';
+
+/** The ID of the command that marks the time from which progress is required. */
+export const LIVENESS_START_COMMAND_ID = 'demand';
+
+/**
+ * The times of client requests after progress becomes required, in multiples of the longest
+ * timeout.
+ */
+const REQUEST_OFFSETS: readonly number[] = [0.5, 1.5, 3, 6, 12, 25, 45];
+
+export interface RecoveryPlan {
+  readonly core: readonly NodeId[];
+  /** When the core's new leader is crashed, or null if it is left running. */
+  readonly blowMs: number | null;
+  readonly calmMs: number;
+  readonly demandMs: number;
+  /** The longest time that a message from the fault phase can remain in flight. */
+  readonly drainMs: number;
+}
+
+/** Returns the smallest core that can be expected to elect a leader. */
+export function getMinCoreSize({ leadershipRule, quorum }: Algorithm, ids: readonly NodeId[]): number {
+  return leadershipRule === 'majority' || quorum === true ? Math.floor(ids.length / 2) + 1 : 1;
+}
+
+/** Picks the nodes to repair: at least as many as the leadership rule requires. */
+export function pickCoreNodes(
+  algorithm: Algorithm,
+  ids: readonly NodeId[],
+  random: TrialRandom,
+): readonly NodeId[] {
+  const minSize = getMinCoreSize(algorithm, ids);
+  // An algorithm that does not tolerate faults makes progress only with all nodes present.
+  if (algorithm.recovers === false && random.chance(2, 3)) return ids;
+  return random.subset(ids, random.chance(1, 3) ? ids.length : random.integer(minSize, ids.length));
+}
+
+/** Undoes each `block` command with an exactly matching `unblock`. */
+function buildUnblockCommands(commands: readonly Command[], atMs: number): readonly Command[] {
+  return commands.flatMap((command) => {
+    if (command.do !== 'block') return [];
+    const { types, from, to } = command;
+    const ends = { ...(from !== undefined && { from }), ...(to !== undefined && { to }) };
+    return [{ atMs, do: 'unblock' as const, types, ...ends }];
+  });
+}
+
+/** Returns the nodes of the coordination service, without which no candidate can become leader. */
+function getServiceNodes(algorithm: Algorithm, { scenario }: ClusterSetup): readonly NodeId[] {
+  const { kinds = {} } = algorithm.presentation;
+  const otherNodes = algorithm.otherNodes?.(scenario.params ?? {}) ?? [];
+  return otherNodes.filter(({ kind }) => kinds[kind]?.place === 'service').map(({ id }) => id);
+}
+
+/** Crashes the nodes outside the core, or partitions them from it. */
+function excludeNonCoreNodes(
+  { core, calmMs: atMs }: RecoveryPlan,
+  ids: readonly NodeId[],
+  service: readonly NodeId[],
+  random: TrialRandom,
+): readonly Command[] {
+  const others = ids.filter((id) => !core.includes(id));
+  if (others.length === 0) return [];
+  if (random.chance(1, 2)) return [{ atMs, do: 'crash', node: others }];
+  return [{ atMs, do: 'partition', groups: [[...core, ...service], others] }];
+}
+
+/**
+ * After a partition heals, each half may keep its own leader, and some algorithms never notice.
+ * Restarting the core or firing its timeouts forces a new election. Majority-based algorithms do
+ * not need this.
+ */
+function forceLeaderDiscovery(
+  { leadershipRule, rejoinsBy }: Algorithm,
+  { scenario: { params = {} } }: ClusterSetup,
+  { core, calmMs, drainMs }: RecoveryPlan,
+  random: TrialRandom,
+): readonly Command[] {
+  const node = [...core];
+  const atMs = calmMs + drainMs;
+  const rejoinMethod = rejoinsBy?.(params) ?? null;
+  const isNeeded = leadershipRule === 'component' || rejoinMethod === 'suspicion';
+  const shouldRestart = random.chance(1, isNeeded ? 2 : 4);
+  if (shouldRestart || rejoinMethod === 'restart') {
+    return [
+      { atMs, do: 'crash', node },
+      { atMs, do: 'restart', node },
+    ];
+  }
+  return isNeeded ? [{ atMs, do: 'timeout', node }] : [];
+}
+
+/**
+ * A fault can leave some algorithms leaderless forever, so liveness cannot be required of them.
+ * Instead, trigger a few fault-free elections for the properties to check.
+ */
+function triggerFaultFreeElections(
+  { recovers }: Algorithm,
+  { core, demandMs }: RecoveryPlan,
+  longestMs: number,
+  random: TrialRandom,
+): readonly Command[] {
+  if (recovers !== false) return [];
+  return [0.5, 1.5, 2.5].map((units) => ({
+    atMs: Math.round((demandMs + units * longestMs) * 1000) / 1000,
+    do: 'timeout',
+    node: random.pick(core),
+  }));
+}
+
+/** `faults` are the commands of the preceding fault phase. */
+export function buildRecoveryCommands(
+  algorithm: Algorithm,
+  setup: ClusterSetup,
+  plan: RecoveryPlan,
+  faults: readonly Command[],
+  random: TrialRandom,
+): readonly Command[] {
+  const { core, calmMs: atMs, demandMs, blowMs } = plan;
+  const { ids, everyone, calmRules, liveParams, longestMs } = setup;
+  // Non-candidate nodes are always repaired, whichever nodes form the core.
+  const node = [...core, ...everyone.filter((id) => !ids.includes(id))];
+  const has = (commandName: Command['do']): boolean => faults.some((command) => command.do === commandName);
+  const hasParams = faults.some((command) => command.do === 'set' && 'params' in command);
+  const hasDisks = faults.some((command) => command.do === 'set' && 'disk' in command);
+  const writeMs = setup.scenario.disk?.writeMs ?? 0;
+  const requests: Command[] = supportsClientRequests(algorithm)
+    ? REQUEST_OFFSETS.map((units, index) => ({
+        atMs: demandMs + Math.round(units * longestMs * 1000) / 1000,
+        do: 'request',
+        node: 'leader',
+        op: { put: ['calm', `${index}`] },
+      }))
+    : [];
+  return [
+    ...(has('hold') ? [{ atMs, do: 'unhold' as const }] : []),
+    { atMs, do: 'heal' },
+    ...buildUnblockCommands(faults, atMs),
+    { atMs, do: 'set', network: calmRules },
+    ...(hasParams ? [{ atMs, do: 'set' as const, params: liveParams }] : []),
+    ...(hasDisks
+      ? [{ atMs, do: 'set' as const, disk: { node: [...everyone], writeMs, stuck: false } }]
+      : []),
+    { atMs, do: 'clock', node: [...everyone], ppm: 0 },
+    { atMs, do: 'resume', node },
+    { atMs, do: 'restart', node },
+    ...excludeNonCoreNodes(plan, ids, getServiceNodes(algorithm, setup), random),
+    ...forceLeaderDiscovery(algorithm, setup, plan, random),
+    { atMs: demandMs, do: 'set', network: calmRules, id: LIVENESS_START_COMMAND_ID },
+    ...(blowMs === null ? [] : [{ atMs: blowMs, do: 'crash' as const, node: 'leader' }]),
+    ...requests,
+    ...triggerFaultFreeElections(algorithm, plan, longestMs, random),
+  ];
+}

@@ -1,0 +1,102 @@
+/**
+ * Runs fault experiments (`TEACH` rows in reports). The expected effect must appear in at least a
+ * fifth of the runs with the fault, and in none without it.
+ */
+import { findInFolder } from '../lib/findInFolder';
+import type { Algorithm } from '../engine/protocol';
+import type { Property } from '../properties/types';
+import { buildRunSpec } from '../scenario/buildRunSpec';
+import type { Scenario } from '../scenario/types';
+import type { FaultExperiment, CoverageRow, CoverageVerdict } from './coverage/types';
+import { ObservedRun } from './observedRun';
+
+/** The effect must appear in at least one faulty run in this many. */
+const MIN_EFFECT_ONE_IN = 5;
+
+const files = import.meta.glob<{ readonly faultExperiments: readonly FaultExperiment[] }>(
+  '../{algorithms,workloads}/*/fuzz/faultExperiments.ts',
+  {
+    eager: true,
+  },
+);
+
+/** `id` is the ID of an algorithm or a workload. */
+export function getFaultExperiments(id: string): readonly FaultExperiment[] {
+  return findInFolder(files, id)?.faultExperiments ?? [];
+}
+
+/** Runs a scenario to its end while checking the given properties. */
+export function runObservedToEnd(
+  scenario: Scenario,
+  algorithm: Algorithm,
+  properties: readonly Property[],
+): ObservedRun {
+  const run = new ObservedRun(buildRunSpec(scenario, algorithm), properties);
+  while (run.kernel.step());
+  return run;
+}
+
+/** The results of the faulty runs or of the control runs, over all seeds. */
+interface SideResult {
+  readonly seen: readonly string[];
+  /**
+   * Unexpected violations, such as `R4 with seed 7`: bugs, stalls, and violations of the properties
+   * in `unbroken`.
+   */
+  readonly broken: readonly string[];
+}
+
+function runSide(
+  experiment: FaultExperiment,
+  isFaulty: boolean,
+  seeds: number,
+  algorithm: Algorithm,
+  properties: readonly Property[],
+): SideResult {
+  const checked = properties.filter(({ id }) => experiment.properties.includes(id));
+  const seen: string[] = [];
+  const broken: string[] = [];
+  for (let number = 1; number <= seeds; number++) {
+    const seed = String(number);
+    const run = runObservedToEnd(experiment.scenario(seed, isFaulty), algorithm, checked);
+    if (experiment.isSeen(run)) seen.push(seed);
+    for (const { id, verdict } of run.findings(run.kernel.us)) {
+      const isBug = verdict === 'bug' || verdict === 'stalled';
+      const isKept = verdict === 'holds' || !experiment.unbroken.includes(id);
+      if (isBug || !isKept) broken.push(`${id} with seed ${seed}`);
+    }
+  }
+  return { seen, broken };
+}
+
+function evaluateSides(faulty: SideResult, control: SideResult, seeds: number): readonly [CoverageVerdict, string] {
+  const broken = [...faulty.broken, ...control.broken];
+  if (broken.length > 0)
+    return ['leaks', `Unexpected violations: ${broken.slice(0, 5).join(', ')}.`];
+  if (control.seen.length > 0) {
+    return [
+      'leaks',
+      `The effect also occurred without the fault (seeds: ${control.seen.slice(0, 5).join(', ')}).`,
+    ];
+  }
+  if (faulty.seen.length * MIN_EFFECT_ONE_IN >= seeds) return ['ok', ''];
+  return [
+    'weak',
+    `The fault had the expected effect in only ${faulty.seen.length} of ${seeds} runs.`,
+  ];
+}
+
+/** Runs `seeds` seeds with the fault and the same seeds without it. */
+export function runFaultExperiment(
+  experiment: FaultExperiment,
+  seeds: number,
+  algorithm: Algorithm,
+  properties: readonly Property[],
+): CoverageRow {
+  const faulty = runSide(experiment, true, seeds, algorithm, properties);
+  const control = runSide(experiment, false, seeds, algorithm, properties);
+  const [verdict, why] = evaluateSides(faulty, control, seeds);
+  const { id, what, fault } = experiment;
+  const counts = { with: faulty.seen.length, without: control.seen.length, seeds };
+  return { id, kind: 'TEACH', what, fault, ...counts, verdict, why };
+}

@@ -1,0 +1,288 @@
+/**
+ * Runs and evaluates a fuzz trial: checks every property on every event, and then whether the core
+ * elected a leader and kept it. Start at `runTrial`.
+ */
+import type { Algorithm, NodeId, Micros } from '../engine/protocol';
+import { RUN_LIMIT_TEXT, isRunLimitReason } from '../engine/runLimits';
+import { Kernel } from '../engine/kernel';
+import type { PropertyResult, Property } from '../properties/types';
+import { buildRunSpec } from '../scenario/buildRunSpec';
+import { ObservedRun } from './observedRun';
+import type { FuzzTrial } from './generateTrial';
+
+/** The verdict of a trial is the first of these that applies. */
+export type TrialVerdict = 'crash' | 'budget' | 'nondeterminism' | 'safety' | 'liveness' | 'fine';
+
+/** With fewer duplicates than this, a run that reaches a limit has another cause. */
+const MIN_STORM_DUPLICATES = 1000;
+
+export interface TrialOutcome {
+  readonly seed: string;
+  readonly verdict: TrialVerdict;
+  /** The property results that are bugs or stalls, earliest first. */
+  readonly broken: readonly PropertyResult[];
+  /** The IDs of properties with an expected violation, because their assumptions did not hold. */
+  readonly lessons: readonly string[];
+  readonly events: number;
+  readonly hash: string;
+  /** A description of the failure. Empty if the trial passed. */
+  readonly why: string;
+  /**
+   * The longer of the recovery times after the faults and after the leader crash. Null if the core
+   * did not recover or its membership changed.
+   */
+  readonly settledUs: Micros | null;
+  /**
+   * The coverage items that the trial reached, such as `rule:RV3`, `handled:OK`, `do:crash`,
+   * `fate:lost` or `asked:B1`.
+   */
+  readonly seen: readonly string[];
+}
+
+export interface RunTrialOptions {
+  /** Repeat the run without observers and compare the trace hashes. */
+  readonly twice?: boolean;
+}
+
+/**
+ * Returns the established leader that all live core nodes follow, or null if they disagree. At most
+ * `maxDown` core nodes may be down.
+ */
+function findAgreedLeader(
+  { kernel }: ObservedRun,
+  core: readonly NodeId[],
+  maxDown: number,
+): NodeId | null {
+  const { view } = kernel;
+  const live = core.filter((id) => view.node(id).up);
+  const { leader } = view.node(live[0] ?? core[0] ?? '').belief;
+  if (leader === null || live.length < core.length - maxDown) return null;
+  // A workload may have restarted a node outside the core, which is then allowed to lead.
+  const isRestartedLeader = kernel.spec.algorithm.workload !== undefined && view.node(leader).up;
+  if (!live.includes(leader) && !isRestartedLeader) return null;
+  const agrees = live.every((id) => view.node(id).belief.leader === leader);
+  return agrees && view.leaderships.some((leadership) => leadership.node === leader) ? leader : null;
+}
+
+/** Tracks which leader the core agrees on, and since when. */
+class LeaderAgreementTracker {
+  private leader: NodeId | null = null;
+  private facts = 0;
+  sinceUs: Micros = 0;
+  /** The recovery time of the first leader, which is later crashed. 0 if no crash is planned. */
+  private firstUs: Micros = 0;
+  private hasLeaderCrashed = false;
+
+  constructor(
+    private readonly run: ObservedRun,
+    private readonly trial: FuzzTrial,
+  ) {}
+
+  /** Called just before the core's leader is crashed. Starts timing the next recovery. */
+  noteLeaderCrash(us: Micros): void {
+    if (this.hasLeaderCrashed) return;
+    this.hasLeaderCrashed = true;
+    this.firstUs = (this.hasLeader ? this.sinceUs : us) - this.trial.calmUs;
+  }
+
+  /** The longer of the recovery times after the faults and after the leader crash. */
+  get waitedUs(): Micros {
+    const { calmUs, blowUs } = this.trial;
+    return Math.max(0, this.firstUs, this.sinceUs - (this.hasLeaderCrashed ? (blowUs ?? 0) : calmUs));
+  }
+
+  update(): void {
+    const { facts, kernel } = this.run;
+    if (facts.length === this.facts) return;
+    this.facts = facts.length;
+    const leader = findAgreedLeader(this.run, this.trial.core, this.hasLeaderCrashed ? 1 : 0);
+    if (leader !== this.leader) {
+      this.leader = leader;
+      this.sinceUs = kernel.us;
+    }
+  }
+
+  get hasLeader(): boolean {
+    return this.leader !== null;
+  }
+}
+
+interface VerdictWithReason {
+  readonly verdict: TrialVerdict;
+  readonly why: string;
+}
+
+/**
+ * Runs to the end, or until the core has kept a leader for long enough. Once progress is required,
+ * conditional properties are also checked as if the run began there.
+ */
+function runUntilStable(
+  run: ObservedRun,
+  trial: FuzzTrial,
+  properties: readonly Property[],
+  agreement: LeaderAgreementTracker,
+): void {
+  const { kernel } = run;
+  const { core, demandUs, blowUs, stayUs, endUs } = trial;
+  const lastUs = blowUs ?? demandUs;
+  const requestsUs = run.spec.commands
+    .filter(({ command, atLoUs }) => command.do === 'request' && atLoUs > demandUs)
+    .map(({ atLoUs }) => atLoUs);
+  const limitUs = Math.max(0, ...properties.map((one) => one.timeLimitUs?.(run.spec.params) ?? 0));
+  let isDemanded = false;
+  const isDone = (us: Micros): boolean => {
+    if (us <= lastUs || !agreement.hasLeader) return false;
+    const fromUs = Math.max(agreement.sinceUs, lastUs + limitUs);
+    // The leader needs time to complete the next client request.
+    const requestUs = requestsUs.find((at) => at > fromUs) ?? fromUs;
+    return us > requestUs + stayUs;
+  };
+  for (let us = kernel.nextUs(); us !== null && us <= endUs; us = kernel.nextUs()) {
+    if (isDone(us)) break;
+    if (!isDemanded && us >= demandUs) {
+      run.startLateMonitor(
+        core,
+        properties.filter(({ kind }) => kind === 'IF'),
+      );
+      isDemanded = true;
+    }
+    if (blowUs !== null && us >= blowUs) agreement.noteLeaderCrash(us);
+    kernel.step();
+    agreement.update();
+  }
+}
+
+/** The algorithm assumes that no message is duplicated, and the network has multiplied its messages. */
+function isDuplicateStorm(run: ObservedRun): boolean {
+  return run.spec.algorithm.forwardsDuplicates === true && run.duplicated >= MIN_STORM_DUPLICATES;
+}
+
+/** Returns the reason if an error or a resource limit ended the trial early, and otherwise null. */
+function runCatchingErrors(
+  run: ObservedRun,
+  trial: FuzzTrial,
+  properties: readonly Property[],
+  agreement: LeaderAgreementTracker,
+): VerdictWithReason | null {
+  try {
+    runUntilStable(run, trial, properties, agreement);
+  } catch (error) {
+    return { verdict: 'crash', why: error instanceof Error ? error.message : String(error) };
+  }
+  const ended = run.kernel.ended?.reason;
+  if (!isRunLimitReason(ended) || isDuplicateStorm(run)) return null;
+  return { verdict: 'budget', why: `The run stopped at the limit of ${RUN_LIMIT_TEXT[ended]}.` };
+}
+
+/** Repeats the run without observers and returns its trace hash. */
+function computeReplayHash(run: ObservedRun): string {
+  const kernel = new Kernel(run.spec);
+  while (kernel.events < run.kernel.events && kernel.step());
+  return kernel.hash();
+}
+
+/**
+ * After a membership change, the core's progress requirement no longer applies, and only the
+ * properties are checked.
+ */
+function hasMembershipChanged({ spec, kernel }: ObservedRun): boolean {
+  return (spec.algorithm.voters?.(kernel.view, null) ?? null) !== null;
+}
+
+/** Explains why the core has no stable leader. Empty if it has one, or if none is required. */
+function describeStall(run: ObservedRun, trial: FuzzTrial, agreement: LeaderAgreementTracker): string {
+  const { core, demandUs, blowUs, deadlineUs } = trial;
+  if (agreement.hasLeader && agreement.sinceUs <= deadlineUs) return '';
+  const { algorithm, params } = run.spec;
+  const mayHaveNoLeader = algorithm.getParamWarnings?.(params).includes('doubt.noLeader') === true;
+  if (algorithm.recovers === false || mayHaveNoLeader || hasMembershipChanged(run)) return '';
+  const { view } = run.kernel;
+  const beliefs = core.map((id) => {
+    const { up, belief } = view.node(id);
+    return `${id} ${up ? (belief.leader === null ? 'has no leader' : `follows ${belief.leader}`) : 'is down'}`;
+  });
+  const ms = (deadlineUs - (blowUs ?? demandUs)) / 1000;
+  return `The healthy nodes did not agree on a stable leader within ${ms} ms of the last fault: ${beliefs.join(', ')}.`;
+}
+
+const isUnexpectedViolation = ({ verdict }: PropertyResult): boolean => verdict === 'bug' || verdict === 'stalled';
+
+function decideVerdict(
+  run: ObservedRun,
+  stop: VerdictWithReason | null,
+  broken: readonly PropertyResult[],
+  stall: string,
+  twice: boolean,
+): VerdictWithReason {
+  if (stop !== null) return stop;
+  if (twice && computeReplayHash(run) !== run.kernel.hash()) {
+    return {
+      verdict: 'nondeterminism',
+      why: 'Two runs of the same scenario produced different traces.',
+    };
+  }
+  const bug = broken.find(({ verdict }) => verdict === 'bug') ?? broken[0];
+  if (bug !== undefined) {
+    const { id, verdict, breach, why } = bug;
+    const where = breach === null ? '' : ` at event ${breach.event}, ${breach.us / 1000} ms`;
+    return { verdict: verdict === 'bug' ? 'safety' : 'liveness', why: `${id}${where}: ${why}` };
+  }
+  if (stall !== '') return { verdict: 'liveness', why: stall };
+  return { verdict: 'fine', why: '' };
+}
+
+/**
+ * Lists the coverage items that the run reached. `asked:` marks a property whose assumptions held.
+ */
+function collectCoverage(run: ObservedRun, findings: readonly PropertyResult[]): readonly string[] {
+  const seen = new Set<string>();
+  for (const { id, assumed } of findings) if (assumed) seen.add(`asked:${id}`);
+  for (const rule of run.rules) seen.add(`rule:${rule}`);
+  for (const type of run.handled) seen.add(`handled:${type}`);
+  for (const fact of run.facts) {
+    if (fact.fact === 'command' && fact.effect === 'done') seen.add(`do:${fact.deed.do}`);
+  }
+  for (let index = 0; index < run.trace.sends; index++) {
+    seen.add(`fate:${run.trace.fateOf(index)}`);
+  }
+  return [...seen].sort((a, b) => (a < b ? -1 : 1));
+}
+
+/**
+ * True if a workload restarted a node outside the core, which invalidates checks of the core alone.
+ */
+function hasNonCoreNodeUp({ kernel: { spec, view } }: ObservedRun, { core }: FuzzTrial): boolean {
+  if (spec.algorithm.workload === undefined) return false;
+  return view.candidates.some((id) => view.node(id).up && !core.includes(id));
+}
+
+/** Errors thrown during the run are reported as a `crash` verdict instead of being rethrown. */
+export function runTrial(
+  trial: FuzzTrial,
+  algorithm: Algorithm,
+  properties: readonly Property[],
+  { twice = false }: RunTrialOptions = {},
+): TrialOutcome {
+  const run = new ObservedRun(buildRunSpec(trial.scenario, algorithm), properties);
+  const agreement = new LeaderAgreementTracker(run, trial);
+  const stop = runCatchingErrors(run, trial, properties, agreement);
+  const { kernel } = run;
+  const endUs = kernel.us;
+  const overall = stop?.verdict === 'crash' ? [] : run.findings(endUs);
+  const late = stop?.verdict === 'crash' || hasNonCoreNodeUp(run, trial) ? [] : run.lateFindings(endUs);
+  const broken = [...overall, ...late]
+    .filter(isUnexpectedViolation)
+    .sort((a, b) => (a.breach?.event ?? 0) - (b.breach?.event ?? 0));
+  const stall = describeStall(run, trial, agreement);
+  const lessons = overall.filter(({ verdict }) => verdict === 'lesson').map(({ id }) => id);
+  return {
+    seed: trial.seed,
+    ...decideVerdict(run, stop, broken, stall, twice),
+    broken,
+    lessons,
+    events: kernel.events,
+    hash: kernel.hash(),
+    settledUs: stall === '' && !hasMembershipChanged(run) ? agreement.waitedUs : null,
+    seen: collectCoverage(run, [...overall, ...late]),
+  };
+}

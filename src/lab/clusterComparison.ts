@@ -1,0 +1,280 @@
+/**
+ * Runs two or three clusters with the same seeds and the faults of the first scenario. Targets such
+ * as "leader" are resolved in each cluster separately. For each seed, the faults wait until every
+ * cluster has a leader, and the runs continue until every cluster has recovered or clearly never
+ * will. Rows record these times as `shiftMs` and `untilMs`, so each row can be replayed as an
+ * ordinary run with the same hash.
+ */
+import { Kernel } from '../engine/kernel';
+import type { Algorithm, Fact, Micros } from '../engine/protocol';
+import { LeadershipHistory } from '../properties/leadershipHistory';
+import { buildRunSpec } from '../scenario/buildRunSpec';
+import { MAX_TIME_MS } from '../scenario/limits';
+import { getScenarioShiftUs } from '../scenario/commandTimeShift';
+import type { NodeSwap } from '../scenario/swapNodes';
+import { swapNodesInCommands } from '../scenario/swapNodes';
+import type { Command, Scenario } from '../scenario/types';
+import { findLeaderSwap } from '../session/comparisonSetup';
+import type { Property } from '../properties/types';
+import type { LabRow, StoppedRun } from './batch';
+import { BatchRunner } from './batch';
+import { buildPropertyReports } from './propertyChecks';
+import type { SeedViolation } from './propertyChecks';
+import type { JobRunner } from './runLab';
+import { splitSeedRange } from './runLab';
+import type { LabReport } from './statistics';
+import { buildLabReport } from './statistics';
+import type { ElectionSelection } from './electionSelection';
+import { getDefaultElectionSelection } from './electionSelection';
+import { getTimingPeriodsMs, withRandomFaultOffset } from './faultOffset';
+
+/** A range of consecutive seeds for the compared clusters. Must be serializable. */
+export interface CompareJob {
+  /** Every scenario has the commands and `shiftMs` of the first. */
+  readonly scenarios: readonly Scenario[];
+  readonly firstSeed: number;
+  readonly runs: number;
+  /** Check each cluster's properties in every run, which takes several times as long. */
+  readonly claims?: boolean;
+}
+
+/** A row with the per-seed settings needed to replay its run. */
+export interface CompareRow extends LabRow {
+  readonly shiftMs: number;
+  readonly untilMs: number;
+  /** False if the run ended without a leader, in split brain, or with an election still open. */
+  readonly recovered: boolean;
+  /** The first cluster's leader and this cluster's, if their names were swapped in the commands. */
+  readonly swapped?: NodeSwap;
+}
+
+interface ClusterResult {
+  readonly rows: readonly CompareRow[];
+  readonly stopped: readonly StoppedRun[];
+  readonly broken: readonly SeedViolation[];
+}
+
+export interface ClusterReport extends Omit<LabReport, 'perRun'> {
+  readonly scenario: Scenario;
+  /** The number of runs that ended before the cluster recovered. */
+  readonly neverRecovered: number;
+  readonly perRun: readonly CompareRow[];
+}
+
+export interface Comparison {
+  readonly election: ElectionSelection;
+  readonly clusters: readonly ClusterReport[];
+  readonly stopped: readonly StoppedRun[];
+}
+
+/** The other clusters stop waiting for a cluster that has no leader by this time. */
+const MAX_LEADER_WAIT_US = 120_000_000;
+/**
+ * A cluster counts as never recovering after this multiple of the longest failure detection time.
+ */
+export const RECOVERY_TIMEOUT_FACTOR = 10;
+
+/** An open-ended run, used to find out how long the measured run must last. */
+class ProbeRun {
+  private readonly kernel: Kernel;
+  private readonly facts: Fact[] = [];
+  private readonly history: LeadershipHistory;
+
+  constructor(scenario: Scenario, algorithm: Algorithm) {
+    const { untilMs: _, ...endless } = scenario;
+    const spec = buildRunSpec(endless, algorithm);
+    this.kernel = new Kernel(spec);
+    this.kernel.observe({ trace: null, facts: this.facts, onStep: null });
+    const candidates = spec.actors.filter(({ candidate }) => candidate).map(({ id }) => id);
+    this.history = new LeadershipHistory(candidates, (spec.initial.state?.leader ?? null) !== null);
+  }
+
+  /**
+   * Returns the first time from `fromUs` on at which `predicate` holds, or null if it does not hold
+   * by `limitUs`.
+   */
+  runUntil(predicate: () => boolean, fromUs: Micros, limitUs: Micros): Micros | null {
+    for (;;) {
+      const next = this.kernel.nextUs();
+      if ((next === null || next > fromUs) && predicate()) return Math.max(fromUs, this.kernel.us);
+      if (next === null || next > limitUs) return null;
+      this.kernel.step();
+    }
+  }
+
+  readonly hasLeader = (): boolean => this.kernel.view.leaderships.length > 0;
+
+  /** True if there is a leader, no other node believes that it leads, and no election is open. */
+  readonly hasRecovered = (): boolean => {
+    if (!this.hasLeader()) return false;
+    const { elections, selfBeliefs } = this.history.upTo(this.facts, 0);
+    if (elections.at(-1)?.endEvent === null) return false;
+    const leaders = selfBeliefs.filter(({ toUs }) => toUs === null).map(({ node }) => node);
+    return new Set(leaders).size <= 1;
+  };
+}
+
+/** Returns the first time at which all the clusters have a leader when run without commands. */
+export function findAllHaveLeaderUs(scenarios: readonly Scenario[], algorithms: readonly Algorithm[]): Micros {
+  const probes = scenarios.map(
+    (scenario, index) => new ProbeRun({ ...scenario, commands: [] }, algorithms[index] as Algorithm),
+  );
+  let us: Micros = 0;
+  for (let before = -1; before < us;) {
+    before = us;
+    for (const probe of probes) us = probe.runUntil(probe.hasLeader, us, MAX_LEADER_WAIT_US) ?? us;
+  }
+  return us;
+}
+
+/** Returns the time of the last command, or the end of a timed pause if that is later. */
+function findLastCommandEndUs(scenario: Scenario, algorithm: Algorithm): Micros {
+  const spec = buildRunSpec(scenario, algorithm);
+  const pauseMs = ({ command }: { readonly command: Command }): number =>
+    command.do === 'pause' ? (command.forMs ?? 0) : 0;
+  const times = new Kernel(spec).commandTimes();
+  return spec.commands.reduce(
+    (last, command, index) => Math.max(last, (times[index] ?? 0) + 1000 * pauseMs(command)),
+    getScenarioShiftUs(scenario),
+  );
+}
+
+/** The timing that all clusters share for one seed. */
+interface SeedTiming {
+  readonly fromUs: Micros;
+  readonly shiftUs: Micros;
+  readonly endUs: Micros;
+  /** Indexed by cluster. */
+  readonly recovered: readonly boolean[];
+  readonly swaps: readonly (NodeSwap | null)[];
+}
+
+function applySwap(scenario: Scenario, swap: NodeSwap | null = null): Scenario {
+  if (swap === null) return scenario;
+  return { ...scenario, commands: swapNodesInCommands(scenario.commands ?? [], swap) };
+}
+
+function computeSeedTiming(given: readonly Scenario[], algorithms: readonly Algorithm[]): SeedTiming {
+  const fromUs = findAllHaveLeaderUs(given, algorithms);
+  const shiftUs = fromUs + getScenarioShiftUs(given[0] as Scenario);
+  const getAlgorithm = (index: number): Algorithm => algorithms[index] as Algorithm;
+  const clusters = given.map((one, index) => ({
+    scenario: { ...one, shiftMs: shiftUs / 1000 },
+    algorithm: getAlgorithm(index),
+  }));
+  const swaps = clusters.map((one, index) =>
+    index === 0 ? null : findLeaderSwap(one, clusters[0] ?? one),
+  );
+  const scenarios = clusters.map(({ scenario }, index) => applySwap(scenario, swaps[index]));
+  const detectionUs = Math.max(
+    ...scenarios.map((one, index) => 1000 * getTimingPeriodsMs(one, getAlgorithm(index)).detectionMs),
+  );
+  const lastUs = Math.max(...scenarios.map((one, index) => findLastCommandEndUs(one, getAlgorithm(index))));
+  const limitUs = Math.min(lastUs + RECOVERY_TIMEOUT_FACTOR * detectionUs, shiftUs + 1000 * MAX_TIME_MS);
+  // An undetected fault looks like recovery, so every cluster first runs for the slowest cluster's
+  // detection time.
+  const ends = scenarios.map((one, index) => {
+    const probe = new ProbeRun(one, getAlgorithm(index));
+    return probe.runUntil(probe.hasRecovered, Math.min(lastUs + detectionUs, limitUs), limitUs);
+  });
+  return {
+    fromUs,
+    shiftUs,
+    endUs: Math.ceil(Math.max(...ends.map((us) => us ?? limitUs))),
+    recovered: ends.map((us) => us !== null),
+    swaps,
+  };
+}
+
+/** Runs all seeds of a job and returns one result per cluster. */
+export function runComparisonBatch(
+  { scenarios, firstSeed, runs }: CompareJob,
+  algorithms: readonly Algorithm[],
+  properties: readonly (readonly Property[])[] = [],
+): readonly ClusterResult[] {
+  const batches = scenarios.map(
+    (one, index) => new BatchRunner(one, algorithms[index] as Algorithm, properties[index]),
+  );
+  const election = getDefaultElectionSelection(scenarios[0] as Scenario);
+  const results = scenarios.map(() => ({
+    rows: [] as CompareRow[],
+    stopped: [] as StoppedRun[],
+    broken: [] as SeedViolation[],
+  }));
+  for (let number = firstSeed; number < firstSeed + runs; number++) {
+    const seed = String(number);
+    const { fromUs, shiftUs, endUs, recovered, swaps } = computeSeedTiming(
+      scenarios.map((one) => ({ ...one, seed })),
+      algorithms,
+    );
+    const own = { shiftMs: shiftUs / 1000, untilMs: (endUs - shiftUs) / 1000 };
+    for (const [index, batch] of batches.entries()) {
+      const swapped = swaps[index];
+      const { commands = [] } = applySwap(scenarios[index] as Scenario, swapped);
+      const { rows, stopped, broken } = batch.run(seed, election, { ...own, fromUs, commands });
+      const more = { ...own, recovered: recovered[index] === true, ...(swapped && { swapped }) };
+      results[index]?.rows.push(...rows.map((row) => ({ ...row, ...more })));
+      results[index]?.stopped.push(...stopped);
+      results[index]?.broken.push(...broken);
+    }
+  }
+  return results;
+}
+
+/** Returns a standalone scenario that reproduces the row's trace hash. */
+export function buildScenarioForRow(scenario: Scenario, row: CompareRow): Scenario {
+  const { seed, shiftMs, untilMs, swapped } = row;
+  return { ...applySwap(scenario, swapped), seed, shiftMs, untilMs };
+}
+
+/**
+ * Gives every scenario the commands and `shiftMs` of the first. With `vary`, a scenario without a
+ * shift gets a random one, up to the longest heartbeat or ping interval of any cluster.
+ */
+export function applySharedFaults(
+  scenarios: readonly Scenario[],
+  algorithms: readonly Algorithm[],
+  vary: boolean,
+): readonly Scenario[] {
+  const [first] = scenarios;
+  if (first === undefined) return [];
+  const periods = scenarios.map(
+    (one, index) => getTimingPeriodsMs(one, algorithms[index] as Algorithm).routineMs,
+  );
+  const { commands = [], shiftMs = 0 } = vary ? withRandomFaultOffset(first, Math.max(...periods)) : first;
+  return scenarios.map(({ untilMs: _, ...one }) => ({ ...one, commands, shiftMs }));
+}
+
+export interface ComparisonRequest extends Omit<CompareJob, 'claims'> {
+  /** The properties to check, indexed by cluster. If absent, none are checked. */
+  readonly properties?: readonly (readonly Property[])[];
+}
+
+/**
+ * Runs all seeds of all clusters. The scenarios must come from `applySharedFaults` and be
+ * validated.
+ */
+export async function runComparison(request: ComparisonRequest, runJobs: JobRunner): Promise<Comparison> {
+  const { scenarios, runs, properties } = request;
+  const claims = properties !== undefined && { claims: true };
+  const jobs = splitSeedRange(request).map((range) => ({ scenarios, ...range, ...claims }));
+  const results = await runJobs<readonly ClusterResult[]>('compare', jobs);
+  const clusters = scenarios.map((scenario, index): ClusterReport => {
+    const perRun = results.flatMap((one) => one[index]?.rows ?? []);
+    const neverRecovered = perRun.filter(({ recovered }) => !recovered).length;
+    const checkedProperties = properties?.[index];
+    const broken = results.flatMap((one) => one[index]?.broken ?? []);
+    return {
+      scenario,
+      neverRecovered,
+      ...buildLabReport(perRun, runs),
+      perRun,
+      ...(checkedProperties && { claims: buildPropertyReports(checkedProperties, broken) }),
+    };
+  });
+  return {
+    election: getDefaultElectionSelection(scenarios[0] as Scenario),
+    clusters,
+    stopped: results.flatMap((one) => one.flatMap(({ stopped }) => stopped)),
+  };
+}

@@ -1,0 +1,59 @@
+/** Selects which elections of a run are measured, and defines which commands count as faults. */
+import type { Fact } from '../engine/protocol';
+import type { ElectionRecord } from '../properties/leadershipHistory';
+import type { CommandAction, Scenario } from '../scenario/types';
+
+/**
+ * The first, the last, every election, the first after the first fault, or the Nth (counting from
+ * 1).
+ */
+export type ElectionSelection = 'first' | 'last' | 'all' | 'fault' | number;
+
+/** The commands that count as faults. The leader bar and the timeline mark the same ones. */
+export const FAULT_COMMANDS: ReadonlySet<CommandAction['do']> = new Set<CommandAction['do']>([
+  ...(['crash', 'pause', 'wipe', 'partition', 'cut', 'block', 'clock', 'set'] as const),
+  ...(['drop', 'duplicate', 'delay', 'deliver'] as const),
+]);
+
+export function getDefaultElectionSelection({ commands = [] }: Scenario): ElectionSelection {
+  return commands.some((command) => FAULT_COMMANDS.has(command.do)) ? 'fault' : 'last';
+}
+
+/** Returns the event index of the first fault that took effect, or null if none did. */
+function findFirstFaultEvent(facts: readonly Fact[]): number | null {
+  for (const fact of facts) {
+    if (fact.fact !== 'command' || fact.effect !== 'done') continue;
+    if (FAULT_COMMANDS.has(fact.deed.do)) return fact.event;
+  }
+  return null;
+}
+
+/**
+ * Returns the first election that starts at or after the first fault, ignoring the run's initial
+ * election. If there is none, returns the election that was open when the fault occurred.
+ */
+function findElectionAfterFault(
+  elections: readonly ElectionRecord[],
+  facts: readonly Fact[],
+): ElectionRecord | undefined {
+  const fault = findFirstFaultEvent(facts);
+  if (fault === null) return undefined;
+  return (
+    elections.find(({ startEvent }) => startEvent >= fault && startEvent > 0) ??
+    elections.find((one) => one.endEvent === null || one.endEvent >= fault)
+  );
+}
+
+/** Returns an empty list if the run has no such election. */
+export function selectElections(
+  elections: readonly ElectionRecord[],
+  facts: readonly Fact[],
+  selection: ElectionSelection,
+): readonly ElectionRecord[] {
+  if (selection === 'all') return elections;
+  if (selection === 'fault')
+    return [findElectionAfterFault(elections, facts)].filter((one) => one !== undefined);
+  const index = selection === 'first' ? 0 : selection === 'last' ? -1 : selection - 1;
+  const one = elections.at(index);
+  return one === undefined ? [] : [one];
+}

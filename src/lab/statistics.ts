@@ -1,0 +1,167 @@
+/**
+ * Statistics over the rows of many runs. A run that never recovered ranks above every run that did, so it neither
+ * counts as finished nor improves a percentile by being left out. Nothing is rounded.
+ */
+import type { ComparedMetrics, LabRow } from './batch';
+import type { ElectionOutcome } from './censoring';
+import { isCensored, ELECTION_OUTCOMES } from './censoring';
+import type { PropertyReport } from './propertyChecks';
+
+/** The distribution of a metric. A statistic is null if there is no data, or if it depends on a run that never recovered. */
+export interface MetricDistribution {
+  readonly min: number | null;
+  readonly p5: number | null;
+  readonly p25: number | null;
+  readonly p50: number | null;
+  readonly p75: number | null;
+  readonly p95: number | null;
+  readonly p99: number | null;
+  readonly max: number | null;
+  readonly mean: number | null;
+  /** Runs in which the metric was still growing at the end. */
+  readonly neverRecovered: number;
+}
+
+/** The report that the `lab` subcommand prints. */
+export interface LabReport {
+  readonly runs: number;
+  /**
+   * The number of elections still open at the end of their run, plus the runs without the requested
+   * election.
+   */
+  readonly unfinished: number;
+  /** The number of rows with each outcome. */
+  readonly outcomes: Readonly<Record<ElectionOutcome, number>>;
+  readonly measures: {
+    /** The part of an election during which there was no established leader. */
+    readonly downtimeMs: MetricDistribution;
+    /** The full duration of an election. */
+    readonly doubtMs: MetricDistribution;
+    readonly electedMs: MetricDistribution;
+    readonly rounds: MetricDistribution;
+    /** The number of messages of all types sent during an election. */
+    readonly messages: MetricDistribution;
+    /** Leaderless and split-brain time are totals over the whole run. */
+    readonly leaderlessMs: MetricDistribution;
+    readonly splitBrainMs: MetricDistribution;
+    /** The workload's metrics by name. Absent if the scenario has no workload. */
+    readonly workload?: { readonly [figure: string]: MetricDistribution };
+    /** Measured from the start of the comparison. Present only when clusters are compared. */
+    readonly compared?: { readonly leaderlessMs: MetricDistribution; readonly splitBrainMs: MetricDistribution };
+  };
+  /** The results of the property checks. Absent unless they were requested. */
+  readonly claims?: readonly PropertyReport[];
+  readonly perRun: readonly LabRow[];
+}
+
+/**
+ * Nearest-rank percentile: the smallest value such that at least `percent`% of the values are no
+ * larger. The result is always one of the values.
+ */
+export function computePercentile(sorted: ArrayLike<number>, percent: number): number | null {
+  const rank = Math.max(1, Math.ceil((percent * sorted.length) / 100));
+  return sorted[rank - 1] ?? null;
+}
+
+/** The values may be in any order. `Infinity` represents a run that never recovered. */
+export function computeDistribution(values: readonly number[]): MetricDistribution {
+  // oxlint-disable-next-line conclave/no-restricted-syntax -- a typed array sorts by number
+  const sorted = new Float64Array(values).sort();
+  // Summed in sorted order, so that floating-point rounding does not depend on the input order.
+  const sum = sorted.reduce((total, value) => total + value, 0);
+  const keepFinite = (value: number | null = null): number | null =>
+    Number.isFinite(value) ? value : null;
+  return {
+    min: keepFinite(sorted[0]),
+    p5: keepFinite(computePercentile(sorted, 5)),
+    p25: keepFinite(computePercentile(sorted, 25)),
+    p50: keepFinite(computePercentile(sorted, 50)),
+    p75: keepFinite(computePercentile(sorted, 75)),
+    p95: keepFinite(computePercentile(sorted, 95)),
+    p99: keepFinite(computePercentile(sorted, 99)),
+    max: keepFinite(sorted.at(-1)),
+    mean: keepFinite(sum / sorted.length),
+    neverRecovered: values.filter((value) => value === Infinity).length,
+  };
+}
+
+export function countElectionMessages({ messages }: LabRow): number {
+  // Key order does not affect a sum.
+
+  return Object.values(messages).reduce((total, sends) => total + sends, 0);
+}
+
+/** Returns the names of the workload metrics in any row, in the order in which a run lists them. */
+export function listWorkloadMetrics(rows: readonly LabRow[]): readonly string[] {
+  const names = new Set<string>();
+  // Key order is deterministic, because a workload always lists its metrics in the same order.
+
+  for (const { workload = {} } of rows) for (const name of Object.keys(workload)) names.add(name);
+  return [...names];
+}
+
+const METRICS = {
+  downtimeMs: (row) => row.downtimeMs,
+  doubtMs: (row) => row.doubtMs,
+  electedMs: (row) => row.electedMs,
+  rounds: (row) => (row.endMs === null ? null : row.rounds),
+  messages: (row) => (row.endMs === null ? null : countElectionMessages(row)),
+  leaderlessMs: (row) => row.leaderlessMs,
+  splitBrainMs: (row) => row.splitBrainMs,
+} satisfies Record<string, (row: LabRow) => number | null>;
+
+export type LabMetric = keyof typeof METRICS;
+
+/** `Infinity` if the run never recovered; null if the metric does not apply, because there was no election. */
+export function readMetric(row: LabRow, metric: LabMetric): number | null {
+  return isCensored(row, metric) ? Infinity : METRICS[metric](row);
+}
+
+/** Like `readMetric`, for a metric of the workload. */
+export function readWorkloadMetric(row: LabRow, name: string): number {
+  return isCensored(row, `workload.${name}`) ? Infinity : (row.workload?.[name] ?? 0);
+}
+
+/** The rows must be in seed order. */
+export function buildLabReport(rows: readonly LabRow[], runs: number): LabReport {
+  const measureRows = (some: readonly LabRow[], metric: LabMetric): MetricDistribution =>
+    computeDistribution(some.map((row) => readMetric(row, metric)).filter((one) => one !== null));
+  // The rows of one run are adjacent and repeat its totals, so the totals are read from the first
+  // row only.
+  const firstOfRun = rows.filter((row, index) => row.seed !== rows[index - 1]?.seed);
+  const measureCompared = (metric: keyof ComparedMetrics): MetricDistribution =>
+    computeDistribution(
+      firstOfRun.map((row) =>
+        isCensored(row, metric) ? Infinity : (row.compared?.[metric] ?? NaN),
+      ),
+    );
+  const metricNames = listWorkloadMetrics(firstOfRun);
+  const workload = Object.fromEntries(
+    metricNames.map((name) => [name, computeDistribution(firstOfRun.map((row) => readWorkloadMetric(row, name)))]),
+  );
+  const outcomes = Object.fromEntries(
+    ELECTION_OUTCOMES.map((name) => [name, rows.filter(({ outcome }) => outcome === name).length]),
+  ) as LabReport['outcomes'];
+  return {
+    runs,
+    unfinished: rows.filter(({ endMs }) => endMs === null).length,
+    outcomes,
+    measures: {
+      downtimeMs: measureRows(rows, 'downtimeMs'),
+      doubtMs: measureRows(rows, 'doubtMs'),
+      electedMs: measureRows(rows, 'electedMs'),
+      rounds: measureRows(rows, 'rounds'),
+      messages: measureRows(rows, 'messages'),
+      leaderlessMs: measureRows(firstOfRun, 'leaderlessMs'),
+      splitBrainMs: measureRows(firstOfRun, 'splitBrainMs'),
+      ...(metricNames.length > 0 && { workload }),
+      ...(rows[0]?.compared && {
+        compared: {
+          leaderlessMs: measureCompared('leaderlessMs'),
+          splitBrainMs: measureCompared('splitBrainMs'),
+        },
+      }),
+    },
+    perRun: rows,
+  };
+}

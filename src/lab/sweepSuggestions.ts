@@ -1,0 +1,56 @@
+/** The parameters that can be swept, with suggested values around the scenario's own. */
+import type { Algorithm, Json } from '../engine/protocol';
+import { selectVariant } from '../engine/variants';
+import { getParamsWithDefaults } from '../scenario/buildRunSpec';
+import type { Scenario } from '../scenario/types';
+
+export interface SweepSuggestion {
+  readonly name: string;
+  readonly values: readonly Json[];
+}
+
+const SCALE_FACTORS = [0.5, 1, 2, 4];
+/**
+ * Widths of a randomized timeout range as fractions of its lower bound, from nearly fixed to the
+ * Raft paper's range.
+ */
+const RANGE_WIDTHS = [0.03, 0.17, 0.33, 1];
+
+function suggestValues(value: Json, unit?: string): readonly Json[] | null {
+  if (typeof value === 'boolean') return [true, false];
+  if (typeof value === 'number' && value > 0) {
+    const steps = SCALE_FACTORS.map((step) => value * step);
+    return unit === 'count' ? [...new Set(steps.map(Math.ceil))] : steps;
+  }
+  if (!Array.isArray(value)) return null;
+  const [low] = value as readonly Json[];
+  if (typeof low !== 'number' || low <= 0) return null;
+  return RANGE_WIDTHS.map((width) => [low, low + Math.max(1, Math.round(low * width))]);
+}
+
+/**
+ * Lists the node count and loss rate first, then the algorithm's sweepable parameters, then the
+ * workload's.
+ */
+export function listSweepSuggestions(scenario: Scenario, baseAlgorithm: Algorithm): readonly SweepSuggestion[] {
+  const algorithm = selectVariant(baseAlgorithm, scenario.params);
+  const params = getParamsWithDefaults(scenario, algorithm);
+  const { workload } = scenario;
+  const workloadParams = workload === undefined ? [] : (algorithm.workload?.params ?? []);
+  return [
+    { name: 'nodes', values: [3, 5, 7, 9] },
+    { name: 'loss', values: [0, 0.05, 0.1, 0.2] },
+    ...Object.entries(params).flatMap(([name, value]) => {
+      const values = suggestValues(value, algorithm.params.find((one) => one.name === name)?.unit);
+      return values === null ? [] : [{ name, values }];
+    }),
+    ...workloadParams.flatMap(({ name, unit, default: defaultValue }) => {
+      const values = suggestValues(workload?.[name] ?? defaultValue, unit);
+      return values === null ? [] : [{ name: `workload.${name}`, values }];
+    }),
+  ];
+}
+
+/** Formats values as users type them: `3, 5, 7` or `[150,155], [150,300]`. */
+export const formatSweepValues = (values: readonly Json[]): string =>
+  values.map((value) => JSON.stringify(value)).join(', ');

@@ -1,0 +1,168 @@
+/**
+ * The schema of a lesson document: its keys and their allowed values. Embedded scenarios are
+ * checked by the scenario validator, and anything that needs a run by the semantic checks.
+ */
+import { conditionFields, nodeOrNodeListSchema } from '../scenario/conditionSchema';
+import { dispatchSchema, customSchema, listSchema } from '../scenario/schemaCombinators';
+import type { FieldSchema } from '../scenario/schemaCombinators';
+import {
+  TIME_BOUNDS,
+  POSITIVE_TIME_BOUNDS,
+  nodeIdSchema,
+  numberSchema,
+  multilineTextSchema,
+  singleLineTextSchema,
+  integerSchema,
+  enumSchema,
+} from '../scenario/valueSchemas';
+import { parseWithSchema } from '../scenario/schemaErrors';
+import type { ValidationMode } from '../scenario/schemaErrors';
+import {
+  MAX_ABOUT_CODE_POINTS,
+  MAX_COMPARED_CLUSTERS,
+  MAX_LABEL_CODE_POINTS,
+  MAX_NOTES_CODE_POINTS,
+  MAX_PLAYBACK_SPEED,
+  MIN_PLAYBACK_SPEED,
+} from '../scenario/limits';
+import { anyJsonSchema, looseObjectSchema, optionalKey, createKeyCollectingFactory } from '../scenario/sharedSchemas';
+import type { ObjectSchemaFactory } from '../scenario/sharedSchemas';
+import { isJsonObject, copyAsPlainJson } from '../scenario/plainJson';
+import { formatAlternatives, quoteValue, failWithProblem } from '../scenario/validationProblems';
+import { normalizeDocumentKeys } from '../scenario/normalizeSpelling';
+import type { Goal, StateCondition, Result, Scenario } from '../scenario/types';
+import { MAX_TASK_ACTIONS, MAX_METRIC_BOUND, MAX_SUBGOALS, MAX_GOAL_DEPTH, MAX_ANSWER_OPTIONS, MAX_SCENES } from './limits';
+import type { Lesson, LessonVersion, SceneBoundary, Scene } from './types';
+
+const STATE_CONDITION_NAMES = ['led', 'rivals', 'leaderless', 'majorityLost'] as const;
+const isStateConditionName = (word: unknown): boolean => STATE_CONDITION_NAMES.some((one) => one === word);
+/** Keys that identify the kind of a goal. A goal has exactly one of them. */
+const GOAL_KEYS = ['when', 'figure', 'all', 'any', 'not', 'then'] as const;
+
+const hasKey = (value: unknown, key: string): boolean =>
+  typeof value === 'object' && value !== null && Object.hasOwn(value, key);
+
+const version: FieldSchema<LessonVersion> = customSchema((value, report) => {
+  if (value === 1) return 1;
+  if (typeof value === 'number' && Number.isInteger(value) && value > 1) {
+    const problem = `This lesson was saved by a newer version of Conclave (format version ${value}).`;
+    return report(problem, 'Update Conclave, or reload the page.');
+  }
+  return report(`${quoteValue(value)} is not a valid lesson format version.`, 'Use 1.');
+});
+
+function createGoalSchema(object: ObjectSchemaFactory, depth = MAX_GOAL_DEPTH): FieldSchema<Goal> {
+  const lasting: FieldSchema<StateCondition> = object({
+    when: enumSchema(STATE_CONDITION_NAMES),
+    node: optionalKey(nodeOrNodeListSchema),
+    forMs: numberSchema(POSITIVE_TIME_BOUNDS),
+  });
+  const amount = numberSchema({ min: 0, max: MAX_METRIC_BOUND });
+  const simple = {
+    when: object(conditionFields),
+    figure: object({ figure: singleLineTextSchema(), atLeast: optionalKey(amount), atMost: optionalKey(amount) }),
+  };
+  const inner = depth > 1 ? createGoalSchema(object, depth - 1) : null;
+  const list = inner && listSchema(inner, 1, MAX_SUBGOALS, 'conditions');
+  const joined = inner &&
+    list && {
+      all: object({ all: list }),
+      any: object({ any: list }),
+      not: object({ not: inner }),
+      then: object({ then: list }),
+    };
+  return dispatchSchema<Goal>((value, report) => {
+    const given = GOAL_KEYS.filter((key) => hasKey(value, key));
+    const [kind] = given;
+    if (kind === undefined || given.length > 1) {
+      const what =
+        kind === undefined
+          ? `${quoteValue(value)} is not a valid condition.`
+          : `A condition can have only one of ${given.join(' and ')}.`;
+      return report(what, `Use an object with one of these keys: ${formatAlternatives(GOAL_KEYS)}.`);
+    }
+    if (kind === 'figure') return simple.figure;
+    if (kind === 'when') {
+      const when: unknown = Reflect.get(value as object, 'when');
+      // `rivals` (split brain) is an event condition by default, and a state condition when it has
+      // `forMs`.
+      const lasts = hasKey(value, 'forMs') || (isStateConditionName(when) && when !== 'rivals');
+      return lasts ? lasting : simple.when;
+    }
+    const hint = `Nest conditions at most ${MAX_GOAL_DEPTH} levels deep.`;
+    return joined?.[kind] ?? report('The conditions are nested too deeply.', hint);
+  });
+}
+
+function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
+  const condition = createGoalSchema(object);
+  const instant = object({ atMs: numberSchema(TIME_BOUNDS) });
+  const moment = dispatchSchema<SceneBoundary>((value) => (hasKey(value, 'atMs') ? instant : condition));
+  const title = singleLineTextSchema(MAX_LABEL_CODE_POINTS);
+  const prose = multilineTextSchema(MAX_ABOUT_CODE_POINTS);
+  const scenario = dispatchSchema<Scene['scenario']>((value) =>
+    // A value that is not a library ID is checked later by the scenario validator.
+    typeof value === 'string' ? singleLineTextSchema() : (anyJsonSchema as unknown as FieldSchema<Scene['scenario']>),
+  );
+  const option = object({ text: prose, right: condition, because: prose, see: optionalKey(title) });
+  const scene: FieldSchema<Scene> = object({
+    title,
+    part: optionalKey(title),
+    scenario,
+    beside: optionalKey(
+      listSchema(anyJsonSchema as unknown as FieldSchema<Scenario>, 1, MAX_COMPARED_CLUSTERS - 1, 'additional clusters'),
+    ),
+    from: optionalKey(moment),
+    until: optionalKey(moment),
+    say: optionalKey(prose),
+    ask: optionalKey(object({ text: prose, options: listSchema(option, 2, MAX_ANSWER_OPTIONS, 'answers') })),
+    task: optionalKey(
+      object({
+        text: prose,
+        goal: condition,
+        atMost: optionalKey(integerSchema(1, MAX_TASK_ACTIONS)),
+        hint: optionalKey(prose),
+        done: optionalKey(prose),
+      }),
+    ),
+    notes: optionalKey(multilineTextSchema(MAX_NOTES_CODE_POINTS)),
+    show: optionalKey(
+      object({
+        select: optionalKey(nodeIdSchema),
+        messages: optionalKey(enumSchema(['focus', 'all'])),
+        pace: optionalKey(numberSchema({ min: MIN_PLAYBACK_SPEED, max: MAX_PLAYBACK_SPEED })),
+      }),
+    ),
+  });
+  return object({
+    v: version,
+    title,
+    about: optionalKey(prose),
+    scenes: listSchema(scene, 1, MAX_SCENES, 'scenes'),
+    end: optionalKey(prose),
+  });
+}
+
+const keys = new Set<string>();
+const strictLessonSchema: FieldSchema<Lesson> = createLessonSchema(createKeyCollectingFactory(keys));
+const looseLessonSchema: FieldSchema<Lesson> = createLessonSchema(looseObjectSchema);
+
+/**
+ * Copies the document as plain JSON and validates only its structure. In `file` mode, keys are
+ * case-insensitive.
+ */
+export function parseLessonSchema(document: unknown, mode: ValidationMode): Result<Lesson> {
+  const plain = copyAsPlainJson(document);
+  if (!plain.ok) return plain;
+  if (!isJsonObject(plain.value)) {
+    const problem = `A lesson must be a JSON object, not ${quoteValue(plain.value)}.`;
+    return failWithProblem('', problem, 'Open a lesson file, or use one as a template.');
+  }
+  const written = parseWithSchema(strictLessonSchema, looseLessonSchema, plain.value, mode);
+  if (mode === 'link' || (written.ok && written.notes === undefined)) return written;
+  const { document: corrected, notes } = normalizeDocumentKeys(plain.value, [...keys], ['scenario', 'beside']);
+  if (notes.length === 0) return written;
+  const read = parseWithSchema(strictLessonSchema, looseLessonSchema, corrected, mode);
+  if (read.ok) return { ...read, notes: [...notes, ...(read.notes ?? [])] };
+  return written.ok ? written : read;
+}

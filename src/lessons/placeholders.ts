@@ -1,0 +1,87 @@
+/**
+ * Fills placeholders in lesson text with metrics from the run: `{{downtimeMs}}` becomes `287 ms`.
+ * Reading the values from the run keeps the text consistent with what actually happened.
+ */
+import type { Micros } from '../engine/protocol';
+import { listMetricNames, getMetricOverRange } from '../session/runMetrics';
+import type { GoalSource } from '../session/goals';
+import { findLeaderlessSpans, sumSpansInRange } from '../session/leaderlessTime';
+import type { Playhead, LeadershipPeriod } from '../session/types';
+
+/** Matches a `{{name}}` placeholder. */
+const PLACEHOLDER = /\{\{\s*([A-Za-z]+)\s*\}\}/g;
+
+/** Examples: `0 ms`, `9.5 ms`, `287 ms`, `1.2 s`, `12 s`. */
+export function formatRoundedDuration(ms: number): string {
+  if (ms < 10) return `${Math.round(ms * 10) / 10} ms`;
+  if (ms < 999.5) return `${Math.round(ms)} ms`;
+  const seconds = ms / 1000;
+  return `${seconds < 9.95 ? Math.round(seconds * 10) / 10 : Math.round(seconds)} s`;
+}
+
+type PlaceholderFormatter = (run: GoalSource, from: Playhead, to: Playhead) => string;
+
+function findLeadershipAt({ reigns }: GoalSource, us: Micros): LeadershipPeriod | undefined {
+  return reigns.findLast(({ fromUs, toUs }) => fromUs <= us && (toUs === null || toUs > us));
+}
+
+const formatLeaderAt = (run: GoalSource, us: Micros): string => findLeadershipAt(run, us)?.leader ?? 'nobody';
+
+/** Formats the term, ballot or epoch of the leader at the given time. */
+const formatAttemptAt = (run: GoalSource, us: Micros): string => String(findLeadershipAt(run, us)?.attempt ?? 'none');
+
+/** Placeholders that are available in addition to the run's metrics. */
+const BUILT_IN_PLACEHOLDERS: Readonly<Record<string, PlaceholderFormatter>> = {
+  /** The leader at the end of the time range. */
+  leader: (run, _from, to) => formatLeaderAt(run, to.us),
+  /** The leader at the start of the scene. */
+  oldLeader: (run, from) => formatLeaderAt(run, from.us),
+  /** The leader's term, ballot or epoch. */
+  attempt: (run, _from, to) => formatAttemptAt(run, to.us),
+  oldAttempt: (run, from) => formatAttemptAt(run, from.us),
+  /** Time without a leader during the last election that ended in the time range. */
+  downtimeMs: (run, from, to) => {
+    const last = run.elections.findLast(
+      ({ endUs }) => endUs !== null && endUs > from.us && endUs <= to.us,
+    );
+    const spans = findLeaderlessSpans(run.reigns, to.us);
+    return formatRoundedDuration(last ? sumSpansInRange(spans, last.startUs, last.endUs ?? to.us) / 1000 : 0);
+  },
+  /** The duration of the time range. */
+  lengthMs: (_run, from, to) => formatRoundedDuration((to.us - from.us) / 1000),
+};
+
+export const BUILT_IN_PLACEHOLDER_NAMES: readonly string[] = Object.keys(BUILT_IN_PLACEHOLDERS);
+
+/** Returns the placeholder names that lesson text may use with this run. */
+export function getAvailablePlaceholders(run: GoalSource): readonly string[] {
+  return [...BUILT_IN_PLACEHOLDER_NAMES, ...listMetricNames(run)];
+}
+
+/** Returns the names of the placeholders that appear in `text`. */
+export function findPlaceholders(text: string): readonly string[] {
+  return [...text.matchAll(PLACEHOLDER)].map(([, name = '']) => name);
+}
+
+function formatPlaceholder(name: string, run: GoalSource, from: Playhead, to: Playhead): string | null {
+  if (Object.hasOwn(BUILT_IN_PLACEHOLDERS, name)) return BUILT_IN_PLACEHOLDERS[name]?.(run, from, to) ?? null;
+  const value = getMetricOverRange(run, name, from, to);
+  if (value === null) return null;
+  return name.endsWith('Ms') ? formatRoundedDuration(value) : String(Math.round(value * 100) / 100);
+}
+
+/**
+ * Replaces placeholders with values measured between `from` and `to`. Unknown placeholders are left
+ * unchanged.
+ */
+export function fillPlaceholders(text: string, run: GoalSource, from: Playhead, to: Playhead): string {
+  return text.replace(PLACEHOLDER, (placeholder, name: string) => formatPlaceholder(name, run, from, to) ?? placeholder);
+}
+
+/**
+ * Rewrites each `{{name}}` that is not in `names` as `{name}`, so that it is no longer treated as a
+ * placeholder.
+ */
+export function escapeUnknownPlaceholders(text: string, names: readonly string[]): string {
+  return text.replace(PLACEHOLDER, (placeholder, name: string) => (names.includes(name) ? placeholder : `{${name}}`));
+}

@@ -1,0 +1,124 @@
+/**
+ * Turns a lesson document into a playable lesson: validates it and loads each scene's scenario and
+ * algorithm.
+ */
+import type { Algorithm } from '../engine/protocol';
+import { loadProperties } from '../properties/registry';
+import { parseJsonFile } from '../scenario/parseJsonText';
+import { findLibraryEntry } from '../scenario/scenarioLibrary';
+import { loadScenarioDocument } from '../scenario/loadScenario';
+import { ProblemCollector } from '../scenario/semanticChecks';
+import { createProblem, quoteValue, failWithProblems, failWithProblem } from '../scenario/validationProblems';
+import type { ValidationMode } from '../scenario/validateScenario';
+import type { Command, Problem, Result, Scenario } from '../scenario/types';
+import { getScenarioShiftUs } from '../scenario/commandTimeShift';
+import { msToUs } from '../scenario/timeUnits';
+import { findVersionWarning } from '../scenario/versionWarning';
+import { createSession } from '../session/createSession';
+import type { ComparisonRun } from './comparisonRuns';
+import { loadComparisonRuns } from './comparisonRuns';
+import { checkClosingText, checkScene } from './semanticChecks';
+import { parseLessonSchema } from './lessonSchema';
+import type { Lesson, Scene } from './types';
+
+/** A lesson scene together with its loaded scenario and algorithm. */
+export interface LoadedScene {
+  readonly scene: Scene;
+  readonly scenario: Scenario;
+  readonly algorithm: Algorithm;
+  /** The scene's comparison clusters. */
+  readonly beside?: readonly ComparisonRun[];
+}
+
+export interface LoadedLesson {
+  readonly lesson: Lesson;
+  /** One entry per scene of the lesson, in the same order. */
+  readonly scenes: readonly LoadedScene[];
+}
+
+type Run = Pick<LoadedScene, 'scenario' | 'algorithm'>;
+
+/**
+ * Turns user commands recorded by the lesson's author into scripted commands, so that only the
+ * learner's actions count as user actions. `shiftMs` delays scripted commands, so the shift is
+ * subtracted from their times first.
+ */
+export function convertUserCommandsToScript(scenario: Scenario): Scenario {
+  const { commands, ...rest } = scenario;
+  if (commands === undefined) return rest;
+  const shiftUs = getScenarioShiftUs(scenario);
+  const toScripted = ({ origin, ...command }: Command): Command => {
+    const { atMs } = command;
+    const isMoved = origin === 'hand' && shiftUs > 0 && typeof atMs === 'number';
+    return isMoved ? { ...command, atMs: Math.max(0, msToUs(atMs) - shiftUs) / 1000 } : command;
+  };
+  return { ...rest, commands: commands.map(toScripted) };
+}
+
+/** Loads a scene's scenario and algorithm from a scenario library ID or an inline scenario. */
+export async function loadSceneScenario(scenario: Scene['scenario'], mode: ValidationMode): Promise<Result<Run>> {
+  if (typeof scenario !== 'string') {
+    const read = await loadScenarioDocument(scenario, mode);
+    const warning = read.ok ? findVersionWarning(read.value) : null;
+    return read.ok && warning ? { ...read, notes: [warning, ...(read.notes ?? [])] } : read;
+  }
+  const entry = await findLibraryEntry(scenario);
+  if (entry !== null) return entry.load();
+  const problem = `The library has no scenario named ${quoteValue(scenario)}.`;
+  return failWithProblem('', problem, 'Use a scenario library ID, such as raft/old-leader.');
+}
+
+function prefixProblemPaths(path: string, problems: readonly Problem[]): readonly Problem[] {
+  return problems.map(({ path: inner, problem, hint }) =>
+    createProblem(inner === '' ? path : `${path}.${inner}`, problem, hint),
+  );
+}
+
+/** Validates a lesson document and loads each scene's scenario, algorithm and properties. */
+export async function readLesson(
+  document: unknown,
+  mode: ValidationMode = 'file',
+): Promise<Result<LoadedLesson>> {
+  const shape = parseLessonSchema(document, mode);
+  if (!shape.ok) return shape;
+  const found = new ProblemCollector();
+  const problems: Problem[] = [];
+  const notes: Problem[] = [...(shape.notes ?? [])];
+  const scenes: LoadedScene[] = [];
+  for (const [at, scene] of shape.value.scenes.entries()) {
+    const run = await loadSceneScenario(scene.scenario, mode);
+    const path = `scenes[${at}].scenario`;
+    if (!run.ok) {
+      problems.push(...prefixProblemPaths(path, run.problems));
+      continue;
+    }
+    notes.push(...prefixProblemPaths(path, run.notes ?? []));
+    const { algorithm } = run.value;
+    const scenario = convertUserCommandsToScript(run.value.scenario);
+    await loadProperties(algorithm.id, algorithm.workload?.id);
+    checkScene(shape.value, at, createSession(scenario, algorithm), found);
+    const others = await loadComparisonRuns(
+      scene.beside ?? [],
+      { scenario, algorithm },
+      `scenes[${at}].beside`,
+      mode,
+    );
+    if (!others.ok) problems.push(...others.problems);
+    else {
+      notes.push(...(others.notes ?? []));
+      const beside = others.value.map((one) => ({ ...one, scenario: convertUserCommandsToScript(one.scenario) }));
+      scenes.push({ scene, scenario, algorithm, ...(beside.length > 0 && { beside }) });
+    }
+  }
+  checkClosingText(shape.value, found);
+  problems.push(...found.problems);
+  if (problems.length > 0) return failWithProblems(problems);
+  const value = { lesson: shape.value, scenes };
+  return { ok: true, value, ...(notes.length > 0 && { notes }) };
+}
+
+/** Parses and loads the contents of a lesson file. */
+export async function readLessonText(text: string): Promise<Result<LoadedLesson>> {
+  const document = parseJsonFile(text);
+  return document.ok ? readLesson(document.value) : document;
+}

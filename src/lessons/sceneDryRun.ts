@@ -1,0 +1,139 @@
+/**
+ * Plays a lesson scene ahead without user actions to find its start, its end, the correct answer
+ * and its placeholder values. Uses a separate session and works in slices to keep the UI
+ * responsive.
+ */
+import { msToUs } from '../scenario/buildRunSpec';
+import { createSession } from '../session/createSession';
+import { evaluateWatcher, watchGoal } from '../session/goals';
+import type { GoalWatcher, GoalResult } from '../session/goals';
+import { describeEndReason } from '../session/runEnd';
+import type { Playhead, RunEnd, RunView, Session } from '../session/types';
+import { fillPlaceholders } from './placeholders';
+import { getSceneDeadlineUs } from './sceneProgress';
+import { CONDITION_SEARCH_LIMIT_MS } from './limits';
+import type { LoadedScene } from './readLesson';
+import type { SceneBoundary } from './types';
+
+/** Takes a few milliseconds of wall-clock time. */
+const EVENTS_PER_SLICE = 1_000;
+
+const START: Playhead = { event: 0, us: 0 };
+
+/** Describes a scene's `from` or `until` condition that is never reached. */
+export interface UnreachedSceneBoundary {
+  readonly of: 'from' | 'until';
+  readonly why: string;
+}
+
+const END_BEFORE_START_MESSAGE = 'The scene starts after that time.';
+
+/**
+ * A search for a fixed time or for the position where a goal is met. Ends at `lastUs` at the
+ * latest.
+ */
+interface PositionSearch {
+  readonly lastUs: number;
+  readonly watch: GoalWatcher | null;
+}
+
+export class SceneDryRun {
+  /** The scene's start position. Null if it has not been found yet or is never reached. */
+  from: Playhead | null = null;
+  /** The scene's end position. Null if it has not been found yet or is never reached. */
+  until: Playhead | null = null;
+  /**
+   * Whether each answer option is correct. Empty until the end is found, or if the scene has no
+   * question.
+   */
+  options: readonly GoalResult[] = [];
+  /** Set when the scene's start or end turns out to be unreachable. */
+  missing: UnreachedSceneBoundary | null = null;
+  private search: PositionSearch;
+  /**
+   * One watch per answer option. They are updated on every slice, so that no long computation is
+   * left for the end.
+   */
+  private optionWatches: readonly GoalWatcher[] = [];
+
+  constructor(
+    readonly scene: LoadedScene,
+    private readonly session: Session,
+  ) {
+    const { from = { atMs: 0 } } = scene.scene;
+    this.search = createSearch(from, START, msToUs(CONDITION_SEARCH_LIMIT_MS));
+    // A start at 0 ms means before the first event, as when a scenario is opened.
+    if ('atMs' in from && from.atMs === 0) this.onPositionFound(START);
+  }
+
+  /** The dry run's session, as far as it has been simulated. */
+  get run(): RunView {
+    return this.session;
+  }
+
+  get done(): boolean {
+    return this.until !== null || this.missing !== null;
+  }
+
+  /** Simulates one slice of events. Returns true when the dry run is complete. */
+  advance(eventsMax = EVENTS_PER_SLICE): boolean {
+    if (this.done) return true;
+    const { session, search } = this;
+    const hasReachedDeadline = session.computeTo(search.lastUs, eventsMax);
+    const { frontier, ended } = session;
+    for (const answer of this.optionWatches) answer.metBy(session, frontier);
+    const found = search.watch?.metBy(session, frontier) ?? null;
+    if (found !== null) this.onPositionFound(found);
+    else if (!hasReachedDeadline) return false;
+    else if (search.watch !== null || frontier.us < search.lastUs) this.onSearchFailed(ended);
+    else if (search.lastUs < (this.from?.us ?? 0)) this.missing = { of: 'until', why: END_BEFORE_START_MESSAGE };
+    else this.onPositionFound({ event: session.trace.countAt(search.lastUs), us: search.lastUs });
+    return this.done;
+  }
+
+  /** Fills the placeholders in `text` with values from the dry run. */
+  fill(text: string): string {
+    const { from, until, session } = this;
+    return from === null ? text : fillPlaceholders(text, session, from, until ?? session.frontier);
+  }
+
+  private onPositionFound(position: Playhead): void {
+    const { scene } = this.scene;
+    if (this.from === null) {
+      this.from = position;
+      this.optionWatches = scene.ask?.options.map(({ right }) => watchGoal(right, position)) ?? [];
+      const lastUs = getSceneDeadlineUs(scene, this.session, position);
+      const { until } = scene;
+      this.search = createSearch(until ?? { atMs: lastUs / 1000 }, position, lastUs);
+      return;
+    }
+    this.until = position;
+    this.options = this.optionWatches.map((answer) => evaluateWatcher(answer, this.session, position));
+  }
+
+  private onSearchFailed(ended: RunEnd | null): void {
+    const of = this.from === null ? 'from' : 'until';
+    const ms = this.session.frontier.us / 1000;
+    const why =
+      ended === null
+        ? `The search stopped at ${ms} ms. The condition had not been met by then.`
+        : `The run ended at ${ms} ms because ${describeEndReason(ended.reason)}. The condition had not been met by then.`;
+    this.missing = { of, why };
+  }
+}
+
+function createSearch(moment: SceneBoundary, from: Playhead, lastUs: number): PositionSearch {
+  if ('atMs' in moment) return { lastUs: msToUs(moment.atMs), watch: null };
+  return { lastUs, watch: watchGoal(moment, from) };
+}
+
+/**
+ * Starts a dry run of a scene. Call `advance` until it returns true. `session` must be an
+ * unmodified run of the scene's scenario.
+ */
+export function startSceneDryRun(
+  scene: LoadedScene,
+  session = createSession(scene.scenario, scene.algorithm),
+): SceneDryRun {
+  return new SceneDryRun(scene, session);
+}

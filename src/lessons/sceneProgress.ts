@@ -1,0 +1,127 @@
+/**
+ * Evaluates the displayed run against its lesson scene: whether the scene has ended, which answer
+ * is correct and whether the task is solved. Evaluation only reads events that have already been
+ * simulated.
+ */
+import type { Micros } from '../engine/protocol';
+import { msToUs } from '../scenario/buildRunSpec';
+import { evaluateGoal, watchGoal } from '../session/goals';
+import type { GoalWatcher, GoalSource, GoalResult } from '../session/goals';
+import type { Playhead, RunView, Session } from '../session/types';
+import type { Goal } from '../scenario/types';
+import { DEFAULT_SCENE_DURATION_MS, CONDITION_SEARCH_LIMIT_MS } from './limits';
+import type { Question, Scene, Task } from './types';
+
+/**
+ * Moves the playhead to an exact position, even between events with the same timestamp. Simulates
+ * up to there if needed.
+ */
+export function seekToPosition(session: Session, position: Playhead): void {
+  session.seekEvent(position.event);
+  if (session.playhead.us < position.us) session.advanceTo(position.us, 0);
+}
+
+/**
+ * Returns the latest time at which a scene ends: its own end time, the scenario's, or a fixed
+ * duration after its start. An `until` condition may end it earlier.
+ */
+export function getSceneDeadlineUs({ until }: Scene, run: RunView, from: Playhead): Micros {
+  if (until !== undefined && 'atMs' in until) return msToUs(until.atMs);
+  const { untilMs } = run.scenario;
+  if (untilMs !== undefined) return msToUs(untilMs);
+  return from.us + msToUs(until === undefined ? DEFAULT_SCENE_DURATION_MS : CONDITION_SEARCH_LIMIT_MS);
+}
+
+interface CachedWatch {
+  readonly revision: number;
+  readonly from: Playhead;
+  readonly watch: GoalWatcher;
+}
+
+/** Goal watches cached by run and goal. A watch is discarded when its run forks. */
+const watchCache = new WeakMap<object, WeakMap<object, CachedWatch>>();
+
+/**
+ * Returns a cached watch for `goal` starting at `from`, so that polling on every frame examines
+ * only new events.
+ */
+function getGoalWatch(run: RunView, goal: Goal, from: Playhead): GoalWatcher {
+  let goals = watchCache.get(run);
+  if (goals === undefined) watchCache.set(run, (goals = new WeakMap()));
+  const cached = goals.get(goal);
+  const isSame =
+    cached?.revision === run.revision &&
+    cached.from.event === from.event &&
+    cached.from.us === from.us;
+  if (isSame) return cached.watch;
+  const watch = watchGoal(goal, from);
+  goals.set(goal, { revision: run.revision, from, watch });
+  return watch;
+}
+
+/**
+ * Returns the position, at or before the playhead, where the scene ended. Null if it has not ended
+ * yet.
+ */
+export function findSceneEnd(run: RunView, scene: Scene, from: Playhead): Playhead | null {
+  const { until } = scene;
+  const { playhead } = run;
+  if (until !== undefined && !('atMs' in until)) {
+    const position = getGoalWatch(run, until, from).metBy(run, playhead);
+    if (position !== null) return position;
+  }
+  const us = getSceneDeadlineUs(scene, run, from);
+  return playhead.us < us ? null : { event: Math.min(run.trace.countAt(us), playhead.event), us };
+}
+
+/**
+ * For each option of a question, returns whether it is correct between `from` and `to`, and the
+ * position where it became correct.
+ */
+export function evaluateAnswerOptions(
+  run: GoalSource,
+  { options }: Question,
+  from: Playhead,
+  to: Playhead,
+): readonly GoalResult[] {
+  return options.map(({ right }) => evaluateGoal(run, right, from, to));
+}
+
+/** The learner's progress on a task. */
+export interface TaskState {
+  /** True if the goal is met within the allowed number of user actions. */
+  readonly solved: boolean;
+  /** True if the goal is met, regardless of the number of user actions. */
+  readonly met: boolean;
+  /**
+   * Position where the goal was met. Null if it is not met yet, or can only be evaluated at the end
+   * of the scene.
+   */
+  readonly at: Playhead | null;
+  /**
+   * Number of user actions before the goal was met. Actions before the scene's start count too,
+   * because they affect the outcome.
+   */
+  readonly acts: number;
+}
+
+/**
+ * Evaluates a task at the playhead, or at the already simulated position `to`. Pass `isOver` once
+ * the scene has ended, to evaluate goals that span the entire scene.
+ */
+export function evaluateTask(
+  run: RunView,
+  task: Task,
+  from: Playhead,
+  isOver = false,
+  to: Playhead = run.playhead,
+): TaskState {
+  const watch = getGoalWatch(run, task.goal, from);
+  const at = watch.metBy(run, to);
+  const met = at !== null || (isOver && watch.holds(run, to));
+  const end = (at ?? to).event;
+  const acts = run.commands.filter(
+    ({ origin, outcome }) => origin === 'hand' && outcome !== null && outcome.event < end,
+  ).length;
+  return { solved: met && acts <= (task.atMost ?? Infinity), met, at, acts };
+}

@@ -1,0 +1,73 @@
+/** Incrementally replays a learner's run of a task, up to the end of its scene. */
+import { msToUs } from '../scenario/buildRunSpec';
+import type { Scenario } from '../scenario/types';
+import { createSession } from '../session/createSession';
+import type { Playhead } from '../session/types';
+import { getSceneDeadlineUs, evaluateTask } from './sceneProgress';
+import type { TaskState } from './sceneProgress';
+import type { LoadedScene } from './readLesson';
+import { startSceneDryRun } from './sceneDryRun';
+import type { Task } from './types';
+
+/** A generator that yields after each short slice of work and returns the result at the end. */
+export type IncrementalWork<T> = Generator<void, T>;
+
+/** Takes a few milliseconds of wall-clock time. */
+const EVENTS_PER_SLICE = 1_000;
+
+/**
+ * A scene's start, and its end without user actions. `endUs` is null if only a learner's action can
+ * end the scene.
+ */
+interface SceneBounds {
+  readonly from: Playhead;
+  readonly endUs: number | null;
+}
+
+export class TaskReplayer {
+  private bounds: SceneBounds | null = null;
+
+  constructor(
+    readonly scene: LoadedScene,
+    readonly task: Task,
+  ) {}
+
+  /**
+   * Returns the task state when the goal is met or the scene ends. Returns null if that takes more
+   * than `eventsMax` events.
+   */
+  *replay(scenario: Scenario, eventsMax: number): IncrementalWork<TaskState | null> {
+    const { scene, algorithm } = this.scene;
+    const { from, endUs } = (this.bounds ??= yield* this.findBounds());
+    // End the run together with the scene, as the web app does.
+    const { untilMs: _, ...open } = scenario;
+    const run = createSession(
+      endUs === null ? scenario : { ...open, untilMs: endUs / 1000 },
+      algorithm,
+    );
+    const lastCommandMs = scenario.commands?.at(-1)?.atMs;
+    const lastCommandUs = typeof lastCommandMs === 'number' ? msToUs(lastCommandMs) : 0;
+    const lastUs = endUs ?? getSceneDeadlineUs(scene, run, { ...from, us: Math.max(from.us, lastCommandUs) });
+    for (;;) {
+      const left = eventsMax - run.frontier.event;
+      const hasReachedDeadline = run.computeTo(lastUs, Math.min(EVENTS_PER_SLICE, left));
+      const isOver = hasReachedDeadline && run.ended !== null;
+      const state = evaluateTask(run, this.task, from, isOver, run.frontier);
+      if (state.met || hasReachedDeadline) return state;
+      if (run.frontier.event >= eventsMax) return null;
+      yield;
+    }
+  }
+
+  private *findBounds(): IncrementalWork<SceneBounds> {
+    const { scene } = this.scene;
+    const { until } = scene;
+    const dryRun = startSceneDryRun(this.scene);
+    const isAwaited = until !== undefined && !('atMs' in until);
+    while ((dryRun.from === null || isAwaited) && !dryRun.advance()) yield;
+    const { from, run } = dryRun;
+    if (from === null) return { from: run.frontier, endUs: run.frontier.us };
+    if (isAwaited) return { from, endUs: dryRun.until?.us ?? null };
+    return { from, endUs: getSceneDeadlineUs(scene, run, from) };
+  }
+}

@@ -1,0 +1,148 @@
+/**
+ * Builds the caption for a run at its playhead and shortens it to fit. Shared by the page and by
+ * exports.
+ */
+import type { NodeId, Phrase, Micros } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import type { KeyEvent } from './keyEvent';
+import { highlightHooks } from './keyEventList';
+import { getPlaybackCaption } from './playbackCaption';
+import { describeLeaderConflict, describeLeaderConflictBriefly } from './leaderConflict';
+import { describeInitialLeader, explainLeadershipStatus } from './leadershipStatus';
+import { describeEvent } from './stepSentence';
+import { isNotableEvent, isNotableMessage } from './notableEvents';
+import { createNarrationPhrase as plain } from './phraseFormat';
+
+/**
+ * The caption at the playhead: a sentence and its time. The time is null if the sentence describes
+ * the state of the cluster.
+ */
+export interface CurrentCaption {
+  readonly phrase: Phrase;
+  /** The reason, if it needs a separate sentence. */
+  readonly more: Phrase | null;
+  readonly us: Micros | null;
+  /** The key event that the caption describes during playback. */
+  readonly beat: KeyEvent | null;
+  /** Full and brief descriptions of conflicting leaders. Set only while paused. */
+  readonly rivals: { readonly full: Phrase; readonly brief: Phrase } | null;
+  /**
+   * The leader and the reason for it, or why there is no leader. Null during playback, or if the
+   * main sentence already covers it.
+   */
+  readonly standing: Phrase | null;
+}
+
+/**
+ * During playback, returns the most important recent key event. While paused, returns the sentence
+ * for the last event, or the scenario's text for its highlight.
+ */
+export function getCurrentCaption(run: RunView, playing: boolean, pace: number | 'auto'): CurrentCaption | null {
+  const { event, us } = run.playhead;
+  if (playing) return { ...getPlaybackCaption(run, us, pace), rivals: null, standing: null };
+  if (event === 0) return null;
+  const highlight = highlightHooks.getPhrase?.(run, event) ?? describeInitialLeader(run);
+  const phrase = highlight ?? describeEvent(run, event - 1);
+  const full = describeLeaderConflict(run, event);
+  const brief = describeLeaderConflictBriefly(run, event);
+  const isConflictDescribed = highlight !== null || /:(rivals|manyLeaders)/.test(phrase.key);
+  const rivals = isConflictDescribed || full === null || brief === null ? null : { full, brief };
+  const isStateDescribed = highlight !== null || full !== null || isLeaderCreatingEvent(run, event - 1);
+  const clusterState = isStateDescribed ? null : explainLeadershipStatus(run);
+  return {
+    phrase,
+    us: run.trace.timeUs(event - 1),
+    beat: null,
+    more: null,
+    rivals,
+    standing: clusterState,
+  };
+}
+
+/**
+ * Returns true if the acting node claimed or won leadership in this event. The event's own sentence
+ * then names the leader and the reason.
+ */
+function isLeaderCreatingEvent(run: RunView, event: number): boolean {
+  const { us, actor } = run.trace.event(event);
+  if (run.reigns.some(({ fromEvent, leader }) => fromEvent === event && leader === actor))
+    return true;
+  return run.selfBeliefs.some(({ node, fromUs }) => node === actor && fromUs === us);
+}
+
+/**
+ * Formats a caption, adding the reason, the cluster state or the conflicting leaders as far as
+ * `maxLength` characters allow. Conflicting leaders appear in full, in brief, or instead of a
+ * routine event.
+ */
+export function formatCaptionText(
+  run: RunView,
+  { phrase, more, rivals, standing: clusterState }: CurrentCaption,
+  formatText: (phrase: Phrase) => string,
+  maxLength: number,
+): string {
+  const text = formatText(phrase);
+  const join = (first: string, second: string): string | undefined =>
+    joinSentences(first, second, run.world.ids, maxLength);
+  if (more !== null) return join(text, formatText(more)) ?? text;
+  const isNotable = (): boolean => isNotableEvent(run, run.playhead.event - 1);
+  if (rivals !== null) {
+    const full = formatText(rivals.full);
+    if (!isNotable()) return join(text, full) ?? full;
+    const brief = formatText(rivals.brief);
+    return join(text, full) ?? join(text, getFirstSentence(full)) ?? join(text, brief) ?? text;
+  }
+  if (clusterState === null) return text;
+  // A notable event comes first, and the cluster state is shortened to fit. A routine event comes
+  // last or is left out.
+  const full = formatText(clusterState);
+  const state = VOTE_COUNT.test(text) && VOTE_COUNT.test(full) ? getMainClause(full) : full;
+  const brief = getFirstSentence(state);
+  if (isNotable())
+    return join(text, state) ?? join(text, brief) ?? join(text, getMainClause(brief)) ?? text;
+  const isIdle = run.world.leaderships.length > 0 && !run.flights().some((flight) => isNotableMessage(run, flight));
+  const alone = (isIdle ? join(state, formatText(plain('nothingNew'))) : undefined) ?? state;
+  return join(state, text) ?? (alone.length < maxLength ? alone : (join(brief, text) ?? state));
+}
+
+const MAX_SENTENCES = 2;
+
+/**
+ * Detects a vote count, so that a caption does not give it in both the event sentence and the
+ * cluster state.
+ */
+const VOTE_COUNT = /\d+ of the \d+ votes/;
+
+export function splitSentences(text: string): readonly string[] {
+  return text.split(/(?<=\.) /);
+}
+
+function getFirstSentence(text: string): string {
+  return splitSentences(text)[0] ?? text;
+}
+
+/** Reduces a sentence about the cluster's state to who the leader is. */
+function getMainClause(state: string): string {
+  return state.replace(
+    /^(There is no (?:leader|master)(?: yet)?|\S+ (?:is the leader|has been elected|believes it is still the leader))[ ,].*/,
+    '$1.',
+  );
+}
+
+/**
+ * Joins two texts into one caption; undefined if it would be too long. "… term 2. n5 …" is easily misread as one
+ * number, so in that case the texts swap places.
+ */
+function joinSentences(
+  first: string,
+  second: string,
+  ids: readonly NodeId[],
+  maxLength: number,
+): string | undefined {
+  const joined = `${first} ${second}`;
+  if (joined.length >= maxLength || splitSentences(joined).length > MAX_SENTENCES) return undefined;
+  const runsTogether = (before: string, after: string): boolean =>
+    /\b\d+\.$/.test(before) && ids.includes(after.split(/[ ,']/)[0] ?? '');
+  if (!runsTogether(first, second)) return joined;
+  return runsTogether(second, first) ? undefined : `${second} ${first}`;
+}

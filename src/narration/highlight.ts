@@ -1,0 +1,96 @@
+/**
+ * Adds a scenario's highlight, the event that its description promises, to the key events. This
+ * module is loaded with the first document that can have a highlight.
+ */
+import type { Phrase } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import { KEY_EVENT_KINDS } from './keyEvent';
+import type { KeyEvent } from './keyEvent';
+import { getKeyEvents, highlightHooks, HIGHLIGHT_PHRASE_KEY } from './keyEventList';
+import { describeEvent } from './stepSentence';
+
+/**
+ * Returns true if a manual command took effect by this event, in which case the scenario's text may
+ * no longer be accurate.
+ */
+function wasChangedByUser({ commands }: RunView, event: number): boolean {
+  return commands.some(
+    ({ origin, outcome }) =>
+      origin === 'hand' && outcome?.effect === 'done' && outcome.event <= event,
+  );
+}
+
+/**
+ * Creates the highlight's key event, either standalone or as a replacement for `host`, the key
+ * event that contains it.
+ */
+function createHighlightKeyEvent(run: RunView, event: number, host: KeyEvent | undefined): KeyEvent {
+  const { trace, world, scenario } = run;
+  const say = wasChangedByUser(run, event) ? undefined : scenario.point?.say;
+  const sentence: Phrase | null = say === undefined ? null : { key: HIGHLIGHT_PHRASE_KEY, values: { say } };
+  const { gravity } = KEY_EVENT_KINDS.point;
+  if (host !== undefined) {
+    return { ...host, phrase: sentence ?? host.phrase, gravity: Math.max(host.gravity, gravity) };
+  }
+  const node = world.ids[trace.actorOf(event)] ?? null;
+  return {
+    kind: 'point',
+    event,
+    until: event + 1,
+    us: trace.timeUs(event),
+    gravity,
+    node,
+    nodes: node === null ? [] : [node],
+    phrase: sentence ?? describeEvent(run, event),
+  };
+}
+
+/** The last result, cached so that an unchanged highlight keeps its object identity. */
+interface HighlightCache {
+  readonly revision: number;
+  readonly event: number;
+  readonly host: KeyEvent | undefined;
+  readonly beat: KeyEvent;
+  readonly among: readonly KeyEvent[];
+  readonly beats: readonly KeyEvent[];
+}
+
+/**
+ * Enables highlights for all runs. `findHighlightEvent` returns the event that matches the
+ * highlight of a run's scenario, or -1.
+ */
+export function installHighlights(findHighlightEvent: (run: RunView) => number): void {
+  highlightHooks.getPhrase = (run, events) =>
+    getKeyEvents(run).all.find(({ until, phrase }) => until === events && phrase.key === HIGHLIGHT_PHRASE_KEY)?.phrase;
+  const caches = new WeakMap<RunView, HighlightCache>();
+  highlightHooks.findReached = (run, from, to) => {
+    // Getting the key events also refreshes the cached highlight.
+    if (getKeyEvents(run).all.length === 0) return null;
+    const beat = caches.get(run)?.beat;
+    const isReached = beat?.phrase.key === HIGHLIGHT_PHRASE_KEY && beat.until > from && beat.until <= to;
+    return isReached ? beat.until : null;
+  };
+  highlightHooks.mark = (run, among) => {
+    const event = findHighlightEvent(run);
+    if (event < 0) {
+      // Drop the cached highlight, which may belong to an earlier scenario or fork of the same
+      // session.
+      caches.delete(run);
+      return among;
+    }
+    const { revision } = run;
+    const cached = caches.get(run);
+    const isSame = cached?.revision === revision && cached.event === event;
+    if (isSame && cached.among === among) return cached.beats;
+    const at = among.findIndex(
+      (beat) => beat.kind !== 'broken' && beat.event <= event && event < beat.until,
+    );
+    const host = among[at];
+    const beat = isSame && cached.host === host ? cached.beat : createHighlightKeyEvent(run, event, host);
+    const next = among.findIndex((one) => one.event > event);
+    const insertAt = next < 0 ? among.length : next;
+    const beats = host === undefined ? among.toSpliced(insertAt, 0, beat) : among.with(at, beat);
+    caches.set(run, { revision, event, host, beat, among, beats });
+    return beats;
+  };
+}

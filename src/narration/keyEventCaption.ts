@@ -1,0 +1,90 @@
+/**
+ * Builds the playback caption of a key event. Actions of the algorithm use the sentence of the
+ * causing event, as when stepping, because that sentence gives the reason. If the key event covers
+ * more than that one event, the reason becomes a second sentence, shown if it fits.
+ */
+import type { Fact, NodeId, Phrase } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import type { KeyEvent, KeyEventKind } from './keyEvent';
+import { HIGHLIGHT_PHRASE_KEY } from './keyEventList';
+import { getRunHistory } from './runHistory';
+import { describeEvent } from './stepSentence';
+import { NARRATION_NAMESPACE } from './phraseFormat';
+
+export interface KeyEventCaption {
+  readonly phrase: Phrase;
+  /** The reason, if it needs a separate sentence. */
+  readonly more: Phrase | null;
+}
+
+/** Tests whether a fact is the one that produced a key event of a given kind. */
+type FactMatcher = (fact: Fact, node: NodeId | null) => boolean;
+
+const isAboutNode = (fact: Fact, node: NodeId | null): boolean =>
+  node === null || ('node' in fact && fact.node === node);
+
+const isLeaderClaim: FactMatcher = (fact, node) =>
+  fact.fact === 'belief' && fact.leader === fact.node && isAboutNode(fact, node);
+
+const FACT_MATCHERS: { readonly [kind in KeyEventKind]?: FactMatcher } = {
+  attempt: (fact, node) => fact.fact === 'attempt' && isAboutNode(fact, node),
+  ballotDecided: isLeaderClaim,
+  accepted: isLeaderClaim,
+  unseated: (fact, node) => fact.fact === 'belief' && fact.leader !== fact.node && isAboutNode(fact, node),
+  leaseLost: (fact, node) => fact.fact === 'unseated' && isAboutNode(fact, node),
+  electionOpened: (fact, node) => fact.fact === 'belief' && isAboutNode(fact, node),
+};
+
+const captionCache = new WeakMap<KeyEvent, KeyEventCaption>();
+
+export function getKeyEventCaption(run: RunView, keyEvent: KeyEvent): KeyEventCaption {
+  const cached = captionCache.get(keyEvent);
+  if (cached !== undefined) return cached;
+  const caption = buildCaption(run, keyEvent);
+  // The result of an action is known only after the next event, so do not cache the caption before
+  // then.
+  if (keyEvent.kind !== 'act' || run.trace.length > keyEvent.event + 1) captionCache.set(keyEvent, caption);
+  return caption;
+}
+
+function buildCaption(run: RunView, keyEvent: KeyEvent): KeyEventCaption {
+  const { phrase, kind, node, nodes } = keyEvent;
+  const plain = { phrase, more: null };
+  const event = phrase.key === HIGHLIGHT_PHRASE_KEY ? null : findCausingEvent(run, keyEvent);
+  if (event === null) return plain;
+  const why = describeEvent(run, event);
+  // A generic sentence, one that is not specific to the algorithm, adds nothing to the key event's
+  // own phrase.
+  if (why.key.startsWith(`${NARRATION_NAMESPACE}:`)) return plain;
+  const replacesPhrase = node !== null && nodes.length === 1 && kind !== 'leaseLost';
+  return replacesPhrase ? { phrase: why, more: null } : { phrase, more: why };
+}
+
+/**
+ * Finds the event in which a node carries out an action, which follows the command at the same
+ * timestamp.
+ */
+function findActionEvent({ trace }: RunView, command: number, us: number): number | null {
+  for (let event = command + 1; event < trace.length && trace.timeUs(event) === us; event++) {
+    if (trace.kind(event) === 'act') return event;
+  }
+  return null;
+}
+
+/**
+ * Returns the event that caused the key event, or null if the key event's own phrase describes it
+ * better.
+ */
+function findCausingEvent(run: RunView, { kind, event, until, node, us }: KeyEvent): number | null {
+  if (kind === 'act') return node === null ? null : findActionEvent(run, event, us);
+  const matches = FACT_MATCHERS[kind];
+  // Events at time 0 only set up the run, so they need no reason.
+  if (matches === undefined || us === 0) return null;
+  const facts = getRunHistory(run).factsIn(event, until);
+  const found = facts.find((fact) => matches(fact, node));
+  if (found === undefined) return null;
+  // A leader accepted by other nodes keeps the key event's phrase. A leader that was granted
+  // leadership gets the event's sentence, which gives the reason.
+  const isGranted = facts.some(({ fact, event: at }) => fact === 'seated' && at === found.event);
+  return kind === 'accepted' && !isGranted ? null : found.event;
+}

@@ -1,0 +1,68 @@
+/**
+ * Explains the state of a paused run: which node is the leader and why, or what prevents an
+ * election. Reads the world at the playhead.
+ */
+import type { NodeId, Phrase } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import { createAttemptPhrase } from './attemptPhrase';
+import { getRunHistory } from './runHistory';
+import { describeLeadershipObstacle } from './obstaclePhrase';
+import { describeClusterState } from './statePhrase';
+import { NARRATION_NAMESPACE, createNarrationPhrase, markAsTranslationKey } from './phraseFormat';
+
+/** Describes the state of the cluster at the playhead, including the reason for it. */
+export function explainLeadershipStatus(run: RunView): Phrase {
+  return describeLeadershipObstacle(run) ?? explainSoleLeader(run) ?? withWinReason(run, describeClusterState(run, run.playhead.us));
+}
+
+/** Adds the reason why a node won to a phrase that announces its election. */
+function withWinReason(run: RunView, state: Phrase): Phrase {
+  const isElected = state.key.startsWith(`${NARRATION_NAMESPACE}:stateElected`);
+  const sentence = isElected ? explainWhyNodeLeads(run, 'hasWon', String(state.values?.['node'])) : state;
+  return sentence.values?.['why'] === markAsTranslationKey(`${NARRATION_NAMESPACE}:whyFromStart`) ? state : sentence;
+}
+
+/**
+ * Describes the initial leader if the last event established it at time 0. Returns null for any
+ * other event.
+ */
+export function describeInitialLeader(run: RunView): Phrase | null {
+  const { event } = run.playhead;
+  const [seat] = run.world.leaderships;
+  if (seat === undefined || run.trace.timeUs(event - 1) > 0) return null;
+  const facts = getRunHistory(run).factsIn(event - 1, event);
+  if (!facts.some(({ fact }) => fact === 'seated')) return null;
+  return explainWhyNodeLeads(run, 'leadsFromStart', seat.node, 'whyGiven');
+}
+
+/**
+ * Explains why the sole, undisputed leader leads. Returns null if there is something more important
+ * to report.
+ */
+function explainSoleLeader(run: RunView): Phrase | null {
+  const { world } = run;
+  const [seat, second] = world.leaderships;
+  if (seat === undefined || second !== undefined || world.candidates.length === 1) return null;
+  // During a network partition it is more important to report which nodes the leader cannot reach.
+  if (world.groups.length > 1) return null;
+  const believers = world.candidates.filter((id) => world.node(id).belief.leader === id);
+  if (believers.join() !== seat.node) return null;
+  return explainWhyNodeLeads(run, world.node(seat.node).paused ? 'leadsPaused' : 'leadsBy', seat.node);
+}
+
+/**
+ * Creates the phrase `key`, or its variant with the attempt number, explaining why `node` is the
+ * leader. `fallbackReason` is used if the node simply began the run as the leader.
+ */
+export function explainWhyNodeLeads(run: RunView, key: string, node: NodeId, fallbackReason = 'whyFromStart'): Phrase {
+  const { world, params, algorithm, playhead } = run;
+  const { leadsBy: reason, electedBy } = algorithm.presentation;
+  if (reason !== undefined) return createNarrationPhrase(key, { node, why: markAsTranslationKey(reason) });
+  const claim = getRunHistory(run)
+    .believers.after(playhead.event)
+    .find((one) => one.node === node);
+  const began = claim !== undefined && run.trace.kind(claim.since) === 'start';
+  const why = electedBy?.({ node, world, params, began }) ?? null;
+  if (why === null) return createNarrationPhrase(key, { node, why: markAsTranslationKey(`${NARRATION_NAMESPACE}:${fallbackReason}`) });
+  return createAttemptPhrase(run, key, claim?.attempt ?? null, { node, why: markAsTranslationKey(why) });
+}

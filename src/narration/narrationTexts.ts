@@ -1,0 +1,184 @@
+/**
+ * English i18next templates for the `narration` namespace. Keys ending in `In` add the attempt's
+ * label and number ("term 2"). Keys ending in `Robs` name the leader that lost its majority through
+ * a fault.
+ */
+import { SKIP_REASONS } from '../engine/skipReasons';
+import { commandTexts } from './commandTexts';
+import { deadEndTexts } from './deadEndTexts';
+import { leaderConflictTexts } from './leaderConflictTexts';
+import { stepTexts } from './stepTexts';
+import { electionTexts } from './electionPhrase';
+
+/**
+ * An expected violation states only what happened. An unexpected one, which indicates a bug, also
+ * names the property.
+ */
+const violationTexts = {
+  broken: 'Property {{id}} is violated: {{why}}.',
+  brokenLesson: '{{why}}.',
+};
+
+/** Templates for the state of the cluster and of single nodes. */
+const stateTexts = {
+  stateAllDown: 'All nodes are down.',
+  stateAgreed: '{{node}} is the leader, and all nodes agree.',
+  stateAgreedIn: '{{node}} is the leader for {{word}} {{attempt}}, and all nodes agree.',
+  stateAgreedUp: '{{node}} is the leader, and all live nodes agree.',
+  stateAgreedUpIn: '{{node}} is the leader for {{word}} {{attempt}}, and all live nodes agree.',
+  stateAllButOne: '{{node}} is the leader, but {{other}} is not following it.',
+  stateAllButOneIn:
+    '{{node}} is the leader for {{word}} {{attempt}}, but {{other}} is not following it.',
+  stateAllBut: '{{node}} is the leader, but {{others}} are not following it.',
+  stateAllButIn:
+    '{{node}} is the leader for {{word}} {{attempt}}, but {{others}} are not following it.',
+  stateAgreedCut:
+    '{{node}} is the leader, and all live nodes follow it even though some links are down.',
+  stateAgreedCutIn:
+    '{{node}} is the leader for {{word}} {{attempt}}, and all live nodes follow it even though some links are down.',
+  stateApart: '{{node}} is the leader, but {{others}} cannot communicate with {{whom}}.',
+  stateApartIn:
+    '{{node}} is the leader for {{word}} {{attempt}}, but {{others}} cannot communicate with {{whom}}.',
+  stateApartFewIn:
+    '{{node}} is the leader for {{word}} {{attempt}}, but {{others}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new leader.',
+  stateApartFew:
+    '{{node}} is the leader, but {{others}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new leader.',
+  stateAlone: '{{node}} is the leader because it is the only node.',
+  stateAloneIn: '{{node}} is the leader for {{word}} {{attempt}} because it is the only node.',
+  statePausedLeader: '{{node}} is the leader, but it is paused.',
+  statePausedLeaderIn: '{{node}} is the leader for {{word}} {{attempt}}, but it is paused.',
+  leadsBy: '{{node}} is the leader because {{why}}.',
+  leadsByIn: '{{node}} is the leader for {{word}} {{attempt}} because {{why}}.',
+  leadsPaused: '{{node}} is the leader because {{why}}, but it is paused.',
+  leadsPausedIn:
+    '{{node}} is the leader for {{word}} {{attempt}} because {{why}}, but it is paused.',
+  leadsFromStart: '{{node}} is the initial leader because {{why}}.',
+  leadsFromStartIn: '{{node}} is the initial leader for {{word}} {{attempt}} because {{why}}.',
+  whyGiven: 'the scenario specifies it',
+  whyFromStart: 'it was given that role at the start',
+  stateMinority:
+    '{{node}} believes it is still the leader, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
+  stateMinorityIn:
+    '{{node}} believes it is still the leader for {{word}} {{attempt}}, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
+  stateLostMajority: '{{node}} believes it is still the leader, but it has lost its majority.',
+  stateLostMajorityIn:
+    '{{node}} believes it is still the leader for {{word}} {{attempt}}, but it has lost its majority.',
+  stateUnbacked:
+    '{{node}} believes it is still the leader, but the service no longer recognizes it, so there is no valid leader.',
+  stateLapsed:
+    '{{node}} believes it is still the leader, but it has lost its lease, so there is no valid leader.',
+  sleeps: '{{node}} is the leader, but it is paused. When it resumes, {{what}}.',
+  sleepsLed:
+    '{{leader}} is the leader, but {{node}} is paused and believes it is still the leader. When {{node}} resumes, {{what}}.',
+  hangs: 'There is no leader, and {{node}} cannot respond because its disk is stalled.',
+  hangsSoon: '{{node}} is the leader, but its disk is stalled, so it will block on its next write.',
+  hangsSoonLed:
+    '{{leader}} is the leader. {{node}} has a stalled disk and will block on its next write.',
+  unawareAsks:
+    'There is no leader. {{node}} does not know that it is no longer a voter, and its elections keep disrupting the cluster.',
+  unaware:
+    '{{leader}} is the leader. {{node}} does not know that it is no longer a voter, so it may still start elections.',
+  hangsLed: '{{leader}} is the leader, but {{node}} cannot respond because its disk is stalled.',
+  stateElected: '{{node}} has been elected and is notifying the other nodes.',
+  stateElectedIn:
+    '{{node}} has been elected for {{word}} {{attempt}} and is notifying the other nodes.',
+  hasWon: '{{node}} has been elected because {{why}}. It is now notifying the other nodes.',
+  hasWonIn:
+    '{{node}} has been elected for {{word}} {{attempt}} because {{why}}. It is now notifying the other nodes.',
+  nothingNew: 'Nothing new is happening.',
+  stateChoosing: 'There is no leader yet, but an election is in progress. {{how}}',
+  stateUnheard: '{{node}} believes it is the leader, and {{count}} of {{total}} nodes agree.',
+  stateUnheardIn:
+    '{{node}} believes it is the leader for {{word}} {{attempt}}, and {{count}} of {{total}} nodes agree.',
+  stateUnheardByAll: '{{node}} believes it is the leader, but no other node follows it.',
+  stateUnheardByAllIn:
+    '{{node}} believes it is the leader for {{word}} {{attempt}}, but no other node follows it.',
+  stateCandidate: 'There is no leader yet, but {{nodes}} is trying to get elected. {{how}}',
+  stateCandidates: 'There is no leader yet, but {{nodes}} are trying to get elected. {{how}}',
+  undecided: 'The outcome has not been decided yet.',
+  serversDecide: 'The service decides which candidate becomes the leader.',
+  stateSomeBelieve: 'There is no leader, but {{nodes}} consider {{leader}} to be the leader.',
+  stateSomeBelieveDown:
+    'There is no leader because {{leader}} is down, but {{nodes}} have not noticed yet.',
+  stateOneBelieves: 'There is no leader, but {{node}} considers {{leader}} to be the leader.',
+  stateOneBelievesDown:
+    'There is no leader because {{leader}} is down, but {{node}} has not noticed yet.',
+  stateStale: 'There is no leader, but some nodes still follow {{leaders}}.',
+  stateNobody: 'There is no leader, and no node has started an election yet.',
+  held: "There is no leader, and {{node}}'s {{what}} blocks all other candidates for another {{left}}.",
+  heldDown:
+    'There is no leader because {{node}} is down, and its {{what}} blocks all other candidates for another {{left}}.',
+  heldOld:
+    "There is no leader, and {{node}}'s old {{what}} blocks all candidates for another {{left}}. Even {{node}} must wait, because it now counts as a new client.",
+  heldBack:
+    'There is no leader, and the {{what}} is unavailable for another {{left}} in case its previous holder is still working.',
+  leadsApart: '{{node}} is the leader, but it cannot reach {{servers}}.',
+  leadsApartUntil:
+    '{{node}} is the leader, but it cannot reach {{servers}}. Without a renewal, it will lose leadership within {{left}}.',
+  leadsFew:
+    '{{node}} is the leader until its lease expires. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew the lease.',
+  leadsFewUntil:
+    '{{node}} is the leader for at most another {{left}}. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew its lease.',
+  turnUntaken: 'There is no leader yet because {{node}} has not learned that it has won.',
+  turnOver:
+    'There is no leader because {{node}} has stepped down, although the service still lists it as the leader.',
+  serversChoose: 'There is no leader because the servers are still holding their own election.',
+  serversWait:
+    'There is no leader because the servers must first hold their own election. {{node}} is due to start it in {{left}}.',
+  serverStarts:
+    'There is no leader because the server, {{node}}, has just started and will not be ready for another {{left}}.',
+  firstToAsk: 'There is no leader yet, and {{node}} is due to time out first, in {{left}}.',
+  votes:
+    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs.',
+  votesDown:
+    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs, with {{others}} down.',
+  votesApart:
+    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs. Its requests do not reach {{others}}.',
+  votesDeaf:
+    'There is no leader yet because {{node}} has only {{count}} of the {{needed}} votes it needs. Its requests reach {{others}}, but the replies cannot get back.',
+  votesOfEach:
+    'There is no leader yet, and the candidates disagree about the membership. So far, {{counts}} required votes.',
+  votesOfMany:
+    'There is no leader yet because a candidate needs {{needed}} votes, and so far {{counts}}.',
+  stateVacant: 'There is no leader because the service has not granted leadership to any node yet.',
+  nodeDown: 'down',
+  nodeRole: '{{role}}',
+  nodeBadge: '{{word}} {{value}}',
+  nodeKnowsNobody: 'no known leader',
+  nodeThinksItLeads: 'believes it is the leader',
+  nodeFollows: 'follows {{leader}}',
+  nodePaused: 'paused',
+  nodeWriting: 'writing to disk',
+  nodeClockFast: 'clock {{rate}}% fast',
+  nodeClockSlow: 'clock {{rate}}% slow',
+};
+
+/** Passes through the scenario author's text for a highlight. */
+const highlightTexts = { point: '{{say}}' };
+
+/** Reasons for the current Auto playback speed. */
+const speedReasonTexts = {
+  paceQuiet: 'quiet',
+  paceElection: 'slowed for an election',
+  paceMessage: 'slowed for a message',
+  paceHeld: 'events on hold',
+};
+
+/** Reasons why a command had no effect. */
+const skippedCommandTexts = Object.fromEntries(
+  Object.entries(SKIP_REASONS).map(([why, { sentence }]) => [`missed.${why}`, sentence]),
+);
+
+export const narrationTexts: { readonly [key: string]: string } = {
+  ...electionTexts,
+  ...stateTexts,
+  ...speedReasonTexts,
+  ...commandTexts,
+  ...skippedCommandTexts,
+  refused: 'The request to {{node}} has no effect because {{why}}.',
+  ...leaderConflictTexts,
+  ...deadEndTexts,
+  ...violationTexts,
+  ...stepTexts,
+  ...highlightTexts,
+};

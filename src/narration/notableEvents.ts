@@ -1,0 +1,199 @@
+/**
+ * Separates notable messages and events from routine traffic such as heartbeats. Uses only what is
+ * known at a given time, never the eventual fate of a message in flight.
+ */
+import type { AnyMessage, NodeId, SendRecord, Micros } from '../engine/protocol';
+import type { InFlightMessage, RunView } from '../session/types';
+import { getRunHistory } from './runHistory';
+import type { Belief } from './runHistory';
+
+/**
+ * Classification of a message by its content alone: 0 is not yet classified, 1 is routine, 2 is
+ * never routine.
+ */
+const ROUTINE = 1;
+const SPECIAL = 2;
+
+interface MessageKindCache {
+  readonly revision: number;
+  kinds: Uint8Array;
+  /** The number of sent messages when the messages in flight were last classified. */
+  end: number;
+}
+
+const caches = new WeakMap<RunView, MessageKindCache>();
+
+function getMessageKindCache(run: RunView, size: number): MessageKindCache {
+  let cache = caches.get(run);
+  if (cache === undefined || cache.revision !== run.revision) {
+    cache = { revision: run.revision, kinds: new Uint8Array(Math.max(1024, size)), end: -1 };
+    caches.set(run, cache);
+  }
+  if (cache.kinds.length < size) {
+    const wider = new Uint8Array(size * 2);
+    wider.set(cache.kinds);
+    cache.kinds = wider;
+  }
+  return cache;
+}
+
+/**
+ * Returns true if the message, judged by content alone, is traffic that recurs in a healthy
+ * cluster.
+ */
+export function isRoutineMessage(run: RunView, message: AnyMessage): boolean {
+  const { presentation } = run.algorithm;
+  const describe = presentation.messages[message.type];
+  if (describe === undefined || !presentation.routine(message)) return false;
+  return describe(message).shape !== 'refusal';
+}
+
+/** Classifies a message by its send index using `isRoutineMessage`, and caches the result. */
+function classifyMessage(run: RunView, sent: number, message?: AnyMessage): number {
+  const { kinds } = getMessageKindCache(run, Math.max(run.trace.sends, sent + 1));
+  const known = kinds[sent] ?? 0;
+  if (known !== 0) return known;
+  const kind = isRoutineMessage(run, message ?? run.message(sent)) ? ROUTINE : SPECIAL;
+  kinds[sent] = kind;
+  return kind;
+}
+
+/**
+ * Returns true if both beliefs name the same leader and attempt, in which case a routine message
+ * only confirms them.
+ */
+function agreeOnLeader(a: Belief, b: Belief): boolean {
+  return a.leader !== null && a.leader === b.leader && a.attempt === b.attempt;
+}
+
+/**
+ * Returns true if a message is notable as of `event` events. Nonroutine messages always are. A
+ * routine message is notable if its receiver does not yet share the sender's belief (a new leader's
+ * first heartbeat), if it was lost, or if it changed a role, belief or attempt. It is not notable
+ * if its receiver was already down when it was sent.
+ */
+export function isNotableMessage(run: RunView, message: SendRecord | InFlightMessage, event = run.playhead.event): boolean {
+  if ('message' in message) {
+    if (classifyMessage(run, message.sent, message.message) === SPECIAL) return true;
+    return isInformative(run, message.from, message.to, event);
+  }
+  if (classifyMessage(run, message.index) === SPECIAL) return true;
+  const { endedBy, fate, from, to } = message;
+  if (endedBy < 0 || endedBy >= event) return isInformative(run, from, to, event);
+  const history = getRunHistory(run);
+  if (fate === 'crashed') return history.node(to).up.after(message.sentBy + 1);
+  return fate !== 'delivered' || history.hasFacts(endedBy);
+}
+
+/** Returns true if a message was notable just after it was sent, regardless of its fate. */
+export function wasNotableWhenSent(run: RunView, sent: SendRecord): boolean {
+  if (classifyMessage(run, sent.index) === SPECIAL) return true;
+  return isInformative(run, sent.from, sent.to, sent.sentBy + 1);
+}
+
+/**
+ * Returns true if a routine message in flight matters after `events` events: either sender and
+ * receiver are connected and do not yet agree, or the receiver is a crashed leader that the sender
+ * still follows.
+ */
+function isInformative(run: RunView, from: NodeId, to: NodeId, events: number): boolean {
+  const history = getRunHistory(run);
+  if (!history.isCandidate(to)) return false;
+  const sender = history.node(from);
+  const receiver = history.node(to);
+  const belief = sender.belief.after(events);
+  if (belief.leader === null || !sender.up.after(events)) return false;
+  if (!history.linked(from, to, events)) return false;
+  if (!receiver.up.after(events)) return belief.leader === to;
+  return !receiver.paused.after(events) && !agreeOnLeader(belief, receiver.belief.after(events));
+}
+
+/** Counts the messages sent at or before `us`. Their send indexes are [0, count). */
+function countSentUntil(run: RunView, us: Micros): number {
+  const { trace } = run;
+  const count = trace.countAt(us);
+  return count < trace.length ? trace.event(count).sends[0] : trace.sends;
+}
+
+/**
+ * Returns true if a notable message that was sent less than `spanUs` ago is still in flight at
+ * `us`.
+ */
+export function hasNotableMessageInFlight(run: RunView, us: Micros, spanUs: Micros): boolean {
+  const end = countSentUntil(run, us);
+  const first = countSentUntil(run, us - spanUs);
+  if (first === end) return false;
+  if (us === run.playhead.us) classifyMessagesInFlight(run, end);
+  const { kinds } = getMessageKindCache(run, run.trace.sends);
+  const history = getRunHistory(run);
+  const events = run.trace.countAt(us);
+  const agreed = history.agreed.at(us);
+  for (let index = end - 1; index >= first; index--) {
+    if (agreed && kinds[index] === ROUTINE) continue;
+    const sent = run.trace.sent(index);
+    if (sent.endedBy >= 0 && sent.endedUs <= us) continue;
+    if (classifyMessage(run, index) === SPECIAL) return true;
+    if (isInformative(run, sent.from, sent.to, events)) return true;
+  }
+  return false;
+}
+
+/**
+ * Classifies the messages in flight at the playhead, where their content is available without a
+ * replay.
+ */
+function classifyMessagesInFlight(run: RunView, end: number): void {
+  const cache = getMessageKindCache(run, run.trace.sends);
+  if (cache.end === end) return;
+  cache.end = end;
+  for (const { sent, message } of run.flights()) classifyMessage(run, sent, message);
+}
+
+/**
+ * Returns true if stepping in Focus mode should stop at this event: a change of role, belief,
+ * leadership or links, any user or scripted command, or the sending, delivery or loss of a notable
+ * message.
+ */
+export function isNotableEvent(run: RunView, event: number): boolean {
+  const { trace } = run;
+  const kind = trace.kind(event);
+  if (kind === 'start' || kind === 'command' || kind === 'restart') return true;
+  if (kind === 'request' || kind === 'act') return true;
+  if (getRunHistory(run).hasFacts(event)) return true;
+  const message = trace.messageOf(event);
+  if (message >= 0 && isNotableMessageEnd(run, message, event)) return true;
+  const [first, end] = trace.event(event).sends;
+  for (let sent = first; sent < end; sent++) if (classifyMessage(run, sent) === SPECIAL) return true;
+  return false;
+}
+
+function isNotableMessageEnd(run: RunView, index: number, event: number): boolean {
+  if (classifyMessage(run, index) === SPECIAL) return true;
+  const { kind, fate, sentBy, to } = { kind: run.trace.kind(event), ...run.trace.sent(index) };
+  if (kind !== 'drop') return false;
+  return (
+    fate !== 'crashed' ||
+    getRunHistory(run)
+      .node(to)
+      .up.after(sentBy + 1)
+  );
+}
+
+/** Returns the event count just after the next notable event, or null if none is known. */
+export function findNextNotableEvent(run: RunView, events: number): number | null {
+  for (let event = events; event < run.trace.length; event++) {
+    if (isNotableEvent(run, event)) return event + 1;
+  }
+  return null;
+}
+
+/**
+ * Returns the event count just after the notable event that precedes the last event shown, or 0 if
+ * there is none.
+ */
+export function findPreviousNotableEvent(run: RunView, events: number): number {
+  for (let event = events - 2; event >= 0; event--) {
+    if (isNotableEvent(run, event)) return event + 1;
+  }
+  return 0;
+}

@@ -1,0 +1,91 @@
+/**
+ * Chooses the caption shown during playback: the most important recent key event, or else the state
+ * of the cluster. While paused or stepping, `describeEvent` provides the caption instead.
+ */
+import type { Phrase, Micros } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import type { KeyEvent } from './keyEvent';
+import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from './keyEventList';
+import { getRunHistory } from './runHistory';
+import { getKeyEventCaption } from './keyEventCaption';
+import { describeLeadershipObstacle } from './obstaclePhrase';
+import { rewindByWallSeconds } from './playbackSpeed';
+import { describeClusterState } from './statePhrase';
+import { countFollowers } from './electionPhrase';
+
+/** How long a key event stays in the caption, in wall-clock seconds. */
+export const CAPTION_SECONDS = 1.8;
+
+export interface PlaybackCaption {
+  readonly phrase: Phrase;
+  /**
+   * A second sentence giving the reason, shown if it fits. Null if the first sentence already gives
+   * the reason.
+   */
+  readonly more: Phrase | null;
+  /** Time of the key event, or null if the caption describes the state of the cluster. */
+  readonly us: Micros | null;
+  readonly beat: KeyEvent | null;
+}
+
+const lastCaptions = new WeakMap<RunView, PlaybackCaption>();
+
+/**
+ * Returns the caption at `us`. `pace` is 'auto' or a speed in virtual ms per wall-clock second. The
+ * same object is returned while the text is unchanged, so callers can compare by identity.
+ */
+export function getPlaybackCaption(run: RunView, us: Micros, pace: number | 'auto'): PlaybackCaption {
+  const fromUs =
+    pace === 'auto' ? rewindByWallSeconds(run, us, CAPTION_SECONDS) : us - CAPTION_SECONDS * pace * 1000;
+  // The first key event of a run is at time 0, and must be included in any window that reaches back
+  // to 0.
+  const keyEvents = getKeyEvents(run);
+  let beat = keyEvents.findMostImportant(fromUs === 0 ? -1 : fromUs, us);
+  while (beat !== null && isOutdated(run, beat, us)) beat = keyEvents.findMostImportant(beat.us, us);
+  const previous = lastCaptions.get(run);
+  if (beat !== null && previous?.beat === beat) return previous;
+  const caption: PlaybackCaption =
+    beat === null
+      ? { phrase: describeCurrentState(run, us), more: null, us: null, beat: null }
+      : { ...getKeyEventCaption(run, beat), us: beat.us, beat };
+  if (previous !== undefined && beat === null && previous.beat === null && hasSamePhrase(previous, caption)) {
+    return previous;
+  }
+  lastCaptions.set(run, caption);
+  return caption;
+}
+
+/**
+ * Returns true if the cluster at `us` contradicts a key event's present-tense caption: a node no
+ * longer believes that it is the leader, or the caption counts followers and their number has
+ * changed.
+ */
+function isOutdated(
+  run: RunView,
+  { kind, node, phrase, until, us: keyEventUs }: KeyEvent,
+  us: Micros,
+): boolean {
+  // Violations and scenario highlights report an event rather than a state, so they stay long
+  // enough to be read.
+  if (keyEventUs === us || kind === 'broken' || kind === 'ended' || phrase.key === HIGHLIGHT_PHRASE_KEY) return false;
+  const { believers } = getRunHistory(run);
+  const current = believers.at(us).map((believer) => believer.node);
+  if (believers.after(until).some((believer) => !current.includes(believer.node))) return true;
+  if (node === null || !/:(accepted(In)?|takesLeadUnheard(In)?)$/.test(phrase.key)) return false;
+  return countFollowers(run, node, until) !== countFollowers(run, node, run.trace.countAt(us));
+}
+
+/**
+ * Describes the state of the cluster at `us`. At the playhead, anything that blocks an election or
+ * the leader takes precedence.
+ */
+function describeCurrentState(run: RunView, us: Micros): Phrase {
+  return (us === run.playhead.us ? describeLeadershipObstacle(run) : null) ?? describeClusterState(run, us);
+}
+
+function hasSamePhrase(a: PlaybackCaption, b: PlaybackCaption): boolean {
+  return (
+    a.phrase.key === b.phrase.key &&
+    JSON.stringify(a.phrase.values) === JSON.stringify(b.phrase.values)
+  );
+}

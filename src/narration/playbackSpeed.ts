@@ -1,0 +1,145 @@
+/**
+ * Computes the Auto playback speed, in virtual ms per wall-clock second, and the reason for it. The
+ * speed is a pure function of the run and the time, so it is the same when playing forward,
+ * backward or scrubbing.
+ */
+import type { Micros } from '../engine/protocol';
+import type { RunView } from '../session/types';
+import { getRunHistory } from './runHistory';
+import { hasNotableMessageInFlight } from './notableEvents';
+
+/**
+ * The speeds the user can choose: a 1-2-5 series from 1 to 100,000 virtual ms per wall-clock
+ * second.
+ */
+export const PLAYBACK_SPEEDS: readonly number[] = [
+  1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 20_000, 50_000, 100_000,
+];
+
+/** Wall-clock seconds that one period of routine traffic takes while the cluster is idle. */
+export const ROUTINE_PERIOD_WALL_SECONDS = 1;
+/** Wall-clock seconds that the longest failure detection timeout takes while there is no leader. */
+export const DETECTION_TIMEOUT_WALL_SECONDS = 8;
+/** Wall-clock seconds that the shortest possible flight of a notable message takes. */
+export const MESSAGE_FLIGHT_WALL_SECONDS = 0.6;
+/** A message that has been in flight for this many mean delays no longer slows playback. */
+export const MAX_SLOWED_MESSAGE_DELAYS = 3;
+/**
+ * While there is a leader, only this many attempts by one node slow playback. A node that is cut
+ * off from the leader retries forever, and later attempts show nothing new.
+ */
+export const MAX_SLOWED_FUTILE_ATTEMPTS = 2;
+/**
+ * Wall-clock seconds in which a rising speed covers 95% of the way to its target. Slowing down is
+ * immediate.
+ */
+export const SPEED_EASE_SECONDS = 0.3;
+
+/** The Auto speed stays within these bounds regardless of the scenario's timing. */
+const MIN_SPEED = 0.01;
+const MAX_SPEED = 100_000;
+
+export interface AutoSpeed {
+  readonly msPerSecond: number;
+  /** Narration text key of the reason that is shown next to the speed. */
+  readonly why: 'paceQuiet' | 'paceElection' | 'paceMessage' | 'paceHeld';
+}
+
+/** Returns the slowest Auto speed that applies at `us`, which must not be beyond the frontier. */
+export function computeAutoSpeed(run: RunView, us: Micros): AutoSpeed {
+  const { routineUs, detectionUs } = run.algorithm.presentation.periods(run.params);
+  const quiet = clampSpeed(routineUs / 1000 / ROUTINE_PERIOD_WALL_SECONDS);
+  const election = isElectionInProgress(run, us)
+    ? clampSpeed(detectionUs / 1000 / DETECTION_TIMEOUT_WALL_SECONDS)
+    : MAX_SPEED;
+  const slowest = Math.min(quiet, election);
+  const flight = clampSpeed(getShortestFlightUs(run) / 1000 / MESSAGE_FLIGHT_WALL_SECONDS);
+  const history = getRunHistory(run);
+  const isHeld = history.holding.at(us).length > 0;
+  const shouldSlowForMessages = history.futileAttempts.at(us) <= MAX_SLOWED_FUTILE_ATTEMPTS;
+  if (flight < slowest && shouldSlowForMessages && hasNotableMessageInFlight(run, us, MAX_SLOWED_MESSAGE_DELAYS * run.delayUs.mean)) {
+    return { msPerSecond: flight, why: isHeld ? 'paceHeld' : 'paceMessage' };
+  }
+  const why = election < quiet ? 'paceElection' : 'paceQuiet';
+  return { msPerSecond: slowest, why: isHeld ? 'paceHeld' : why };
+}
+
+function clampSpeed(msPerSecond: number): number {
+  return msPerSecond > MIN_SPEED ? Math.min(msPerSecond, MAX_SPEED) : MIN_SPEED;
+}
+
+/**
+ * Returns the shortest message delay to slow down for. The lower bound keeps a minimum delay near 0
+ * from stalling playback.
+ */
+function getShortestFlightUs({ delayUs }: RunView): Micros {
+  return Math.max(delayUs.min, delayUs.mean / 4);
+}
+
+/**
+ * Returns true if there is no established leader and some candidate is up and not paused, so that
+ * its timers run.
+ */
+function isElectionInProgress(run: RunView, us: Micros): boolean {
+  const history = getRunHistory(run);
+  if (history.seats.at(us).length > 0) return false;
+  return run.world.candidates.some((id) => {
+    const { up, paused } = history.node(id);
+    return up.at(us) && !paused.at(us);
+  });
+}
+
+/**
+ * Returns the speed after easing from `before` toward `target` for `seconds` of wall-clock time.
+ * Slowing down is immediate, because a message could otherwise arrive before playback had slowed
+ * enough to show it.
+ */
+export function easeSpeed(before: number, target: number, seconds: number): number {
+  if (target <= before) return target;
+  const share = 1 - Math.exp((-3 * seconds) / SPEED_EASE_SECONDS);
+  const speed = before + (target - before) * share;
+  return speed > target * 0.98 ? target : speed;
+}
+
+/**
+ * When rewinding, this many events are visited one by one before jumping to the last fact before
+ * them.
+ */
+const LOOKBACK_EVENTS_PER_JUMP = 48;
+/** After this many jumps, rewinding assumes a constant speed. */
+const MAX_LOOKBACK_JUMPS = 4;
+
+/**
+ * Returns the virtual time (at least 0) from which Auto playback, without easing, takes `seconds`
+ * of wall-clock time to reach `us`. The result never decreases as `us` grows, so an expired caption
+ * never reappears.
+ */
+export function rewindByWallSeconds(run: RunView, us: Micros, seconds: number): Micros {
+  let at = us;
+  let left = seconds;
+  for (let seen = 1; seen <= LOOKBACK_EVENTS_PER_JUMP * MAX_LOOKBACK_JUMPS; seen++) {
+    const from = seen % LOOKBACK_EVENTS_PER_JUMP === 0 ? getLastFactUs(run, at) : getPreviousEventUs(run, at);
+    const usPerSecond = computeAutoSpeed(run, from).msPerSecond * 1000;
+    if (at - from >= left * usPerSecond) return at - left * usPerSecond;
+    if (from === 0) return 0;
+    left -= (at - from) / usPerSecond;
+    at = from;
+  }
+  return Math.max(0, at - left * computeAutoSpeed(run, at).msPerSecond * 1000);
+}
+
+/**
+ * Returns the time of the last fact before `us`. Events without facts barely change the speed, so
+ * they can be skipped.
+ */
+function getLastFactUs(run: RunView, us: Micros): Micros {
+  const { facts } = run;
+  const fact = facts[getRunHistory(run).factsBefore(Math.ceil(us)) - 1];
+  return fact?.us ?? 0;
+}
+
+/** Returns the time of the last event before `us`, or 0 if there is none. */
+function getPreviousEventUs({ trace }: RunView, us: Micros): Micros {
+  const count = trace.countAt(Math.ceil(us) - 1);
+  return count === 0 ? 0 : trace.timeUs(count - 1);
+}

@@ -1,0 +1,88 @@
+/**
+ * Test helpers that verify the captions of many random runs and define the tests that assert they
+ * are accurate.
+ */
+import { expect, it } from 'vitest';
+import type { AlgorithmEntry } from '../../algorithms/registry';
+import { isCompleteAlgorithm } from '../../algorithms/testing/completeAlgorithms';
+import type { Algorithm } from '../../engine/protocol';
+import { countProtocolVariants, claimsCoverEmbeddedLayers } from './algorithmClaims';
+import type { CaptionTransform } from './verifyTrialCaptions';
+import { verifyTrialCaptions } from './verifyTrialCaptions';
+import { isDeepTestRun, isFullTestRun } from '../../lib/testing/testDepth';
+
+export const createTrialSeeds = (runs: number): readonly string[] =>
+  Array.from({ length: runs }, (_, index) => `words-${index + 1}`);
+
+export function verifyRandomRuns(
+  algorithm: Algorithm,
+  runs: number,
+  transform?: CaptionTransform,
+): {
+  readonly wrong: string[];
+  readonly unchecked: Set<string>;
+  sentences: number;
+  claims: number;
+} {
+  const all = { wrong: [] as string[], unchecked: new Set<string>(), sentences: 0, claims: 0 };
+  for (const seed of createTrialSeeds(runs)) {
+    const verified = verifyTrialCaptions(algorithm, seed, transform);
+    all.wrong.push(...verified.wrong);
+    for (const one of verified.unchecked) all.unchecked.add(one);
+    all.sentences += verified.sentences;
+    all.claims += verified.claims;
+  }
+  return all;
+}
+
+/**
+ * Defines a test that verifies every caption in `runs` random runs of an algorithm. `transform` is
+ * applied to each caption first.
+ */
+export function defineCaptionAccuracyTest(
+  name: string,
+  runs: number,
+  algorithm: Algorithm,
+  transform?: CaptionTransform,
+): void {
+  it(`${name}, in ${runs} random runs`, { timeout: 240_000 }, () => {
+    const { wrong, unchecked, sentences, claims } = verifyRandomRuns(algorithm, runs, transform);
+    expect(wrong.slice(0, 20)).toEqual([]);
+    expect([...unchecked].slice(0, 20)).toEqual([]);
+    expect(sentences).toBeGreaterThan(runs * 200);
+    expect(claims).toBeGreaterThan(sentences);
+  });
+}
+
+/**
+ * Number of random runs per protocol. Algorithms that embed another protocol get fewer, because
+ * their runs are long. CONCLAVE_DEEP=1 (`npm run test:deep`) runs many more.
+ */
+const RUNS = isDeepTestRun ? 200 : isFullTestRun ? 15 : 3;
+const RUNS_WITH_LAYERS = isDeepTestRun ? 80 : isFullTestRun ? 12 : 2;
+
+/**
+ * Removes the sentences of embedded protocol layers, which are verified in their own algorithm's
+ * runs.
+ */
+function withoutEmbeddedSentences(algorithm: Algorithm): Algorithm {
+  const { presentation } = algorithm;
+  const own = Object.entries(presentation.sentences).filter(([rule]) => !rule.includes(':'));
+  return { ...algorithm, presentation: { ...presentation, sentences: Object.fromEntries(own) } };
+}
+
+/** Defines a caption accuracy test for each of these registry entries. */
+export async function defineCaptionAccuracyTests(entries: readonly AlgorithmEntry[]): Promise<void> {
+  for (const { id, load } of entries) {
+    const { algorithm } = await load();
+    if (countProtocolVariants(id) === 0 && !isCompleteAlgorithm(id)) {
+      // Without claims for its own captions, only the generic ones can be verified.
+      defineCaptionAccuracyTest(id, RUNS, { ...algorithm, presentation: { ...algorithm.presentation, sentences: {} } });
+      continue;
+    }
+    const hasLayers = algorithm.rules.some((rule) => rule.id.includes(':'));
+    const runs = hasLayers ? RUNS_WITH_LAYERS : RUNS * countProtocolVariants(id);
+    const verified = claimsCoverEmbeddedLayers(id) ? algorithm : withoutEmbeddedSentences(algorithm);
+    defineCaptionAccuracyTest(id, runs, verified);
+  }
+}

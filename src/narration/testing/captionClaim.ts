@@ -1,0 +1,163 @@
+/**
+ * Test helpers for verifying captions. A claim is a text pattern plus a check that the matched
+ * statement is true. Checks read an `IndependentRunRecord`, never the narration code under test.
+ */
+import type { NodeId, Step } from '../../engine/protocol';
+import type { NodeSnapshot, ClusterSnapshot, IndependentRunRecord } from './independentRunRecord';
+
+/** The evidence against which a caption's claims are checked. */
+export interface ClaimContext {
+  readonly record: IndependentRunRecord;
+  /**
+   * The cluster just before (`was`) and just after (`now`) the events that the caption describes.
+   */
+  readonly was: ClusterSnapshot;
+  readonly now: ClusterSnapshot;
+  /** Number of events processed once the described events have happened. */
+  readonly events: number;
+  /**
+   * The step that the caption describes. Null if it covers several steps or describes the cluster
+   * state.
+   */
+  readonly step: Step | null;
+  /** The nodes that can become the leader, in list order, and their ranks. */
+  readonly ids: readonly NodeId[];
+  readonly rank: (id: NodeId) => number;
+}
+
+/**
+ * A statement that captions can make. `words` is the pattern that finds it, and `holds` checks it,
+ * given the capture groups as strings.
+ */
+export interface CaptionClaim {
+  readonly words: RegExp;
+  readonly holds: (context: ClaimContext, ...groups: readonly string[]) => boolean;
+}
+
+/** Regular expression source for a list of node IDs in a caption. */
+export const NODE_LIST_PATTERN = String.raw`[ncs]\d+(?:, [ncs]\d+)*(?: … [ncs]\d+(?: \(\d+\))?)?`;
+
+/**
+ * Checks every claim that matches the text. Returns the number of matches and an error for each
+ * false claim or unknown node.
+ */
+export function verifyClaims(
+  claims: readonly CaptionClaim[],
+  text: string,
+  context: ClaimContext,
+): { readonly found: number; readonly wrong: readonly string[] } {
+  const wrong: string[] = [];
+  let found = 0;
+  for (const { words, holds } of claims) {
+    for (const match of text.matchAll(words)) {
+      found++;
+      const [, ...groups] = match;
+      if (!holds(context, ...groups.map((group) => group ?? '')))
+        wrong.push(`“${match[0]}” in: ${text}`);
+    }
+  }
+  for (const id of text.match(/\bn\d+\b/g) ?? []) {
+    if (!context.ids.includes(id)) wrong.push(`names ${id}: ${text}`);
+  }
+  return { found, wrong };
+}
+
+const UNKNOWN_NODE: NodeSnapshot = {
+  up: false,
+  paused: false,
+  disk: 'works',
+  role: '',
+  leader: null,
+  attempt: null,
+  term: null,
+  accepted: null,
+  log: { length: 0, compacted: 0 },
+  voters: null,
+};
+
+export function getNodeSnapshot(snapshot: ClusterSnapshot, id: string): NodeSnapshot {
+  return snapshot.nodes.get(id) ?? UNKNOWN_NODE;
+}
+
+/** Returns true if the node is up and believes it is the leader, in `term` if one is given. */
+export function believesItIsLeader(snapshot: ClusterSnapshot, id: string, term = ''): boolean {
+  const { up, leader, attempt } = getNodeSnapshot(snapshot, id);
+  return up && leader === id && (term === '' || attempt === Number(term));
+}
+
+/** Returns true if the node is an established leader, in `term` if one is given. */
+export function isEstablishedLeader(snapshot: ClusterSnapshot, id: string, term = ''): boolean {
+  return snapshot.seats.some(
+    ({ node, attempt }) => node === id && (term === '' || attempt === Number(term)),
+  );
+}
+
+/** Splits a caption's node list into IDs. Returns null if the list was shortened. */
+export function parseNodeList(list: string): readonly string[] | null {
+  return list.includes('…') ? null : list.split(/, | and /);
+}
+
+export function haveSameMembers(a: readonly string[], b: readonly string[]): boolean {
+  return [...a].sort().join() === [...b].sort().join();
+}
+
+/**
+ * Returns true if the list names exactly these nodes. For a shortened list, the visible names must
+ * be among them and the count must match.
+ */
+export function listMatchesNodes(list: string, nodes: readonly string[]): boolean {
+  const named = parseNodeList(list);
+  if (named !== null) return haveSameMembers(named, nodes);
+  const ends = list.match(/[ncs]\d+/g) ?? [];
+  const [, count] = /\((\d+)\)/.exec(list) ?? [];
+  return ends.every((id) => nodes.includes(id)) && (count ?? nodes.length) === String(nodes.length)
+    ? true
+    : count === undefined && ends.every((id) => nodes.includes(id));
+}
+
+/** Returns true if the predicate holds for every node that the list names explicitly. */
+export function everyListedNode(list: string, holds: (id: string) => boolean): boolean {
+  return (list.match(/[ncs]\d+/g) ?? []).every(holds);
+}
+
+export function getMajoritySize({ ids }: ClaimContext): number {
+  return Math.floor(ids.length / 2) + 1;
+}
+
+/**
+ * Finds the voter group, as known to `node`, whose majority size is `needed`. Returns undefined if
+ * there is none.
+ */
+export function findVoterGroup(
+  { ids, now }: ClaimContext,
+  node: NodeId,
+  needed: string | undefined,
+): readonly NodeId[] | undefined {
+  const groups = getNodeSnapshot(now, node).voters ?? [ids];
+  return groups.find(({ length }) => needed === '' || (length >> 1) + 1 === Number(needed));
+}
+
+/** Counts the live nodes connected to `id` in both directions, including itself. */
+export function countReachableNodes({ ids, now }: ClaimContext, id: string): number {
+  return ids.filter(
+    (to) => getNodeSnapshot(now, to).up && !now.cuts.has(`${id}>${to}`) && !now.cuts.has(`${to}>${id}`),
+  ).length;
+}
+
+/** Returns the nodes to which the step sends a matching message of this type. */
+export function getRecipients(
+  { step }: ClaimContext,
+  type: string,
+  matches: (message: { readonly [field: string]: unknown }) => boolean = () => true,
+): readonly string[] {
+  const sent = (step?.effects ?? []).flatMap((effect) =>
+    effect.do === 'send' && effect.message.type === type && matches(effect.message) ? [effect.to] : [],
+  );
+  // A duplicate created by the network appears as a separate send, so remove repeats.
+  return [...new Set(sent)];
+}
+
+/** Returns true if the step waits for a disk write before sending. */
+export function hasPendingDiskWrite({ step }: ClaimContext): boolean {
+  return step?.effects.some((effect) => effect.do === 'persist' && effect.writeUs > 0) ?? false;
+}

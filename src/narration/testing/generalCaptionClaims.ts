@@ -1,0 +1,755 @@
+/**
+ * Test checks for the captions shared by all algorithms: key events, cluster state, dead ends and
+ * commands.
+ */
+import { SKIP_REASONS } from '../../engine/skipReasons';
+import type { CaptionClaim, ClaimContext } from './captionClaim';
+import type { NodeSnapshot } from './independentRunRecord';
+import {
+  NODE_LIST_PATTERN,
+  believesItIsLeader,
+  everyListedNode,
+  findVoterGroup,
+  listMatchesNodes,
+  getMajoritySize,
+  getNodeSnapshot,
+  countReachableNodes,
+  haveSameMembers,
+  isEstablishedLeader,
+} from './captionClaim';
+
+const N = String.raw`([ncs]\d+)`;
+const L = `(${NODE_LIST_PATTERN}(?: and [ncs]\\d+)?)`;
+/** Matches the optional term, ballot or epoch, and captures its number. */
+const FOR = String.raw`(?: for \w+ (\d+))?`;
+/** Matches the first sentence about a new leader and a stale one, and captures both nodes. */
+const STALE = String.raw`^${N} [^.]*, but ${N} believes it is still the leader\. `;
+const globalRegex = (source: string): RegExp => new RegExp(source, 'g');
+
+/** Returns true if `other` has handled no message that `node` sent after claiming leadership. */
+function hasNotHeardSinceClaim({ record, events }: ClaimContext, node: string, other: string): boolean {
+  const claimed = (record.claimedAt.get(node) ?? []).filter((event) => event < events).at(-1) ?? 0;
+  return !(record.deliveries.get(`${node}>${other}`) ?? []).some(
+    ({ event, sentBy }) => event < events && sentBy >= claimed,
+  );
+}
+
+function hasNotSentSinceClaim({ record, events }: ClaimContext, node: string, other: string): boolean {
+  const claimed = (record.claimedAt.get(node) ?? []).filter((event) => event < events).at(-1) ?? 0;
+  return !(record.sent.get(`${node}>${other}`) ?? []).some(
+    (event) => event < events && event >= claimed,
+  );
+}
+
+const getCutDirections = ({ now }: ClaimContext, a: string, b: string): readonly [boolean, boolean] => [
+  now.cuts.has(`${a}>${b}`),
+  now.cuts.has(`${b}>${a}`),
+];
+
+const isCutOff = (context: ClaimContext, a: string, b: string): boolean =>
+  getCutDirections(context, a, b).some((isCut) => isCut);
+
+/** Returns true for a server that knows it is not a cluster member. */
+const isOutside = ({ role, voters }: NodeSnapshot): boolean => role === 'outside' && voters !== null;
+
+/** Returns the live cluster members. Nonmembers are included only if no member is up. */
+function getLiveMembers({ ids, now }: ClaimContext): readonly string[] {
+  const up = ids.filter((id) => getNodeSnapshot(now, id).up);
+  const members = up.filter((id) => !isOutside(getNodeSnapshot(now, id)));
+  return members.length === 0 ? up : members;
+}
+
+const isCampaigning = ({ now }: ClaimContext, id: string): boolean =>
+  [
+    'candidate',
+    'precandidate',
+    'electing',
+    'running',
+    'asking',
+    'halting',
+    'preparing',
+    'proposing',
+    'campaigning',
+    'elected',
+  ].includes(getNodeSnapshot(now, id).role);
+
+const getClaimedLeaders = ({ ids, now }: ClaimContext): readonly string[] => ids.filter((id) => believesItIsLeader(now, id));
+
+/** Claims about leaders, conflicts between them, and why a stale leader has not stepped down. */
+const leadershipClaims: readonly CaptionClaim[] = [
+  {
+    words: globalRegex(`^Split brain: ${N} and ${N} are both leaders`),
+    holds: ({ now }, a = '', b = '') => isEstablishedLeader(now, a) && isEstablishedLeader(now, b),
+  },
+  {
+    words: globalRegex(`^Split brain: ${L} all believe`),
+    holds: ({ now }) => now.seats.length > 1,
+  },
+  {
+    words: globalRegex(`(n\\d+) and (n\\d+) are both leaders because a network partition`),
+    holds: (context, a = '', b = '') => getCutDirections(context, a, b).every(Boolean),
+  },
+  {
+    words: globalRegex(`are both leaders because the link from ${N} to ${N} is down`),
+    holds: (context, a = '', b = '') => getCutDirections(context, a, b)[0] === true,
+  },
+  {
+    words: globalRegex(`They are connected, but ${N} has not been notified about ${N}`),
+    holds: (context, other = '', node = '') =>
+      !getCutDirections(context, node, other)[0] && hasNotHeardSinceClaim(context, node, other),
+  },
+  {
+    words: globalRegex(`both leaders\\. ${N} is paused and unaware`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).paused,
+  },
+  {
+    words: globalRegex(`^${N} has been elected${FOR} and is notifying`),
+    holds: ({ now }, node = '', term) => believesItIsLeader(now, node, term) && !isEstablishedLeader(now, node),
+  },
+  {
+    words: globalRegex(`^${N} has been elected${FOR}(?: because|\\.)`),
+    holds: ({ now }, node = '', term) => believesItIsLeader(now, node, term) && !isEstablishedLeader(now, node),
+  },
+  {
+    words: globalRegex(`${N} is the leader\\. Its log is missing an entry that ${N} has committed`),
+    holds: ({ now }, leader = '', node = '') =>
+      getNodeSnapshot(now, node).log.length > getNodeSnapshot(now, leader).log.length,
+  },
+  {
+    words: globalRegex(`^${N} believes it is still the leader${FOR}, but it has lost its majority`),
+    holds: ({ now }, node = '', term) => believesItIsLeader(now, node, term) && !isEstablishedLeader(now, node),
+  },
+  {
+    words: globalRegex(`${N} is the leader\\. ${N} does not know that it is no longer a voter`),
+    holds: ({ now }, leader = '', node = '') =>
+      getNodeSnapshot(now, leader).voters?.flat().includes(node) === false &&
+      getNodeSnapshot(now, node).voters?.flat().includes(node) === true,
+  },
+  {
+    words: globalRegex(`${N} does not know that it is no longer a voter, and its elections`),
+    holds: (context, node = '') =>
+      isCampaigning(context, node) && context.now.voters?.flat().includes(node) === false,
+  },
+  {
+    words: globalRegex(`${N} is the leader\\. ${N} is (?:a learner|not a member of the cluster)`),
+    holds: ({ now }, leader = '', node = '') =>
+      getNodeSnapshot(now, leader).voters?.flat().includes(node) === false,
+  },
+  {
+    words: globalRegex(`${N} has not noticed that its lease has expired and its key is gone`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).up && getNodeSnapshot(now, node).role === 'waiting',
+  },
+  {
+    words: globalRegex(`${N} is the leader but no longer a voter`),
+    holds: ({ now }, leader = '') =>
+      believesItIsLeader(now, leader) && getNodeSnapshot(now, leader).voters?.flat().includes(leader) === false,
+  },
+  {
+    words: globalRegex(`${N} is the leader\\. The membership is changing`),
+    holds: ({ now }, leader = '') => getNodeSnapshot(now, leader).voters?.length === 2,
+  },
+  {
+    words: globalRegex(`${N} is the leader\\. ${N}'s log is (\\d+) entries behind( and needs a snap)?`),
+    holds: ({ now }, leader = '', node = '', count, needsSnapshot) => {
+      const [own, short] = [getNodeSnapshot(now, leader).log, getNodeSnapshot(now, node).log.length];
+      return (
+        own.length - short === Number(count) && own.compacted > short === (needsSnapshot !== '')
+      );
+    },
+  },
+  {
+    words: globalRegex(`${N} has a stalled disk and will block`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).disk === 'stuck',
+  },
+  {
+    words: globalRegex(`${N} is the leader, but its disk is stalled`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).disk === 'stuck',
+  },
+  {
+    words: globalRegex(`${N} has a stalled disk and has not`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).disk !== 'works',
+  },
+  {
+    words: globalRegex(`^There is no leader because the chosen node, ${N}, is down`),
+    holds: ({ now }, node = '') => !getNodeSnapshot(now, node).up,
+  },
+  {
+    words: globalRegex(`${N} has (?:not learned that it has won|stepped down, although)`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).up && !believesItIsLeader(now, node),
+  },
+  {
+    words: globalRegex(`${N} has stepped down, although`),
+    holds: ({ record, events }, node = '') =>
+      (record.claimedAt.get(node)?.[0] ?? events) < events,
+  },
+  { words: globalRegex('there is no valid leader'), holds: ({ now }) => now.seats.length === 0 },
+  {
+    words: globalRegex(`${N} (?:is paused and )?has not noticed that it lost leadership`),
+    holds: ({ now }, node = '') => !isEstablishedLeader(now, node),
+  },
+  {
+    words: globalRegex(`${N} cannot respond because its disk is stalled`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).disk === 'hangs',
+  },
+  {
+    words: globalRegex('^There is no leader yet, but an election is in progress'),
+    holds: (context) => getClaimedLeaders(context).length === 0,
+  },
+  {
+    words: globalRegex(`${N} (?:restarts [^.,]*and (?:immediately )?)?becomes the leader${FOR}[.,]`),
+    holds: ({ now, was }, node = '', term) =>
+      believesItIsLeader(now, node, term) && !believesItIsLeader(was, node, term),
+  },
+  {
+    words: globalRegex(`${N} is the leader${FOR}(?:[.,]| because| now that)`),
+    holds: ({ now }, node = '', term) => isEstablishedLeader(now, node, term),
+  },
+  {
+    words: globalRegex(`${N} (?:now also |is paused and )?believes it is (?:still )?the leader${FOR}`),
+    holds: ({ now }, node = '', term) => believesItIsLeader(now, node, term),
+  },
+  {
+    words: globalRegex(`^${N} can .*\\. It believes it is still the leader${FOR}`),
+    holds: ({ now }, node = '', term) => believesItIsLeader(now, node, term),
+  },
+  {
+    words: globalRegex(`${N} now believes it is the leader for an earlier`),
+    holds: ({ now }, node = '') => believesItIsLeader(now, node),
+  },
+  {
+    words: globalRegex(`${L} all believe they are the leader`),
+    holds: (context, list = '') => listMatchesNodes(list, getClaimedLeaders(context)),
+  },
+  {
+    words: globalRegex(`${N} and ${N} both believe they are the leader`),
+    holds: (context, a = '', b = '') => haveSameMembers([a, b], getClaimedLeaders(context)),
+  },
+  {
+    words: globalRegex(`${STALE}\\w+ has not seen \\w+ (\\d+)`),
+    holds: (context, node = '', other = '', term) =>
+      (getNodeSnapshot(context.now, other).term ?? -1) < Number(term) && hasNotHeardSinceClaim(context, node, other),
+  },
+  {
+    words: globalRegex(`${STALE}\\w+ has not learned of the change`),
+    holds: (context, node = '', other = '') => hasNotHeardSinceClaim(context, node, other),
+  },
+  {
+    words: globalRegex(`${STALE}.*because of the partition`),
+    holds: (context, a = '', b = '') => getCutDirections(context, a, b).every(Boolean),
+  },
+  {
+    words: globalRegex(`the link from ${N} to ${N} is down\\.`),
+    holds: (context, a = '', b = '') => getCutDirections(context, a, b)[0],
+  },
+  {
+    words: globalRegex(`${N} is paused and (?:has not|believes)`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).paused,
+  },
+  {
+    words: globalRegex(`${N} has not notified ${N}`),
+    holds: (context, node = '', other = '') => hasNotSentSinceClaim(context, node, other),
+  },
+  {
+    words: globalRegex(`${STALE}No server has notified`),
+    holds: (context, node = '', other = '') => hasNotHeardSinceClaim(context, node, other),
+  },
+];
+
+/** Claims about the state of the cluster. */
+const stateClaims: readonly CaptionClaim[] = [
+  {
+    words: globalRegex(`${N} .*can reach only (\\d+) of (\\d+) nodes (?:\\(a majority is|but needs) (\\d+)`),
+    holds: (context, node = '', count, total, needed) =>
+      countReachableNodes(context, node) === Number(count) &&
+      context.ids.length === Number(total) &&
+      getMajoritySize(context) === Number(needed) &&
+      Number(count) < Number(needed),
+  },
+  {
+    words: globalRegex(`${N} [^.]*?(\\d+) of (\\d+) nodes agrees?`),
+    holds: ({ ids, now }, node, count, total) =>
+      ids.filter((id) => getNodeSnapshot(now, id).leader === node).length === Number(count) &&
+      ids.length === Number(total),
+  },
+  {
+    words: globalRegex(`${N} is the leader[^.]* now that a majority has accepted it`),
+    holds: (context, node) =>
+      context.ids.filter((id) => getNodeSnapshot(context.now, id).leader === node).length >= getMajoritySize(context),
+  },
+  {
+    words: globalRegex(`${N} is the leader.*, and all( live)? nodes agree`),
+    holds: (context, node, up) =>
+      getLiveMembers(context).every((id) => getNodeSnapshot(context.now, id).leader === node) &&
+      (up !== '' ||
+        context.ids.every((id) => {
+          const nodeState = getNodeSnapshot(context.now, id);
+          return nodeState.up || isOutside(nodeState);
+        })),
+  },
+  {
+    words: globalRegex(`${N} is the leader.*, but ${L} (?:is|are) not following it`),
+    holds: (context, node, list = '') =>
+      listMatchesNodes(
+        list,
+        getLiveMembers(context).filter((id) => getNodeSnapshot(context.now, id).leader !== node),
+      ),
+  },
+  {
+    words: globalRegex(`${N} is the leader.*, and all live nodes follow it even though some links are down`),
+    holds: (context, node) =>
+      context.now.cuts.size > 0 && getLiveMembers(context).every((id) => getNodeSnapshot(context.now, id).leader === node),
+  },
+  {
+    words: globalRegex(`${N} is the leader(?: for \\w+ \\d+)?, but ${L} cannot communicate with it\\b`),
+    holds: (context, node = '', list = '') =>
+      listMatchesNodes(
+        list,
+        context.ids.filter((id) => getNodeSnapshot(context.now, id).up && isCutOff(context, node, id)),
+      ),
+  },
+  {
+    words: globalRegex('A minority \\((\\d+) of (\\d+)\\) cannot elect'),
+    holds: (context, count, total) =>
+      Number(count) < getMajoritySize(context) && Number(total) === context.ids.length,
+  },
+  {
+    words: globalRegex(`is the leader, but ${L} cannot communicate with ${L}\\.`),
+    holds: (context, list = '', servers = '') =>
+      everyListedNode(list, (id) => everyListedNode(servers, (server) => isCutOff(context, server, id))),
+  },
+  {
+    words: globalRegex(`${N} .*, but no other node follows it`),
+    holds: ({ ids, now }, node) => ids.filter((id) => getNodeSnapshot(now, id).leader === node).length === 1,
+  },
+  {
+    words: globalRegex(`${N} is the leader (?:until its lease expires|for at most another)`),
+    holds: ({ now }, node = '') => isEstablishedLeader(now, node),
+  },
+  {
+    words: globalRegex(`${N} is the leader because it was given that role at the start`),
+    holds: ({ record, now }, node = '') =>
+      isEstablishedLeader(now, node) && record.after[(record.claimedAt.get(node)?.at(-1) ?? -2) + 1]?.us === 0,
+  },
+  {
+    words: globalRegex(`${N} is the (?:initial )?leader[^.]*it has the (highest|lowest) ID(?! among)`),
+    holds: ({ ids, rank }, node = '', end) =>
+      ids.every((id) => (end === 'highest' ? rank(id) <= rank(node) : rank(id) >= rank(node))),
+  },
+  {
+    words: globalRegex(`^${N} is the initial leader${FOR} because`),
+    holds: ({ now }, node = '', term) => isEstablishedLeader(now, node, term) && now.us === 0,
+  },
+  {
+    words: globalRegex(`${N} is the leader.*but it is paused`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).paused,
+  },
+  {
+    words: globalRegex(`^${N} .*the other nodes do not know yet`),
+    holds: ({ ids, now }, node) => ids.filter((id) => getNodeSnapshot(now, id).leader === node).length === 1,
+  },
+  { words: globalRegex('it is the only node'), holds: ({ ids }) => ids.length === 1 },
+  {
+    words: globalRegex('^There is no (?:leader|master)'),
+    holds: (context) => getClaimedLeaders(context).length === 0,
+  },
+  {
+    words: globalRegex(`but ${L} (?:is|are) trying to get elected`),
+    holds: (context, list = '') => everyListedNode(list, (id) => isCampaigning(context, id)),
+  },
+  {
+    words: globalRegex('no node has started an election'),
+    holds: (context) => !context.ids.some((id) => isCampaigning(context, id)),
+  },
+  {
+    words: globalRegex(`but ${L} considers? ${N} to be the leader`),
+    holds: ({ now }, list = '', whom = '') => everyListedNode(list, (id) => getNodeSnapshot(now, id).leader === whom),
+  },
+  {
+    words: globalRegex(`There is no leader because ${N} is down, but ${L} (?:has|have) not noticed yet`),
+    holds: ({ now }, node = '', list = '') =>
+      !getNodeSnapshot(now, node).up && everyListedNode(list, (id) => getNodeSnapshot(now, id).leader === node),
+  },
+  {
+    words: globalRegex(`some nodes still follow ${L}`),
+    holds: (context, list = '') =>
+      everyListedNode(list, (id) => getLiveMembers(context).some((one) => getNodeSnapshot(context.now, one).leader === id)),
+  },
+  {
+    words: globalRegex(`${N} is the leader, but it cannot reach ${L}\\.`),
+    holds: (context, node = '', list = '') =>
+      isEstablishedLeader(context.now, node) &&
+      everyListedNode(list, (id) => !getNodeSnapshot(context.now, id).up || getCutDirections(context, node, id).some((isCut) => isCut)),
+  },
+  {
+    words: globalRegex(`${N}'s (?:old )?\\w+ blocks all`),
+    holds: (context) => getClaimedLeaders(context).length === 0,
+  },
+  {
+    words: globalRegex(`There is no leader because ${N} is down, and its \\w+ blocks all`),
+    holds: (context, node = '') => !getNodeSnapshot(context.now, node).up && getClaimedLeaders(context).length === 0,
+  },
+  { words: globalRegex('the lock is unavailable'), holds: (context) => getClaimedLeaders(context).length === 0 },
+  {
+    words: globalRegex(
+      `${N} has (?:only )?(\\d+)(?: of (?:the )?(\\d+))?(?: votes it needs| required votes| and|[,.])`,
+    ),
+    holds: (context, node = '', yes, needed) => {
+      const { term } = getNodeSnapshot(context.now, node);
+      const ballot = context.record.ballots.get(`${node} ${String(term)}`);
+      const groups = getNodeSnapshot(context.now, node).voters ?? [context.ids];
+      const isRight = (group: readonly string[]): boolean =>
+        (needed === '' || (group.length >> 1) + 1 === Number(needed)) &&
+        (ballot === undefined ||
+          group.filter((id) => ballot.get(id) === true).length === Number(yes));
+      return isCampaigning(context, node) && groups.some(isRight);
+    },
+  },
+  {
+    words: globalRegex('a candidate needs (\\d+) votes, and so far'),
+    holds: (context, needed) =>
+      getClaimedLeaders(context).length === 0 &&
+      getLiveMembers(context)
+        .filter((id) => isCampaigning(context, id))
+        .every((id) => findVoterGroup(context, id, needed) !== undefined),
+  },
+  {
+    words: globalRegex(`${N} has [^.]*\\. Its requests do not reach ${L}\\.`),
+    holds: (context, node = '', list = '') => everyListedNode(list, (id) => getCutDirections(context, node, id)[0]),
+  },
+  {
+    words: globalRegex(`${N} has [^.]*\\. Its requests reach ${L}, but the replies cannot get back`),
+    holds: (context, node = '', list = '') =>
+      everyListedNode(list, (id) => getCutDirections(context, node, id).join() === 'false,true'),
+  },
+  {
+    words: globalRegex(`${N} is due to start it in`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).up && getNodeSnapshot(now, node).leader === null,
+  },
+  {
+    words: globalRegex(`the server, ${N}, has just started and will not be ready`),
+    holds: ({ now }, node = '') =>
+      getNodeSnapshot(now, node).up &&
+      getNodeSnapshot(now, node).role === 'storeFollower' &&
+      [...now.nodes.keys()].filter((id) => id.startsWith('s')).join() === node,
+  },
+  {
+    words: globalRegex(`${N} is due to time out first`),
+    holds: (context, node = '') =>
+      getNodeSnapshot(context.now, node).up &&
+      getLiveMembers(context).every((id) => getNodeSnapshot(context.now, id).leader === null),
+  },
+  {
+    words: globalRegex(`^There is no master\\. After a restart, ${L} cannot vote`),
+    holds: (context, list = '') => {
+      const free = getLiveMembers(context).filter((id) => getNodeSnapshot(context.now, id).role !== 'waiting');
+      const isBarred = (id: string): boolean =>
+        getNodeSnapshot(context.now, id).up && getNodeSnapshot(context.now, id).role === 'waiting';
+      return everyListedNode(list, isBarred) && free.length < getMajoritySize(context);
+    },
+  },
+  {
+    words: globalRegex(`^There is no leader until a quorum joins ${N}, which won the vote`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).up && getNodeSnapshot(now, node).role === 'elected',
+  },
+  {
+    words: globalRegex(
+      `^There is no leader yet, but ${L} (?:is|are) proposing\\. Ballot (\\d+) needs (\\d+) acceptors, and only ${L} accepted`,
+    ),
+    holds: (context, askers = '', ballot, needed, list = '') => {
+      const { ids, now } = context;
+      const accepted = ids.map((id) => getNodeSnapshot(now, id).accepted ?? 0);
+      const asks = getLiveMembers(context).filter((id) => /^(preparing|accepting)$/.test(getNodeSnapshot(now, id).role));
+      return (
+        listMatchesNodes(askers, asks) &&
+        Number(needed) === getMajoritySize(context) &&
+        Number(ballot) === Math.max(...accepted) &&
+        listMatchesNodes(
+          list,
+          ids.filter((_, at) => accepted[at] === Number(ballot)),
+        )
+      );
+    },
+  },
+  {
+    words: globalRegex('A quorum requires (\\d+) nodes, but the cluster has only (\\d+) of'),
+    holds: (context, needed, up) =>
+      Number(needed) === getMajoritySize(context) &&
+      Number(up) === getLiveMembers(context).length &&
+      Number(up) < Number(needed),
+  },
+  {
+    words: globalRegex(`^There is no leader yet\\. A majority has accepted ${N}, but ${N} has not learned`),
+    holds: (context, value = '') => {
+      const ballots = context.ids.map((id) => getNodeSnapshot(context.now, id).accepted ?? 0);
+      const newest = ballots.filter((one) => one === Math.max(...ballots)).length;
+      return newest >= getMajoritySize(context) && !believesItIsLeader(context.now, value);
+    },
+  },
+  {
+    words: globalRegex(`^There is no leader because ${N}, which is first in the queue, is paused`),
+    holds: ({ now }, node = '') => getNodeSnapshot(now, node).paused && !isEstablishedLeader(now, node),
+  },
+  {
+    words: globalRegex(
+      `^There is no leader because ${N}’s lease lasts another .*, and the next candidate, ${N}, is paused`,
+    ),
+    holds: ({ now }, of = '', next = '') => !isEstablishedLeader(now, of) && getNodeSnapshot(now, next).paused,
+  },
+  { words: globalRegex('All nodes are down'), holds: (context) => getLiveMembers(context).length === 0 },
+];
+
+/** Claims about dead ends. */
+const deadEndClaims: readonly CaptionClaim[] = [
+  {
+    words: globalRegex(`^(?:The ring is broken at )?${N}(?:, so no election can| is down, and the other)`),
+    holds: (context, node = '') => !getNodeSnapshot(context.now, node).up && getClaimedLeaders(context).length === 0,
+  },
+  {
+    words: globalRegex('too few voters are (up|running)'),
+    holds: ({ now }, what) =>
+      (now.voters ?? []).some((group) => {
+        const able = group.filter(
+          (id) => getNodeSnapshot(now, id).up && (what === 'up' || !getNodeSnapshot(now, id).paused),
+        );
+        return able.length * 2 <= group.length;
+      }),
+  },
+  {
+    words: globalRegex('A network partition prevents the voters'),
+    holds: ({ now }) => now.voters !== null && now.cuts.size > 0,
+  },
+  {
+    words: globalRegex(`${N} can no longer reach a majority of the voters`),
+    holds: ({ was, now }, node = '') => isEstablishedLeader(was, node) && !isEstablishedLeader(now, node),
+  },
+  {
+    words: globalRegex('All (\\d+) (?:eligible nodes|servers) are down'),
+    holds: ({ now }, count) =>
+      [...now.nodes.keys()].filter((id) => !getNodeSnapshot(now, id).up).length >= Number(count),
+  },
+  {
+    words: globalRegex(
+      '[Oo]nly (\\d+) of (\\d+) nodes (?:is|are) (up|running)(?:, but|\\. A majority is) (\\d+)',
+    ),
+    holds: (context, count, total, what, needed) => {
+      const up = getLiveMembers(context).filter((id) => what === 'up' || !getNodeSnapshot(context.now, id).paused);
+      return (
+        up.length === Number(count) &&
+        context.ids.length === Number(total) &&
+        getMajoritySize(context) === Number(needed)
+      );
+    },
+  },
+  {
+    words: globalRegex(`[Ww]ith ${L} down[,.]`),
+    holds: ({ now }, list = '') => everyListedNode(list, (id) => !getNodeSnapshot(now, id).up),
+  },
+  {
+    words: globalRegex(`With ${L} (?:unavailable|paused),`),
+    holds: ({ now }, list = '') =>
+      everyListedNode(list, (id) => !getNodeSnapshot(now, id).up || getNodeSnapshot(now, id).paused),
+  },
+  {
+    words: globalRegex(`^No leader can be elected while ${N} is (down|paused)`),
+    holds: ({ now }, node = '', what = '') =>
+      what.startsWith('down') ? !getNodeSnapshot(now, node).up : getNodeSnapshot(now, node).paused,
+  },
+  {
+    words: globalRegex('[Oo]nly (\\d+) of (\\d+) servers (?:is|are) up(?:, but|\\. A majority is) (\\d+)'),
+    holds: ({ now }, count, total, needed) => {
+      const servers = [...now.nodes.keys()].filter((id) => id.startsWith('s'));
+      return (
+        servers.length === Number(total) &&
+        servers.filter((id) => getNodeSnapshot(now, id).up).length === Number(count) &&
+        Number(count) < Number(needed)
+      );
+    },
+  },
+  {
+    words: globalRegex('partition separates the servers|No live client can reach a server'),
+    holds: ({ now }) => now.cuts.size > 0,
+  },
+  { words: globalRegex('and some message types are blocked'), holds: () => true },
+  {
+    words: globalRegex('[Nn]o leader can be elected'),
+    holds: ({ now }) => now.seats.length === 0,
+  },
+  { words: globalRegex('cannot make progress'), holds: ({ now }) => now.seats.length === 0 },
+  {
+    words: globalRegex('[Nn]o side of the partition has a majority \\((\\d+) of'),
+    holds: (context, needed) => getLiveMembers(context).every((id) => countReachableNodes(context, id) < Number(needed)),
+  },
+  {
+    words: globalRegex('All live nodes are paused'),
+    holds: (context) => getLiveMembers(context).every((id) => getNodeSnapshot(context.now, id).paused),
+  },
+  {
+    words: globalRegex('No leader has been elected after (\\d+) attempts'),
+    holds: ({ now, record, events }, count) =>
+      now.seats.length === 0 &&
+      record.attempts.filter(({ event }) => event < events).length >= Number(count),
+  },
+  { words: globalRegex('and some network links are down'), holds: ({ now }) => now.cuts.size > 0 },
+  {
+    words: globalRegex(`^${N} is the leader, but the ring is partitioned`),
+    holds: ({ now }, node = '') => now.cuts.size > 0 && isEstablishedLeader(now, node),
+  },
+  {
+    words: globalRegex(`^${N} is the leader, but the ring is broken at ${N}`),
+    holds: ({ now }, node = '', down = '') => !getNodeSnapshot(now, down).up && isEstablishedLeader(now, node),
+  },
+  {
+    words: globalRegex(
+      `(?:restarts,|starts,|is the leader, but) ${L} (?:cannot complete an election|will have no leader|do(?:es)? not know that)\\.`,
+    ),
+    holds: (context, list = '') =>
+      listMatchesNodes(
+        list,
+        getLiveMembers(context).filter((id) => getNodeSnapshot(context.now, id).leader === null),
+      ),
+  },
+  {
+    words: globalRegex(`partitioned, but ${N} remains the leader\\. Although ${L} cannot reach it`),
+    holds: (context, node = '', list = '') =>
+      isEstablishedLeader(context.now, node) &&
+      everyListedNode(list, (id) => isCutOff(context, node, id) && getNodeSnapshot(context.now, id).leader === node),
+  },
+  {
+    words: globalRegex(
+      '[Nn]o events remain|All remaining events are on hold|The scenario has ended|The run stopped',
+    ),
+    holds: () => true,
+  },
+];
+
+/** Claims about the effects of commands. */
+const commandClaims: readonly CaptionClaim[] = [
+  {
+    words: globalRegex(
+      `^${L}(?:, the leader${FOR},|, which believed it was the leader,)? (?:crash(?:es)?|loses? power)`,
+    ),
+    holds: ({ was, now }, list = '') =>
+      everyListedNode(list, (id) => getNodeSnapshot(was, id).up && !getNodeSnapshot(now, id).up),
+  },
+  {
+    words: globalRegex(`^${N}, the leader${FOR},`),
+    holds: ({ was }, node = '', term) => isEstablishedLeader(was, node, term),
+  },
+  {
+    words: globalRegex(`^${N}, which believed it was the leader`),
+    holds: ({ was }, node = '') => believesItIsLeader(was, node) && !isEstablishedLeader(was, node),
+  },
+  {
+    words: globalRegex(`${N} loses its majority`),
+    holds: (context, node = '') =>
+      isEstablishedLeader(context.was, node) && !isEstablishedLeader(context.now, node) && countReachableNodes(context, node) < getMajoritySize(context),
+  },
+  {
+    words: globalRegex(`^${L} restarts?(?! and (?:immediately )?becomes)`),
+    holds: ({ was, now }, list = '') =>
+      everyListedNode(list, (id) => (!getNodeSnapshot(was, id).up && getNodeSnapshot(now, id).up) || getNodeSnapshot(was, id).up),
+  },
+  {
+    words: globalRegex(`^${L} (?:is|are) paused`),
+    holds: ({ now }, list = '') => everyListedNode(list, (id) => getNodeSnapshot(now, id).paused),
+  },
+  {
+    words: globalRegex(`^${L} resumes?\\b`),
+    holds: ({ was, now }, list = '') =>
+      everyListedNode(list, (id) => getNodeSnapshot(was, id).paused && !getNodeSnapshot(now, id).paused),
+  },
+  {
+    words: globalRegex(
+      `The network is partitioned into (\\[.*\\](?: \\(\\d+\\))?)(?:, but every side can still reach ${L})?`,
+    ),
+    holds: ({ now }, groups = '', between = '') =>
+      `${groups}${between}`.includes('…') ||
+      groups
+        .slice(1, -1)
+        .split(/\](?:,| and) \[/)
+        .every((group) => {
+          const [first = ''] = group.split(', ');
+          const near = [...now.nodes.keys()].filter(
+            (id) => !now.cuts.has(`${first}>${id}`) && !now.cuts.has(`${id}>${first}`),
+          );
+          return haveSameMembers([...group.split(', '), ...between.split(/, | and /).filter(Boolean)], near);
+        }),
+  },
+  { words: globalRegex('The network heals'), holds: ({ now }) => now.cuts.size === 0 },
+  {
+    words: globalRegex(`The link between ${N} and ${N} is (cut|restored)`),
+    holds: (context, a = '', b = '', what) =>
+      getCutDirections(context, a, b).every((isCut) => isCut === (what === 'cut')),
+  },
+  {
+    words: globalRegex(`The link from ${N} to ${N} is (cut|restored)`),
+    holds: (context, a = '', b = '', what) => getCutDirections(context, a, b)[0] === (what === 'cut'),
+  },
+  {
+    words: globalRegex(`^${L} can no longer communicate with ${L}`),
+    holds: (context, from = '', to = '') =>
+      everyListedNode(from, (a) => everyListedNode(to, (b) => getCutDirections(context, a, b).every(Boolean))),
+  },
+  {
+    words: globalRegex(`Links between ${L} are (cut|restored)`),
+    holds: ({ now, was }, list = '', what) =>
+      what === 'cut' ? now.cuts.size > 0 : now.cuts.size < was.cuts.size && list !== '',
+  },
+  {
+    words: globalRegex(`${N} (?:is no longer|steps down as) the leader${FOR}`),
+    holds: ({ was, now }, node = '', term) => isEstablishedLeader(was, node, term) && !isEstablishedLeader(now, node, term),
+  },
+  {
+    words: globalRegex(`${N} is no longer the leader.* does not know that yet`),
+    holds: ({ now }, node = '') => believesItIsLeader(now, node),
+  },
+  {
+    words: globalRegex(`${N} no longer believes it is the leader`),
+    holds: ({ was, now }, node = '') =>
+      believesItIsLeader(was, node) && !believesItIsLeader(now, node) && getNodeSnapshot(now, node).up,
+  },
+  {
+    words: globalRegex(`${N} has lost its leader`),
+    holds: ({ was, now }, node = '') => getNodeSnapshot(was, node).leader !== getNodeSnapshot(now, node).leader,
+  },
+  {
+    words: globalRegex(`^${L} (?:is|are) forced to suspect`),
+    holds: ({ now }, list = '') => everyListedNode(list, (id) => getNodeSnapshot(now, id).up),
+  },
+  {
+    words: globalRegex(`${N} (?:.*starts an election${FOR}|tries to become the leader)`),
+    holds: ({ record, events }, node, key) =>
+      record.attempts.some(
+        (one) => one.node === node && one.event < events && (key === '' || one.key === Number(key)),
+      ),
+  },
+  {
+    words: globalRegex(`${L} start elections at the same time`),
+    holds: ({ record, now }, list = '') =>
+      everyListedNode(list, (id) =>
+        record.attempts.some(
+          ({ event, node }) => node === id && record.after[event + 1]?.us === now.us,
+        ),
+      ),
+  },
+  {
+    words: globalRegex(`^The request to ${L} has no effect because (it is not the leader)?`),
+    holds: ({ was, now }, nodes = '', notLeader) =>
+      notLeader === '' || everyListedNode(nodes, (id) => !believesItIsLeader(was, id) || !believesItIsLeader(now, id)),
+  },
+  {
+    words: globalRegex(
+      [
+        '^(?:A client|From now on|The parameters change|All held events|An election begins|The run begins)',
+        "^(?:The (?:clocks|disks|disk writes) of|[ncs]\\d+'s (?:clock|disk))",
+        '^The .* message from [ncs]\\d+ to [ncs]\\d+ (?:is (?:dropped|delayed|duplicated|released)|arrives)',
+        'no longer (?:on hold|blocked)|is forced to expire|receives? the command|(?:is|are) now down',
+        ...Object.values(SKIP_REASONS).map(({ sentence }) => `^${sentence}$`),
+      ].join('|'),
+    ),
+    holds: ({ step }) =>
+      step === null || step.event.kind === 'command' || step.event.kind === 'timer',
+  },
+];
+
+export const generalCaptionClaims: readonly CaptionClaim[] = [...leadershipClaims, ...stateClaims, ...deadEndClaims, ...commandClaims];

@@ -1,0 +1,41 @@
+/** A minimal English translator that replaces i18next in tests. */
+import { narrationTexts } from '../narrationTexts';
+import { NARRATION_NAMESPACE } from '../phraseFormat';
+import type { Translate, PhraseValues } from '../phraseFormat';
+
+/**
+ * Fills in the `{{name}}` placeholders of a template. Placeholders without a value are left
+ * unchanged.
+ */
+export function fillTemplate(template: string, values: PhraseValues): string {
+  return template.replaceAll(/\{\{\s*(\w+)\s*\}\}/g, (all, name: string) => {
+    const value = values[name];
+    return value === undefined ? all : String(value);
+  });
+}
+
+/**
+ * Creates a translator that looks up narration keys in the narration texts and all other keys in
+ * `presentationTexts`. An unknown key is returned as is.
+ */
+export function createTestTranslator(presentationTexts: { readonly [key: string]: string }): Translate {
+  return (key, values) => {
+    const prefix = `${NARRATION_NAMESPACE}:`;
+    const isNarrationKey = key.startsWith(prefix);
+    const template = findPluralTemplate(isNarrationKey ? narrationTexts : presentationTexts, isNarrationKey ? key.slice(prefix.length) : key, values);
+    return fillTemplate(template ?? key, values);
+  };
+}
+
+/**
+ * Returns the template for a key, preferring its i18next plural form (`_one` or `_other`) if there
+ * is a count.
+ */
+function findPluralTemplate(
+  texts: { readonly [key: string]: string },
+  key: string,
+  { count }: PhraseValues,
+): string | undefined {
+  if (count === undefined) return texts[key];
+  return texts[`${key}_${count === 1 ? 'one' : 'other'}`] ?? texts[key];
+}

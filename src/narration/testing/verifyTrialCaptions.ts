@@ -1,0 +1,132 @@
+/**
+ * Test helper that generates all captions of one random run (event sentences, key events, cluster
+ * state and dead ends) and verifies them against an independent record of the run.
+ */
+import { selectVariant } from '../../engine/variants';
+import type { Algorithm, Phrase, Step } from '../../engine/protocol';
+import type { FuzzTrial } from '../../fuzz/generateTrial';
+import { generateTrial } from '../../fuzz/generateTrial';
+import { getCandidateIds } from '../../scenario/nodeList';
+import { getKeyEvents } from '../keyEventList';
+import { findDeadEnd } from '../deadEnd';
+import { describeLeadershipObstacle } from '../obstaclePhrase';
+import { describeLeaderConflict } from '../leaderConflict';
+import { describeInitialLeader, explainLeadershipStatus } from '../leadershipStatus';
+import { describeClusterState } from '../statePhrase';
+import { describeStep } from '../stepSentence';
+import { createTestTranslator } from './testTranslator';
+import { formatPhrase } from '../phraseFormat';
+import type { ClaimContext } from './captionClaim';
+import { verifyClaims } from './captionClaim';
+import { createGenericStepClaims } from './genericStepClaims';
+import { generalCaptionClaims } from './generalCaptionClaims';
+import { getAlgorithmClaims } from './algorithmClaims';
+import { PredictionChecker } from './predictionChecker';
+import { RecordedRun } from './recordedRun';
+import { IndependentRunRecord } from './independentRunRecord';
+
+/** The result of verifying the captions of one run. */
+export interface CaptionVerificationResult {
+  readonly wrong: readonly string[];
+  /** Sentences that matched no claim, and so could not be verified. */
+  readonly unchecked: readonly string[];
+  readonly sentences: number;
+  readonly claims: number;
+  /** Template keys of the verified captions. */
+  readonly keys: ReadonlySet<string>;
+}
+
+/**
+ * Rewrites a caption before it is verified, for example to inject an error that the checks must
+ * detect.
+ */
+export type CaptionTransform = (sentence: Phrase, text: string) => string;
+
+const MAX_EVENTS = 500;
+/** The cluster state is described and verified once per this many events. */
+const STATE_CHECK_INTERVAL = 7;
+
+const trialCache = new WeakMap<Algorithm, Map<string, FuzzTrial>>();
+
+/**
+ * Returns the random trial for a seed. Cached, because generating a trial takes as long as running
+ * it and some are verified several times.
+ */
+function getTrial(algorithm: Algorithm, seed: string): FuzzTrial {
+  const known = trialCache.get(algorithm) ?? new Map<string, FuzzTrial>();
+  trialCache.set(algorithm, known);
+  const trial = known.get(seed) ?? generateTrial(algorithm, seed, { disks: true });
+  known.set(seed, trial);
+  return trial;
+}
+
+/** Verifies every caption of the random run with this seed. */
+export function verifyTrialCaptions(
+  algorithm: Algorithm,
+  seed: string,
+  transform: CaptionTransform = (_sentence, text) => text,
+): CaptionVerificationResult {
+  const { scenario } = getTrial(algorithm, seed);
+  const ids = getCandidateIds(scenario.nodes);
+  // Read ranks from the run, because a scenario may assign them at random.
+  const rank = (id: string): number => run.kernel.view.node(id).priority;
+  const translate = createTestTranslator(selectVariant(algorithm, scenario.params).presentation.texts.en);
+  const record = new IndependentRunRecord();
+  const wrong: string[] = [];
+  const unchecked: string[] = [];
+  const keys = new Set<string>();
+  let sentences = 0;
+  let claims = 0;
+  const getMessageFate = ({ step }: ClaimContext): string =>
+    step === null ? '' : run.trace.sent(step.event.message ?? 0).fate;
+  const algorithmChecks = getAlgorithmClaims(algorithm.id, String(scenario.params?.['variant']));
+  const stepChecks = createGenericStepClaims(getMessageFate);
+  const verify = (sentence: Phrase, from: number, events: number, step: Step | null): void => {
+    const was = record.after[from];
+    const now = record.after[events];
+    if (was === undefined || now === undefined) throw new Error(`nothing is known of ${from}`);
+    const text = transform(sentence, formatPhrase(sentence, translate));
+    const context: ClaimContext = { record, was, now, events, step, ids, rank };
+    // A presentation's sentences about the cluster state are checked with the general claims.
+    const isOwn = step === null || sentence.key.startsWith('narration:');
+    const general = step === null || step.event.kind === 'command' ? generalCaptionClaims : stepChecks;
+    const { found, wrong: errors } = verifyClaims(isOwn || step === null ? general : algorithmChecks, text, context);
+    keys.add(sentence.key);
+    sentences++;
+    claims += found;
+    wrong.push(...errors.map((error) => `${seed} event ${from}: ${error}`));
+    if (found === 0) unchecked.push(`${sentence.key}: ${text}`);
+  };
+  let lastUs = 0;
+  const run: RecordedRun = new RecordedRun(scenario, algorithm, (step) => {
+    const { number, us } = step.event;
+    // Verify the state at a timestamp only once it is final, when the first event of a later
+    // timestamp arrives.
+    if (us > lastUs && number > 0) verify(describeClusterState(run, lastUs), number - 1, number, null);
+    lastUs = us;
+    record.recordStep(step, run.trace, run.facts);
+    verify(describeStep(step, run), number, number + 1, step);
+    const began = describeInitialLeader(run);
+    if (began !== null) verify(began, number, number + 1, null);
+    if (number % STATE_CHECK_INTERVAL !== 0) return;
+    const conflict = describeLeaderConflict(run, number + 1);
+    if (conflict !== null) verify(conflict, number, number + 1, null);
+    const stuck = findDeadEnd(run);
+    if (stuck !== null) verify(stuck.phrase, number, number + 1, null);
+    verify(explainLeadershipStatus(run), number, number + 1, null);
+    const blocker = describeLeadershipObstacle(run);
+    if (blocker === null) return;
+    verify(blocker, number, number + 1, null);
+    predictions.recordPrediction(formatPhrase(blocker, translate), us, number + 1);
+  });
+  const predictions = new PredictionChecker(run.algorithm.presentation.periods(run.params).routineUs / 2 + 1000);
+  for (let events = 0; events < MAX_EVENTS && run.kernel.step(); events++);
+  for (const keyEvent of getKeyEvents(run).all) {
+    if (keyEvent.kind !== 'ended' && keyEvent.kind !== 'broken') {
+      verify(keyEvent.phrase, keyEvent.event, keyEvent.until, null);
+    }
+  }
+  const isCommand = (event: number): boolean => run.trace.kind(event) === 'command';
+  wrong.push(...predictions.findFailures(record, isCommand).map((error) => `${seed}: ${error}`));
+  return { wrong, unchecked, sentences, claims, keys };
+}

@@ -1,0 +1,97 @@
+/**
+ * Adapts an algorithm's properties for use when it runs as a protocol layer inside another
+ * algorithm. The same checkers run on the layer's view of each step.
+ */
+import { getHostNodes, getEmbeddedStep, getEmbeddedWorld } from '../engine/embeddedView';
+import type { LayerEmbedding } from '../engine/embeddedView';
+import type { RaftState } from '../algorithms/raft/protocol/types';
+import type { Fact, WorldView } from '../engine/protocol';
+import type { Checker, Property, RunInfo, StepFilter } from './types';
+
+/**
+ * Role and leadership facts describe the host node, so they are hidden from the embedded layer's
+ * checkers.
+ */
+const HOST_FACT_TYPES: readonly Fact['fact'][] = ['role', 'belief', 'attempt', 'seated', 'unseated'];
+
+const isHostFact = ({ fact }: Fact): boolean => HOST_FACT_TYPES.includes(fact);
+
+function checker(property: Property, run: RunInfo, embedding: LayerEmbedding): Checker {
+  let started: Checker | null = null;
+  const initialMarks: unknown[] = [];
+  // The checker starts lazily, because the hosts are known only from the world. A mark taken
+  // earlier rewinds to the checker's initial state.
+  const getChecker = (world: WorldView): Checker => {
+    if (started === null) {
+      started = property.start({ ...run, candidates: getHostNodes(world, embedding) });
+      initialMarks.push(started.mark());
+    }
+    return started;
+  };
+  const { judge, assumed, occurred, remark } = property.start({ ...run, candidates: [] });
+  return {
+    see: (step, facts) => {
+      const layerFacts = facts.length === 0 ? facts : facts.filter((fact) => !isHostFact(fact));
+      const layerStep = getEmbeddedStep(step, embedding);
+      // Most steps of a service do not involve the embedded layer, so the checker can skip them.
+      const isIrrelevant = layerStep.event.kind === 'arrive' && layerFacts.length === 0 && !step.byHand;
+      const checker = getChecker(step.world);
+      return isIrrelevant && step.params === run.params ? null : checker.see(layerStep, layerFacts);
+    },
+    ...(judge && {
+      judge: (world, faultStats) => getChecker(world).judge?.(getEmbeddedWorld(world, embedding), faultStats) ?? null,
+    }),
+    ...(assumed && {
+      assumed: (faultStats, world) =>
+        getChecker(world).assumed?.(faultStats, getEmbeddedWorld(world, embedding)) ?? { held: true, why: '' },
+    }),
+    ...(occurred && { occurred: () => started?.occurred?.() === true }),
+    ...(remark && {
+      remark: (world, faultStats) => getChecker(world).remark?.(getEmbeddedWorld(world, embedding), faultStats) ?? '',
+    }),
+    mark: () => started?.mark() ?? null,
+    rewind: (mark) => {
+      if (started !== null) started.rewind(mark ?? initialMarks[0]);
+    },
+  };
+}
+
+/**
+ * Wraps properties for an embedded layer, and prefixes their IDs with its name, as in `raft:R1`.
+ */
+export function embedProperties(
+  properties: readonly Property[],
+  embedding: LayerEmbedding,
+): readonly Property[] {
+  // Properties that shared a filter still share one.
+  const filters = new Map<StepFilter, StepFilter>();
+  const embedFilter = (filter: StepFilter): StepFilter => {
+    const outer = filters.get(filter) ?? ((step, facts) => filter(getEmbeddedStep(step, embedding), facts));
+    filters.set(filter, outer);
+    return outer;
+  };
+  return properties.map((property) => ({
+    ...property,
+    ...(property.subscribesTo && { subscribesTo: embedFilter(property.subscribesTo) }),
+    id: `${embedding.part}:${property.id}`,
+    start: (run) => checker(property, run, embedding),
+  }));
+}
+
+/**
+ * Describes Raft as the second protocol layer of nodes of this kind. Must match Raft's own
+ * embedding definition.
+ */
+export function createRaftEmbedding(kind: string): LayerEmbedding {
+  return {
+    kind,
+    part: 'raft',
+    place: 1,
+    asked: ['CR1', 'CR2', 'CR3'],
+    roleOf: (state) => (state as RaftState).role,
+    beliefOf: (state) => {
+      const { leaderHint, stable } = state as RaftState;
+      return { leader: leaderHint, attempt: leaderHint === null ? null : stable.currentTerm };
+    },
+  };
+}

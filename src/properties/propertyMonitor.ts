@@ -1,0 +1,190 @@
+/**
+ * Runs all property checkers on each new step of a run and reports their results. Only the first
+ * violation of each property is kept, because it shows the cause.
+ */
+import type { Fact, Step, Micros, WorldView } from '../engine/protocol';
+import { INACTIVE } from './inactive';
+import { FaultStatsTracker } from './faultStats';
+import type { SendLookup } from './faultStats';
+import type {
+  AssumptionStatus,
+  Violation,
+  Checker,
+  PropertyResult,
+  Property,
+  PropertyKind,
+  RunInfo,
+  StepFilter,
+} from './types';
+import { getVerdict } from './verdict';
+
+interface RunningChecker {
+  readonly property: Property;
+  readonly checker: Checker;
+  /** The checker's `see`. Checkers differ in shape, which makes looking it up at every event slow. */
+  readonly see: Checker['see'];
+  breach: Violation | null;
+  /** The excluded fault that had occurred by the time of the violation; empty if none. */
+  excuse: string;
+}
+
+/** The checkers that share a filter. */
+interface Subscription {
+  readonly filter: StepFilter | undefined;
+  readonly subscribers: readonly RunningChecker[];
+}
+
+/** A snapshot of all checkers that `rewind` can restore. */
+export interface PropertyMonitorMark {
+  readonly checkers: readonly unknown[];
+  readonly breaches: readonly (Violation | null)[];
+  readonly excuses: readonly string[];
+  readonly ledger: ReturnType<FaultStatsTracker['mark']>;
+  readonly facts: number;
+}
+
+/** Property kinds that a single run can decide. The others need many seeds. */
+const PER_RUN_KINDS: readonly PropertyKind[] = ['MUST', 'IF', 'COUNT'];
+
+export function isCheckedPerRun({ kind }: Property): boolean {
+  return PER_RUN_KINDS.includes(kind);
+}
+
+/** Shared by the many events that emit no facts. */
+const NO_FACTS: readonly Fact[] = [];
+
+export class PropertyMonitor {
+  private readonly running: readonly RunningChecker[];
+  private readonly subscriptions: readonly Subscription[];
+  private readonly faultTracker: FaultStatsTracker;
+  private facts = 0;
+
+  constructor(
+    run: RunInfo,
+    clockPpm: readonly number[],
+    properties: readonly Property[],
+    private readonly sends: SendLookup,
+  ) {
+    this.faultTracker = new FaultStatsTracker(clockPpm);
+    this.running = properties.filter(isCheckedPerRun).map((property) => {
+      const checker = property.start(run);
+      return { property, checker, see: checker.see, breach: null, excuse: '' };
+    });
+    const active = this.running.filter(({ checker }) => checker !== INACTIVE);
+    const filters = new Set(active.map(({ property }) => property.subscribesTo));
+    this.subscriptions = [...filters].map((filter) => ({
+      filter,
+      subscribers: active.filter(({ property }) => property.subscribesTo === filter),
+    }));
+  }
+
+  /** Checks one step. `facts` holds all facts of the run so far. */
+  see(step: Step, facts: readonly Fact[]): void {
+    const newFacts = facts.length === this.facts ? NO_FACTS : facts.slice(this.facts);
+    this.facts = facts.length;
+    this.faultTracker.see(step, newFacts, this.sends);
+    for (const { filter, subscribers } of this.subscriptions) {
+      if (filter === undefined || filter(step, newFacts)) this.check(subscribers, step, newFacts);
+    }
+  }
+
+  private check(subscribers: readonly RunningChecker[], step: Step, newFacts: readonly Fact[]): void {
+    for (const one of subscribers) {
+      // Only the first violation is kept, so skip a checker that has found one.
+      if (one.breach !== null) continue;
+      const found = one.see(step, newFacts);
+      if (found === null) continue;
+      one.breach = capitalizeReason(found, step.world);
+      // Only faults that occurred before the violation can excuse it.
+      one.excuse = this.findUnmetAssumption(one.property, step.event.us);
+    }
+  }
+
+  /** Returns the violations so far, in event order. */
+  breaches(): readonly { readonly property: Property; readonly breach: Violation }[] {
+    const found: { property: Property; breach: Violation }[] = [];
+    for (const { property, breach } of this.running)
+      if (breach !== null) found.push({ property, breach });
+    return found.sort((a, b) => a.breach.event - b.breach.event);
+  }
+
+  /**
+   * Evaluates every applicable property at time `us`. `oldestUs` is the send time of the oldest
+   * message in flight, or null if there is none.
+   */
+  findings(world: WorldView, us: Micros, oldestUs: Micros | null): readonly PropertyResult[] {
+    const faultStats = this.faultTracker.at(us, oldestUs);
+    const results: PropertyResult[] = [];
+    for (const { property, checker, breach: recorded, excuse } of this.running) {
+      const breach = recorded ?? capitalizeReason(checker.judge?.(world, faultStats, us) ?? null, world);
+      if (breach === null && checker.occurred?.() === false) continue;
+      const assumed =
+        property.kind === 'MUST'
+          ? toAssumptionStatus(recorded === null ? this.findUnmetAssumption(property, us) : excuse)
+          : (checker.assumed?.(faultStats, world, us) ?? toAssumptionStatus(''));
+      const remark = checker.remark?.(world, faultStats, us) ?? '';
+      results.push({
+        id: property.id,
+        kind: property.kind,
+        verdict: getVerdict(property, breach, assumed),
+        assumed: assumed.held,
+        claim: property.claim,
+        assumes: property.assumes,
+        breach,
+        ...(recorded === null && breach !== null && { isOfNow: true as const }),
+        unmet: assumed.why,
+        why: formatVerdictReason(breach, assumed, remark),
+      });
+    }
+    return results;
+  }
+
+  /**
+   * Describes a fault up to `us` that the property's source excludes; returns '' if there was none.
+   */
+  private findUnmetAssumption({ unless }: Property, us: Micros): string {
+    return unless === undefined ? '' : unless(this.faultTracker.at(us));
+  }
+
+  mark(): PropertyMonitorMark {
+    return {
+      checkers: this.running.map((one) => one.checker.mark()),
+      breaches: this.running.map((one) => one.breach),
+      excuses: this.running.map((one) => one.excuse),
+      ledger: this.faultTracker.mark(),
+      facts: this.facts,
+    };
+  }
+
+  rewind(mark: PropertyMonitorMark): void {
+    this.running.forEach((one, index) => {
+      one.checker.rewind(mark.checkers[index]);
+      one.breach = mark.breaches[index] ?? null;
+      one.excuse = mark.excuses[index] ?? '';
+    });
+    this.faultTracker.rewind(mark.ledger);
+    this.facts = mark.facts;
+  }
+}
+
+/** Capitalizes the violation's reason, unless it begins with a node name. */
+function capitalizeReason(breach: Violation | null, { ids }: WorldView): Violation | null {
+  if (breach === null) return null;
+  const [first = ''] = /^[^ ,:’]+/.exec(breach.why) ?? [];
+  if (ids.includes(first)) return breach;
+  return { ...breach, why: breach.why.charAt(0).toUpperCase() + breach.why.slice(1) };
+}
+
+/** An empty reason means that the assumptions held. */
+function toAssumptionStatus(why: string): AssumptionStatus {
+  return { held: why === '', why };
+}
+
+/**
+ * Formats the reason for a verdict: the violation, the unmet assumption, or why the property holds
+ * trivially.
+ */
+function formatVerdictReason(breach: Violation | null, assumed: AssumptionStatus, remark: string): string {
+  if (breach === null) return assumed.held ? remark : assumed.why;
+  return assumed.held || assumed.why === '' ? breach.why : `${breach.why}; ${assumed.why}`;
+}

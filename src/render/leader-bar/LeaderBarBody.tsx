@@ -1,0 +1,213 @@
+/**
+ * The static layers of the leader bar: leaderless gaps, leadership periods, self-declared leaders,
+ * key event markers and the time axis. The components use no hooks, so exported images share this
+ * code with the page.
+ */
+import type { ReactNode } from 'react';
+import type { Micros, Phrase } from '../../engine/protocol';
+import { placeSelfDeclaredLeaderLabels } from '../../scene/leader-bar/selfDeclaredLeaders';
+import type { LeaderOverlap } from '../../scene/leader-bar/leaderBarTypes';
+import { MARKER_ICON_WIDTH_PX } from '../../scene/leader-bar/leaderBarLayout';
+import type { LeaderBarLayout } from '../../scene/leader-bar/leaderBarTypes';
+import { KeyEventIcon } from './KeyEventIcon';
+
+/**
+ * Vertical positions within the leader bar, in px from the top. Belief lines take two 4 px rows
+ * above the band.
+ */
+export interface LeaderBarRowLayout {
+  readonly band: number;
+  readonly bandHeight: number;
+  /** Vertical center of the key event markers. */
+  readonly marks: number;
+  /** Baseline of the axis labels. */
+  readonly axis: number;
+  readonly height: number;
+}
+
+export const COMPACT_LEADER_BAR_ROWS: LeaderBarRowLayout = { band: 8, bandHeight: 15, marks: 30, axis: 47, height: 48 };
+export const TALL_LEADER_BAR_ROWS: LeaderBarRowLayout = { band: 9, bandHeight: 22, marks: 39, axis: 59, height: 60 };
+
+/** Translation and time formatting functions for the leader bar's text. */
+export interface LeaderBarFormatters {
+  readonly t: (key: string, values?: { readonly [name: string]: string | number }) => string;
+  readonly say: (phrase: Phrase) => string;
+  readonly instant: (us: Micros) => string;
+  readonly axis: (us: Micros) => string;
+}
+
+export interface LeaderBarLayerProps {
+  readonly picture: LeaderBarLayout;
+  readonly rows: LeaderBarRowLayout;
+  readonly words: LeaderBarFormatters;
+}
+
+interface LeaderBarBodyProps extends LeaderBarLayerProps {
+  /** The playhead time. Periods that end at or before it are described in the past tense. */
+  readonly atUs: Micros;
+  /** The time up to which the duration of an ongoing period is measured. */
+  readonly countedUs: Micros;
+}
+
+/** Renders leaderless gaps, leadership periods, rapid leader changes and belief lines. */
+export function LeaderBarBody({ picture, rows, words, atUs, countedUs }: LeaderBarBodyProps): ReactNode {
+  const { t } = words;
+  const formatDuration = ({ fromUs, toUs }: Pick<LeaderBarLayout['gaps'][number], 'fromUs' | 'toUs'>) =>
+    words.instant((toUs ?? countedUs) - fromUs);
+  // Picks the past-tense text key for a period that has ended. A leadership period that another one
+  // overlaps is drawn in pieces, and no piece is in the past until the whole period is.
+  const getTenseSuffix = (toUs: number | null): string => (toUs !== null && toUs <= atUs ? 'Then' : '');
+  const { band, bandHeight } = rows;
+  const formatLeadershipTooltip = ({ node, fromUs, toUs }: LeaderBarLayout['bands'][number]): string => {
+    const from = words.instant(fromUs);
+    return toUs === null
+      ? t('strip.reignOn', { node, from })
+      : t('strip.reign', { node, from, to: words.instant(toUs) });
+  };
+  const formatOverlapLabel = ({ nodes, outdated, said, toUs }: Omit<LeaderOverlap, 'x'>): string => {
+    const [node = '', ...old] = nodes.toReversed();
+    if (outdated)
+      return said ? t(`strip.leadsOver${getTenseSuffix(toUs)}`, { node, old: old.join(', ') }) : node;
+    return said ? t(`strip.lead${getTenseSuffix(toUs)}`, { nodes: nodes.join(', ') }) : nodes.join(', ');
+  };
+  return (
+    <>
+      {picture.gaps.map(({ x, width, said, ...gap }) => (
+        <g key={`gap ${gap.fromUs}`} data-tip={t('strip.gap', { span: formatDuration(gap) })}>
+          <rect
+            className="strip__gap"
+            x={x}
+            y={band}
+            width={width}
+            height={bandHeight}
+            fill="url(#strip-hatch)"
+          />
+          {said && (
+            <text className="strip__nobody" x={x + 6} y={band + bandHeight / 2 + 4.5}>
+              {t(`strip.nobody${getTenseSuffix(gap.toUs)}`)}
+            </text>
+          )}
+        </g>
+      ))}
+      {picture.bands.map((leaderBand) => {
+        const { node, attempt, x, width, row, rows: shared, tint, pattern, label, said } = leaderBand;
+        const height = bandHeight / shared;
+        const box = { x, y: band + row * height, width, height };
+        return (
+          <g key={`${node} ${attempt} ${x} ${row}`} data-tip={formatLeadershipTooltip(leaderBand)}>
+            <rect {...box} className={`strip__reign strip__reign--${tint}`} />
+            {pattern > 0 && <rect {...box} fill={`url(#strip-pattern-${pattern})`} />}
+            <rect {...box} className="strip__rim" />
+            {label !== null && shared === 1 && (
+              <text className="strip__name" x={x + 6} y={box.y + height / 2 + 4.5}>
+                {said ? t(`strip.leads${getTenseSuffix(leaderBand.toUs)}`, { node: label }) : label}
+              </text>
+            )}
+          </g>
+        );
+      })}
+      {picture.shared.map(({ x, ...shared }) => (
+        <text
+          key={`shared ${x}`}
+          className="strip__nobody strip__shared"
+          x={x + 8}
+          y={band + bandHeight / 2 + 4.5}
+        >
+          {formatOverlapLabel(shared)}
+        </text>
+      ))}
+      {picture.crowds.map(({ x, width, count }) => (
+        <g key={`crowd ${x}`} data-tip={t('strip.crowd', { count })}>
+          <rect className="strip__crowd" x={x} y={band} width={width} height={bandHeight} />
+          <rect x={x} y={band} width={width} height={bandHeight} fill="url(#strip-pattern-crowd)" />
+        </g>
+      ))}
+      {picture.lines.map(({ node, x, width, down, row }) => (
+        <rect
+          key={`line ${node} ${x}`}
+          className={down ? 'strip__belief--down' : 'strip__belief'}
+          x={x}
+          y={row * 4}
+          width={width}
+          height={3}
+          data-tip={t(down ? 'strip.believed' : 'strip.believes', { node })}
+          {...(down && { fill: 'url(#strip-hatch)' })}
+        />
+      ))}
+    </>
+  );
+}
+
+export function LeaderBarEventMarkers({ picture, rows, words }: LeaderBarLayerProps): ReactNode {
+  const { t, say } = words;
+  return (
+    <>
+      {picture.marks.map(({ x, signs, moments: members }) => {
+        const first = members.find(({ kind }) => kind === signs[0]?.kind) ?? members[0]!;
+        const kinds = signs.map(({ kind, count }) =>
+          t('strip.mark', { count, kind: t(`strip.${kind}`) }),
+        );
+        const tip = members.length === 1 ? say(first.phrase) : kinds.join(', ');
+        const width = 18 + (signs.at(-1)?.dx ?? 0);
+        return (
+          <g key={`${x} ${first.event}`} transform={`translate(${x} ${rows.marks})`} data-tip={tip}>
+            <rect x={-9} y={-7} width={width} height={15} fill="transparent" />
+            {signs.map(({ kind, look, count, dx, counted }) => (
+              <g key={kind}>
+                <KeyEventIcon look={look} x={dx} />
+                {counted && (
+                  <text className="strip__count" x={dx + MARKER_ICON_WIDTH_PX - 3} y={4.5}>
+                    ×{count}
+                  </text>
+                )}
+              </g>
+            ))}
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+export function LeaderBarTimeAxis({ picture, rows, words }: LeaderBarLayerProps): ReactNode {
+  return (
+    <>
+      {picture.ticks.map(({ x, us }) => (
+        <text
+          key={us}
+          className="strip__tick"
+          x={Math.max(2, x)}
+          y={rows.axis}
+          textAnchor={us === 0 ? 'start' : 'middle'}
+        >
+          {words.axis(us)}
+        </text>
+      ))}
+    </>
+  );
+}
+
+interface SelfDeclaredLeaderLabelsProps extends LeaderBarLayerProps {
+  /** X coordinates of the end of the simulated part of the run and of the playhead, in px. */
+  readonly knownX: number;
+  readonly headX: number;
+}
+
+/**
+ * Labels nodes that believe they lead but are not the established leader. Each label goes inside
+ * the actual leader's band, after its name, if it fits.
+ */
+export function SelfDeclaredLeaderLabels({ picture, rows, words, knownX, headX }: SelfDeclaredLeaderLabelsProps): ReactNode {
+  const middle = rows.band + rows.bandHeight / 2;
+  return placeSelfDeclaredLeaderLabels(picture.lines, picture.bands, knownX).map(({ node, x, endX }) => (
+    <text
+      key={`${node} ${x}`}
+      className="strip__also"
+      x={x}
+      y={middle + 4.5}
+      opacity={x > headX ? 0.45 : 1}
+    >
+      {words.t(endX <= headX ? 'strip.believesThen' : 'strip.believes', { node })}
+    </text>
+  ));
+}

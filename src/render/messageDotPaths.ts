@@ -1,0 +1,147 @@
+/**
+ * SVG path data for small message marks: shaped dots, ticks for routine messages, and trails. The
+ * strings can be concatenated, so all marks of one style share one path element.
+ */
+import type { MessageShape } from '../engine/protocol';
+import type { MessageMark, Point } from '../scene/types';
+import { roundToTenth } from './svgElements';
+
+const n = roundToTenth;
+
+/**
+ * Outlines relative to their center, cached by style, size and angle. The same few angles recur in
+ * every frame.
+ */
+const pathCache = new Map<string, Map<number, Map<number, string>>>();
+/** Cache limit per style and size. */
+const MAX_CACHED_ANGLES = 4000;
+
+function getCachedPath<L extends string>(
+  style: L,
+  size: number,
+  angle: number,
+  make: (style: L, angle: number, size: number) => string,
+): string {
+  let sizes = pathCache.get(style);
+  if (sizes === undefined) pathCache.set(style, (sizes = new Map()));
+  let angles = sizes.get(size);
+  if (angles === undefined) sizes.set(size, (angles = new Map()));
+  let d = angles.get(angle);
+  if (d === undefined) {
+    if (angles.size > MAX_CACHED_ANGLES) angles.clear();
+    angles.set(angle, (d = make(style, angle, size)));
+  }
+  return d;
+}
+
+/**
+ * Vertices of each dot as [along, across] the direction of travel, in fractions of the dot's size.
+ * Null ends a subpath.
+ */
+const DOT_VERTICES: { readonly [S in MessageShape]: readonly (readonly [number, number] | null)[] } = {
+  request: [
+    [0.62, 0],
+    [-0.48, 0.48],
+    [-0.28, 0],
+    [-0.48, -0.48],
+  ],
+  grant: [
+    [0.62, 0],
+    [0.22, 0.38],
+    [-0.12, 0.43],
+    [-0.4, 0.2],
+    [-0.4, -0.2],
+    [-0.12, -0.43],
+    [0.22, -0.38],
+  ],
+  refusal: [[0.4, 0.4], [-0.4, -0.4], null, [0.4, -0.4], [-0.4, 0.4], null],
+  announce: [
+    [0.62, 0],
+    [0, 0.46],
+    [-0.5, 0],
+    [0, -0.46],
+  ],
+  answer: [
+    [0.55, 0],
+    [0.2, 0.32],
+    [-0.36, 0.32],
+    [-0.36, -0.32],
+    [0.2, -0.32],
+  ],
+  routine: [
+    [0.55, 0],
+    [0.2, 0.32],
+    [-0.36, 0.32],
+    [-0.36, -0.32],
+    [0.2, -0.32],
+  ],
+};
+
+function buildRelativeDotPath(shape: MessageShape, angle: number, size: number): string {
+  const c = Math.cos(angle) * size;
+  const s = Math.sin(angle) * size;
+  let d = '';
+  let fromX = 0;
+  let fromY = 0;
+  let startsSubpath = true;
+  for (const corner of DOT_VERTICES[shape]) {
+    if (corner === null) {
+      startsSubpath = true;
+      continue;
+    }
+    const x = n(corner[0] * c - corner[1] * s);
+    const y = n(corner[0] * s + corner[1] * c);
+    d += `${startsSubpath ? 'm' : 'l'}${n(x - fromX)} ${n(y - fromY)}`;
+    fromX = x;
+    fromY = y;
+    startsSubpath = false;
+  }
+  return startsSubpath ? d : `${d}z`;
+}
+
+/** Dot size in legends and lists, in px. */
+const LEGEND_DOT_SIZE = 11;
+
+/**
+ * Builds the small shape that replaces a message pill when no label fits. The shape points in the
+ * direction of travel.
+ */
+export function buildMessageDotPath(
+  shape: MessageShape,
+  x: number,
+  y: number,
+  angle: number,
+  size = LEGEND_DOT_SIZE,
+): string {
+  return `M${n(x)} ${n(y)}${getCachedPath(shape, size, angle, buildRelativeDotPath)}`;
+}
+
+/**
+ * Builds the short stroke that represents a routine request, aligned with its direction of travel.
+ */
+export function buildMessageTickPath(x: number, y: number, angle: number, length: number): string {
+  return `M${n(x)} ${n(y)}${getCachedPath('tick', length, angle, buildRelativeTickPath)}`;
+}
+
+function buildRelativeTickPath(_: string, angle: number, length: number): string {
+  const c = Math.cos(angle) * length;
+  const s = Math.sin(angle) * length;
+  return `m${n(-c / 2)} ${n(-s / 2)}l${n(c)} ${n(s)}`;
+}
+
+function buildLinePath(from: Point, x: number, y: number): string {
+  return `M${n(from.x)} ${n(from.y)}L${n(x)} ${n(y)}`;
+}
+
+/** Builds the line behind a message, `px` long. Pass Infinity to reach back to the sender. */
+export function buildMessageTrailPath({ leaves, lineX, lineY, angle }: MessageMark, px: number): string {
+  if (px === Infinity) return buildLinePath(leaves, lineX, lineY);
+  const x = lineX - Math.cos(angle) * px;
+  const y = lineY - Math.sin(angle) * px;
+  return buildLinePath({ x, y }, lineX, lineY);
+}
+
+/** Builds the line ahead of a message, up to the receiver or to the partition that blocks it. */
+export function buildRemainingRoutePath({ aim, lineX, lineY }: MessageMark): string {
+  return buildLinePath(aim, lineX, lineY);
+}

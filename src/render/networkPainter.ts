@@ -1,0 +1,216 @@
+/**
+ * Paints the network: the cluster circle, group tints, the partition gap, links and the partition
+ * tool's stroke. All links in one state share a path, which is rewritten only when the links
+ * change.
+ */
+import { getLaneNormal } from '../scene/messagePaths';
+import type { LinkMark, NodeMark, Point, Scene } from '../scene/types';
+import type { SvgElementFactory, CachedSvgElement } from './svgElements';
+import { SvgElementPool, appendSvgChild, roundToTenth } from './svgElements';
+import { buildPolylinePath, buildPartitionGapPaths } from './stageSvgPaths';
+
+const n = roundToTenth;
+
+interface TintElement {
+  readonly root: CachedSvgElement;
+}
+
+/** Half the width of the gap in a cut link, in px. */
+const CUT_HALF_GAP = 9;
+const STUB_LENGTH = 34;
+/** Idle links are drawn fainter when there are more links than this. */
+const FADE_LINKS_ABOVE = 15;
+
+function interpolate(from: Point, to: Point, fraction: number): Point {
+  return { x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
+}
+
+function buildSegmentPath(a: Point, b: Point): string {
+  return `M${n(a.x)} ${n(a.y)}L${n(b.x)} ${n(b.y)}`;
+}
+
+/** Draws a cut link as two segments with a gap, each ending in a short crossbar. */
+function buildCutLinkPath(link: LinkMark): string {
+  const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
+  const half = CUT_HALF_GAP / length;
+  const p = interpolate(link.from, link.to, Math.max(0.03, link.tearAt - half));
+  const q = interpolate(link.from, link.to, Math.min(0.97, link.tearEnd + half));
+  const nx = (-(link.to.y - link.from.y) / length) * 5;
+  const ny = ((link.to.x - link.from.x) / length) * 5;
+  const bar = (at: Point): string =>
+    buildSegmentPath({ x: at.x - nx, y: at.y - ny }, { x: at.x + nx, y: at.y + ny });
+  return buildSegmentPath(link.from, p) + bar(p) + buildSegmentPath(q, link.to) + bar(q);
+}
+
+/**
+ * Draws a link that crosses a partition as a short stub at each node. The partition gap already
+ * shows the break.
+ */
+function buildStubPaths(link: LinkMark): string {
+  const length = Math.hypot(link.to.x - link.from.x, link.to.y - link.from.y) || 1;
+  const stub = STUB_LENGTH / length;
+  return (
+    buildSegmentPath(link.from, interpolate(link.from, link.to, Math.min(stub, link.tearAt * 0.7))) +
+    buildSegmentPath(interpolate(link.from, link.to, Math.max(1 - stub, 1 - (1 - link.tearEnd) * 0.7)), link.to)
+  );
+}
+
+/** Distance of each direction of a one-way link from the link's center line, in px. */
+const LANE_OFFSET = 5;
+
+/** Shifts one direction of a link sideways onto its own lane. */
+function offsetToLane(link: LinkMark, from: Point, to: Point): LinkMark {
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  const out = getLaneNormal((to.x - from.x) / length, (to.y - from.y) / length);
+  const move = (p: Point): Point => ({ x: p.x + out.x * LANE_OFFSET, y: p.y + out.y * LANE_OFFSET });
+  return { ...link, from: move(from), to: move(to) };
+}
+
+/** Draws the working direction of a one-way link as a line with arrowheads. */
+function buildOpenDirectionPath(link: LinkMark): string {
+  const { from, to } = offsetToLane(link, link.from, link.to);
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  const ux = (to.x - from.x) / length;
+  const uy = (to.y - from.y) / length;
+  let d = buildSegmentPath(from, to);
+  for (const fraction of [0.3, 0.56, 0.82]) {
+    const tip = interpolate(from, to, fraction);
+    const wing = (side: number): Point => ({
+      x: tip.x - ux * 10 - uy * 6 * side,
+      y: tip.y - uy * 10 + ux * 6 * side,
+    });
+    d += buildPolylinePath([wing(1), tip, wing(-1)]);
+  }
+  return d;
+}
+
+/** Draws the cut direction of a one-way link as a broken line on the opposite lane. */
+function buildCutDirectionPath(link: LinkMark): string {
+  const back = offsetToLane(link, link.to, link.from);
+  return buildCutLinkPath({ ...link, from: back.to, to: back.from });
+}
+
+export class NetworkPainter {
+  private readonly table: CachedSvgElement;
+  private readonly tints: SvgElementPool<TintElement>;
+  private readonly tearArea: CachedSvgElement;
+  private readonly tearEdges: CachedSvgElement;
+  private readonly idle: CachedSvgElement;
+  private readonly altered: CachedSvgElement;
+  private readonly picked: CachedSvgElement;
+  private readonly cut: CachedSvgElement;
+  private readonly stubs: CachedSvgElement;
+  private readonly open: CachedSvgElement;
+  private readonly crossed: CachedSvgElement;
+  private readonly stroke: CachedSvgElement;
+  private links: readonly LinkMark[] | null = null;
+  private tearKey = '';
+
+  constructor(make: SvgElementFactory, under: CachedSvgElement, over: CachedSvgElement) {
+    this.table = appendSvgChild(make, under, 'ellipse', 'stage-table');
+    const tints = appendSvgChild(make, under, 'g');
+    this.tints = new SvgElementPool(() => ({ root: appendSvgChild(make, tints, 'circle') }));
+    this.idle = appendSvgChild(make, under, 'path', 'stage-link');
+    this.altered = appendSvgChild(make, under, 'path', 'stage-link stage-link--altered');
+    this.picked = appendSvgChild(make, under, 'path', 'stage-link stage-link--picked');
+    this.cut = appendSvgChild(make, under, 'path', 'stage-link stage-link--cut');
+    this.stubs = appendSvgChild(make, under, 'path', 'stage-link stage-link--stub');
+    this.open = appendSvgChild(make, under, 'path', 'stage-link stage-link--open');
+    this.tearArea = appendSvgChild(make, under, 'path', 'stage-tear');
+    this.tearEdges = appendSvgChild(make, under, 'path', 'stage-tear-edge');
+    this.crossed = appendSvgChild(make, under, 'path', 'stage-crossed');
+    this.stroke = appendSvgChild(make, over, 'path', 'stage-stroke');
+  }
+
+  paint(scene: Scene): void {
+    const { x, y, radius, wide } = scene.table;
+    this.table
+      .set('cx', x)
+      .set('cy', y)
+      .set('rx', radius * wide)
+      .set('ry', radius);
+    this.paintTints(scene);
+    this.paintTear(scene);
+    if (this.links !== scene.links) {
+      this.links = scene.links;
+      this.paintLinks(scene);
+    }
+    this.paintStroke(scene);
+  }
+
+  private paintTints(scene: Scene): void {
+    this.tints.begin();
+    for (const ground of scene.grounds) {
+      this.tints
+        .next()
+        .root.set(
+          'class',
+          ground.apart
+            ? 'stage-ground stage-ground--apart'
+            : `stage-ground stage-ground--${ground.group % 6}`,
+        )
+        .set('cx', ground.x)
+        .set('cy', ground.y)
+        .set('r', ground.radius);
+    }
+    this.tints.end();
+  }
+
+  private paintTear(scene: Scene): void {
+    const { tear } = scene;
+    const key =
+      tear === null
+        ? ''
+        : tear.lines.map(([a, b]) => `${n(a.x)},${n(a.y)},${n(b.x)},${n(b.y)}`).join(' ');
+    if (key === this.tearKey) return;
+    this.tearKey = key;
+    const outline = tear === null ? { area: '', edges: '' } : buildPartitionGapPaths(tear);
+    this.tearArea.set('d', outline.area);
+    this.tearEdges.set('d', outline.edges);
+  }
+
+  private paintLinks(scene: Scene): void {
+    let stub = '';
+    let idle = '';
+    let cut = '';
+    let open = '';
+    let altered = '';
+    let picked = '';
+    for (const link of scene.links) {
+      if (link.picked) picked += buildSegmentPath(link.from, link.to);
+      if (link.state === 'whole' && link.altered) altered += buildSegmentPath(link.from, link.to);
+      else if (link.state === 'whole') idle += buildSegmentPath(link.from, link.to);
+      else if (link.state === 'cut' && link.torn) stub += buildStubPaths(link);
+      else if (link.state === 'cut') cut += buildCutLinkPath(link);
+      else {
+        open += buildOpenDirectionPath(link);
+        cut += buildCutDirectionPath(link);
+      }
+    }
+    const many = scene.links.length > FADE_LINKS_ABOVE ? ' stage-link--many' : '';
+    this.idle.set('d', idle).set('class', `stage-link${many}`);
+    this.altered.set('d', altered);
+    this.picked.set('d', picked);
+    this.cut.set('d', cut);
+    this.stubs.set('d', stub);
+    this.open.set('d', open);
+  }
+
+  private paintStroke(scene: Scene): void {
+    const mark = scene.stroke;
+    if (mark === null) {
+      this.crossed.set('d', '');
+      this.stroke.set('d', '');
+      return;
+    }
+    const byId = new Map<string, NodeMark>(scene.nodes.map((node) => [node.id, node]));
+    let d = '';
+    for (const [a, b] of mark.pairs) {
+      const from = byId.get(a);
+      const to = byId.get(b);
+      if (from !== undefined && to !== undefined) d += buildSegmentPath(from, to);
+    }
+    this.crossed.set('d', d);
+    this.stroke.set('d', buildPolylinePath(mark.points));
+  }
+}

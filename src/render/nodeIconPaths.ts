@@ -1,0 +1,53 @@
+/**
+ * SVG path data for nodes: node kind icons, the rays of the next countdown to expire, and the vote
+ * gauge's notch. Fills and colors come from the style sheet.
+ */
+import type { NodeKindGlyph } from '../engine/protocol';
+import { roundToTenth } from './svgElements';
+
+const n = roundToTenth;
+
+/** Stroked icons for each node kind, in a box from -12 to 12. */
+export const NODE_KIND_ICON_PATHS: { readonly [K in NodeKindGlyph]: string } = {
+  server: 'M-8 -8H8V-1H-8ZM-8 1H8V8H-8ZM-5 -4.5H-4M-1 -4.5H4.5M-5 4.5H-4M-1 4.5H4.5',
+  store:
+    'M-8 -6A8 3 0 1 1 8 -6A8 3 0 1 1 -8 -6V6A8 3 0 0 0 8 6V-6M-8 -2A8 3 0 0 0 8 -2M-8 2A8 3 0 0 0 8 2',
+  client: 'M-9 -8H9V5H-9ZM-5 9H5M0 5V9M-5 -4L-2 -1.5L-5 1M0 1H4',
+  person: 'M0 -9A4 4 0 1 1 0 -1A4 4 0 1 1 0 -9M-8 9C-8 0 8 0 8 9Z',
+  bank: 'M-9 -4L0 -10L9 -4ZM-6 -1V5M-2 -1V5M2 -1V5M6 -1V5M-9 8H9',
+  gateway: 'M-9 0H9M-5 -4L-9 0L-5 4M5 -4L9 0L5 4M0 -9V9',
+};
+
+const RAY_COUNT = 16;
+const rayPathCache = new Map<string, string>();
+
+/**
+ * Builds the rays around the node that times out next. The rays lengthen as `share`, the fraction
+ * of time left, falls from 1 to 0.
+ */
+export function buildCountdownRaysPath(radius: number, share: number): string {
+  const step = Math.round((1 - share) * 8);
+  const key = `${n(radius)} ${step}`;
+  let d = rayPathCache.get(key);
+  if (d === undefined) {
+    if (rayPathCache.size > 400) rayPathCache.clear();
+    const length = radius < 26 ? 2 + step / 4 : 3 + step / 4;
+    d = '';
+    for (let i = 0; i < RAY_COUNT; i++) {
+      const c = Math.cos((i * 2 * Math.PI) / RAY_COUNT);
+      const s = Math.sin((i * 2 * Math.PI) / RAY_COUNT);
+      d += `M${n(c * radius)} ${n(s * radius)}L${n(c * (radius + length))} ${n(s * (radius + length))}`;
+    }
+    rayPathCache.set(key, d);
+  }
+  return d;
+}
+
+/** Builds the inward-pointing wedge that marks the quorum on a vote gauge. */
+export function buildQuorumNotchPath(radius: number, angle: number, size: number): string {
+  const tip = radius - size * 0.8;
+  const out = radius + size;
+  const half = (size * 0.85) / out;
+  const p = (r: number, a: number): string => `${n(r * Math.cos(a))} ${n(r * Math.sin(a))}`;
+  return `M${p(tip, angle)}L${p(out, angle - half)}L${p(out, angle + half)}Z`;
+}

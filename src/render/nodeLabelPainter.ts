@@ -1,0 +1,249 @@
+/**
+ * Paints the label beside each node: name, badge, believed leader, votes and log cells. A label is
+ * rewritten only when its content or position changes. Labels are hidden from screen readers,
+ * because the node's button has the same information.
+ */
+import {
+  BADGE_FONT_PX,
+  LOG_CELL_SIZE,
+  LOG_CELL_FONT_PX,
+  LEADER_FLAG_PADDING,
+  formatLeaderFlag,
+  getNodeLabelBoxes,
+} from '../scene/boundingBoxes';
+import type { SceneElementBox } from '../scene/boundingBoxes';
+import type { LogCellsMark, LabelChipMark, NodeMark, Scene } from '../scene/types';
+import type { SvgElementFactory, CachedSvgElement } from './svgElements';
+import { SvgElementPool, appendSvgChild, roundToTenth } from './svgElements';
+
+const n = roundToTenth;
+
+interface LogCellElements {
+  readonly root: CachedSvgElement;
+  readonly box: CachedSvgElement;
+  readonly term: CachedSvgElement;
+}
+
+/** A small box with a counter, a node name, or a rejected number (struck through). */
+interface ChipElements {
+  readonly root: CachedSvgElement;
+  readonly box: CachedSvgElement;
+  readonly word: CachedSvgElement;
+  readonly strike: CachedSvgElement;
+}
+
+interface LabelElements {
+  readonly root: CachedSvgElement;
+  readonly name: CachedSvgElement;
+  readonly badge: CachedSvgElement;
+  readonly pennant: CachedSvgElement;
+  readonly flag: CachedSvgElement;
+  readonly tallyBox: CachedSvgElement;
+  readonly tally: CachedSvgElement;
+  readonly cells: SvgElementPool<LogCellElements>;
+  readonly chips: SvgElementPool<ChipElements>;
+  key: string;
+}
+
+/** Builds the outline of a swallow-tailed flag. */
+function buildPennantPath(box: SceneElementBox): string {
+  const y = box.y + 1;
+  const h = box.h - 3;
+  const right = box.x + box.w;
+  return `M${n(box.x)} ${n(y)}H${n(right)}L${n(right - 4)} ${n(y + h / 2)}L${n(right)} ${n(y + h)}H${n(box.x)}Z`;
+}
+
+function getChipKey({ what, text, alarm }: LabelChipMark): string {
+  return `${what}${text}${alarm}`;
+}
+
+function getNameClass({ up, label }: NodeMark): string {
+  const small = label?.form === 'small' ? ' is-small' : '';
+  return up ? `label-name${small}` : `label-name is-down${small}`;
+}
+
+export class NodeLabelPainter {
+  private readonly parts = new Map<string, LabelElements>();
+
+  constructor(
+    private readonly make: SvgElementFactory,
+    private readonly layer: CachedSvgElement,
+  ) {}
+
+  paint(scene: Scene): void {
+    for (const node of scene.nodes) this.paintLabel(node);
+    if (this.parts.size <= scene.nodes.length) return;
+    const kept = new Set(scene.nodes.map((node) => node.id));
+    for (const [id, parts] of this.parts) {
+      if (kept.has(id)) continue;
+      parts.root.element.remove();
+      this.parts.delete(id);
+    }
+  }
+
+  private getElements(id: string): LabelElements {
+    const existing = this.parts.get(id);
+    if (existing !== undefined) return existing;
+    const root = appendSvgChild(this.make, this.layer, 'g', 'label')
+      .set('data-mark', 'label')
+      .set('data-label', id);
+    const cells = appendSvgChild(this.make, root, 'g');
+    const chips = appendSvgChild(this.make, root, 'g');
+    const part = (tag: string, name: string): CachedSvgElement => appendSvgChild(this.make, root, tag, name);
+    const created: LabelElements = {
+      root,
+      name: part('text', 'label-name'),
+      badge: part('text', 'label-badge'),
+      pennant: part('path', 'flag'),
+      flag: part('text', 'flag-word'),
+      tallyBox: part('rect', 'tally'),
+      tally: part('text', 'tally-word'),
+      cells: new SvgElementPool(() => {
+        const cell = appendSvgChild(this.make, cells, 'g');
+        return {
+          root: cell,
+          box: appendSvgChild(this.make, cell, 'rect')
+            .set('width', LOG_CELL_SIZE - 1)
+            .set('height', LOG_CELL_SIZE),
+          term: appendSvgChild(this.make, cell, 'text', 'cell-term').set(
+            'y',
+            LOG_CELL_SIZE / 2 + LOG_CELL_FONT_PX * 0.36,
+          ),
+        };
+      }),
+      chips: new SvgElementPool(() => {
+        const chip = appendSvgChild(this.make, chips, 'g');
+        return {
+          root: chip,
+          box: appendSvgChild(this.make, chip, 'rect', 'chip-box'),
+          word: appendSvgChild(this.make, chip, 'text', 'chip-word'),
+          strike: appendSvgChild(this.make, chip, 'path', 'chip-strike'),
+        };
+      }),
+      key: '',
+    };
+    this.parts.set(id, created);
+    return created;
+  }
+
+  private paintLabel(node: NodeMark): void {
+    const label = node.label;
+    const parts = this.getElements(node.id);
+    parts.root.show(label !== null);
+    if (label === null) return;
+    const key = `${label.stageWidth} ${n(label.box.x)} ${n(label.box.y)} ${label.align} ${label.badge} ${label.tally} ${label.flag?.leader} ${label.flag?.differs} ${label.cells?.terms.join()} ${label.cells?.committed} ${label.cells?.before} ${node.up} ${label.form} ${label.chips.map(getChipKey).join()}`;
+    if (key === parts.key) return;
+    parts.key = key;
+    const boxes = getNodeLabelBoxes(node);
+    const findBox = (what: SceneElementBox['what']): SceneElementBox | undefined => boxes.find((box) => box.what === what);
+    this.paintNameAndBadge(parts, node, findBox);
+    this.paintFlag(parts, node, findBox('flag'));
+    this.paintTally(parts, label.tally, findBox('tally'));
+    this.paintCells(parts, label.cells, findBox('cells'));
+    this.paintChips(
+      parts,
+      label.chips,
+      boxes.filter((box) => box.what === 'chip'),
+    );
+  }
+
+  private paintChips(
+    parts: LabelElements,
+    chips: readonly LabelChipMark[],
+    boxes: readonly SceneElementBox[],
+  ): void {
+    parts.chips.begin();
+    boxes.forEach((box, index) => {
+      const mark = chips[index];
+      if (mark === undefined) return;
+      const chip = parts.chips.next();
+      chip.root.set(
+        'class',
+        mark.alarm ? `chip chip--${mark.what} is-alarm` : `chip chip--${mark.what}`,
+      );
+      chip.box
+        .set('x', box.x)
+        .set('y', box.y)
+        .set('width', box.w)
+        .set('height', box.h - 1);
+      chip.word
+        .set('x', box.x + box.w / 2)
+        .set('y', box.y + box.h / 2 + BADGE_FONT_PX * 0.32)
+        .text(mark.text);
+      const struck = mark.what === 'swallowed' || mark.what === 'refused';
+      chip.strike.show(struck);
+      if (!struck) return;
+      const y = box.y + box.h / 2;
+      chip.strike.set('d', `M${n(box.x + 2)} ${n(y + 5)}L${n(box.x + box.w - 2)} ${n(y - 6)}`);
+    });
+    parts.chips.end();
+  }
+
+  private paintNameAndBadge(
+    parts: LabelElements,
+    node: NodeMark,
+    findBox: (what: SceneElementBox['what']) => SceneElementBox | undefined,
+  ): void {
+    const name = findBox('name');
+    if (name !== undefined) {
+      parts.name
+        .set('class', getNameClass(node))
+        .set('x', name.x)
+        .set('y', name.y + name.h / 2 + name.fontPx * 0.34)
+        .text(node.id);
+    }
+    const badge = findBox('badge');
+    parts.badge.show(badge !== undefined);
+    if (badge === undefined) return;
+    parts.badge
+      .set('x', badge.x)
+      .set('y', badge.y + badge.h / 2 + badge.fontPx * 0.34)
+      .text(node.label?.badge ?? '');
+  }
+
+  private paintFlag(parts: LabelElements, node: NodeMark, box: SceneElementBox | undefined): void {
+    const flag = node.label?.flag ?? null;
+    parts.pennant.show(box !== undefined);
+    parts.flag.show(box !== undefined);
+    if (box === undefined || flag === null) return;
+    const modifier = flag.leader === null ? ' is-unknown' : flag.differs ? ' is-full' : '';
+    parts.pennant.set('class', `flag${modifier}`).set('d', buildPennantPath(box));
+    parts.flag
+      .set('class', `flag-word${modifier}`)
+      .set('x', box.x + LEADER_FLAG_PADDING - 2)
+      .set('y', box.y + box.h / 2 + BADGE_FONT_PX * 0.3)
+      .text(formatLeaderFlag(flag.leader));
+  }
+
+  private paintTally(parts: LabelElements, tally: string, box: SceneElementBox | undefined): void {
+    parts.tallyBox.show(box !== undefined);
+    parts.tally.show(box !== undefined);
+    if (box === undefined) return;
+    parts.tallyBox
+      .set('x', box.x)
+      .set('y', box.y)
+      .set('width', box.w)
+      .set('height', box.h - 1);
+    parts.tally
+      .set('x', box.x + box.w / 2)
+      .set('y', box.y + box.h / 2 + BADGE_FONT_PX * 0.32)
+      .text(tally);
+  }
+
+  private paintCells(parts: LabelElements, cells: LogCellsMark | null, box: SceneElementBox | undefined): void {
+    parts.cells.begin();
+    if (cells !== null && box !== undefined) {
+      cells.terms.forEach((term, index) => {
+        const cell = parts.cells.next();
+        cell.root.set('transform', `translate(${n(box.x + index * LOG_CELL_SIZE)} ${n(box.y + 2)})`);
+        const kind = index < cells.committed ? 'cell is-committed' : 'cell';
+        cell.root.set('class', kind);
+        cell.box.set('class', 'cell-box');
+        // An ellipsis in the first cell shows that earlier log entries are omitted.
+        const text = index === 0 && cells.before > 0 ? '…' : String(term ?? '');
+        cell.term.set('x', (LOG_CELL_SIZE - 1) / 2).text(text);
+      });
+    }
+    parts.cells.end();
+  }
+}

@@ -1,0 +1,66 @@
+/**
+ * Paints scenes into a live SVG element without React, pooling elements and writing only changed
+ * attributes. Layers from the bottom: network, connections, messages, nodes, message drops, labels,
+ * partition tool.
+ */
+import type { Scene } from '../scene/types';
+import type { SvgElementFactory } from './svgElements';
+import { CachedSvgElement, appendSvgChild } from './svgElements';
+import { NetworkPainter } from './networkPainter';
+import { NodeLabelPainter } from './nodeLabelPainter';
+import { MessagePainter } from './messagePainter';
+import type { NodeAriaLabelFormatter } from './nodePainter';
+import { NodePainter } from './nodePainter';
+import { ConnectionPainter } from './connectionPainter';
+
+export function createSvgElementFactory(document: Document): SvgElementFactory {
+  return (tag) => document.createElementNS('http://www.w3.org/2000/svg', tag);
+}
+
+export class SceneSvgPainter {
+  private readonly root: CachedSvgElement;
+  private readonly nodeLayer: CachedSvgElement;
+  private readonly network: NetworkPainter;
+  private readonly connections: ConnectionPainter;
+  private readonly messages: MessagePainter;
+  private readonly nodes: NodePainter;
+  private readonly labels: NodeLabelPainter;
+
+  /** `svg` must be empty. `describe` supplies each node's accessible name. */
+  constructor(svg: SVGElement, make: SvgElementFactory, describe: NodeAriaLabelFormatter) {
+    this.root = new CachedSvgElement(svg);
+    const layer = (name: string, hidden: boolean): CachedSvgElement => {
+      const group = appendSvgChild(make, this.root, 'g', name);
+      if (hidden) group.set('aria-hidden', 'true');
+      return group;
+    };
+    const under = layer('layer-ground', true);
+    const ties = layer('layer-ties', true);
+    const messages = layer('layer-messages', true);
+    const nodes = layer('layer-nodes', false);
+    this.nodeLayer = nodes;
+    const breaks = layer('layer-breaks', true);
+    const labels = layer('layer-words', true);
+    const over = layer('layer-knife', true);
+    this.network = new NetworkPainter(make, under, over);
+    this.connections = new ConnectionPainter(make, ties);
+    this.messages = new MessagePainter(make, messages, breaks);
+    this.nodes = new NodePainter(make, nodes, describe);
+    this.labels = new NodeLabelPainter(make, labels);
+  }
+
+  paint(scene: Scene): void {
+    this.root.set('viewBox', `0 0 ${scene.width} ${scene.height}`).set('data-us', String(scene.us));
+    this.network.paint(scene);
+    this.connections.paint(scene);
+    this.messages.paint(scene);
+    this.nodeLayer.set('class', scene.detail === 'dots' ? 'layer-nodes is-dots' : 'layer-nodes');
+    this.nodes.paint(scene);
+    this.labels.paint(scene);
+  }
+
+  /** Returns a node's button element, or null if the node is not on the stage. */
+  nodeElement(id: string): SVGElement | null {
+    return this.nodes.element(id);
+  }
+}

@@ -1,0 +1,38 @@
+/**
+ * Paints a histogram of each node's sent messages when there are too many to draw as lines. Bars
+ * are pixel-aligned rectangles, with equal neighbors merged, because a path with thousands of bars
+ * is slow to fill.
+ */
+import type { TimelineScene } from '../../scene/timeline/types';
+import { getSpanHalfHeight } from './timelineStyles';
+
+/** Gap between the tallest bar and the lane above it. */
+const LANE_GAP_PX = 3;
+
+/** Paints the histogram of every lane in a single color. */
+export function paintTrafficHistograms(
+  context: CanvasRenderingContext2D,
+  { bands, plot }: TimelineScene,
+  color: string,
+): void {
+  context.fillStyle = color;
+  for (const { y, x, binPx, heights } of bands) {
+    // Bars start at the lane and extend past the leadership span, which is painted over them.
+    const half = Math.ceil(getSpanHalfHeight(plot.rowPx));
+    const maxHeight = Math.max(2, plot.rowPx - 2 * half - LANE_GAP_PX);
+    const base = Math.round(y);
+    const first = Math.max(0, Math.floor((plot.left - 8 - x) / binPx));
+    const last = Math.min(heights.length, Math.ceil((plot.right + 12 - x) / binPx));
+    let barHeight = 0;
+    let from = 0;
+    for (let bin = first; bin <= last; bin++) {
+      const height = bin === last ? 0 : (heights[bin] as number);
+      const next = height === 0 ? 0 : half + Math.max(1, Math.round(height * maxHeight));
+      if (next === barHeight && bin < last) continue;
+      const at = Math.round(x + bin * binPx);
+      if (barHeight > 0) context.fillRect(from, base - barHeight, at - from, barHeight);
+      barHeight = next;
+      from = at;
+    }
+  }
+}

@@ -1,0 +1,81 @@
+/**
+ * Paints the timer arcs around a node: a countdown, a time window, or a lease (two arcs). An arc
+ * always shows the remaining time, clockwise from the top. Countdowns are bold while there is no
+ * leader, and the next one to expire has rays.
+ */
+import type { NodeRingMark } from '../scene/types';
+import type { SvgElementFactory, CachedSvgElement } from './svgElements';
+import { appendSvgChild } from './svgElements';
+import { buildCountdownRaysPath } from './nodeIconPaths';
+import { buildArcPath } from './stageSvgPaths';
+
+const TOP_ANGLE = -Math.PI / 2;
+const FULL_TURN = 2 * Math.PI;
+
+type TimerRingMark = Exclude<NodeRingMark, { kind: 'voters' }>;
+
+export class TimerRingPainter {
+  private readonly root: CachedSvgElement;
+  private readonly track: CachedSvgElement;
+  private readonly ring: CachedSvgElement;
+  /** The lease holder's inner arc, and the portion of it that extends past the service's expiry. */
+  private readonly inner: CachedSvgElement;
+  private readonly danger: CachedSvgElement;
+  private readonly rays: CachedSvgElement;
+
+  constructor(make: SvgElementFactory, parent: CachedSvgElement) {
+    this.root = appendSvgChild(make, parent, 'g').show(false);
+    this.track = appendSvgChild(make, this.root, 'path', 'node-track');
+    this.rays = appendSvgChild(make, this.root, 'path', 'node-rays');
+    this.ring = appendSvgChild(make, this.root, 'path');
+    this.inner = appendSvgChild(make, this.root, 'path', 'node-ring node-ring--holder');
+    this.danger = appendSvgChild(make, this.root, 'path', 'node-ring node-ring--danger');
+  }
+
+  /** `nodeRadius` is the radius of the node's disc. Vote rings are left to `VoteRingPainter`. */
+  paint(ring: NodeRingMark | null, nodeRadius: number): void {
+    const isHidden = ring === null || ring.kind === 'voters';
+    this.root.show(!isHidden);
+    if (isHidden) return;
+    const radius = nodeRadius + Math.max(3.5, nodeRadius * 0.2);
+    const first = ring.kind === 'countdown' && ring.first;
+    this.track.set('d', buildArcPath(radius, 0, FULL_TURN));
+    this.rays.show(first);
+    if (first) this.rays.set('d', buildCountdownRaysPath(radius + Math.max(3, nodeRadius * 0.13), ring.share));
+    this.ring.set('class', getRingClass(ring)).set('d', buildArcFromTop(radius, getOuterArcFraction(ring)));
+    this.paintLease(ring, radius - Math.max(3, nodeRadius * 0.12));
+  }
+
+  private paintLease(ring: TimerRingMark, radius: number): void {
+    const lease = ring.kind === 'lease' ? ring : null;
+    this.inner.show(lease !== null);
+    this.danger.show(lease !== null && lease.danger !== null);
+    if (lease === null) return;
+    this.inner.set('d', buildArcFromTop(radius, lease.holder ?? 0));
+    if (lease.danger === null) return;
+    const [from, to] = lease.danger;
+    this.danger.set('d', buildArcPath(radius, TOP_ANGLE + FULL_TURN * from, TOP_ANGLE + FULL_TURN * to));
+  }
+}
+
+function buildArcFromTop(radius: number, share: number): string {
+  return buildArcPath(radius, TOP_ANGLE, TOP_ANGLE + FULL_TURN * share);
+}
+
+function getOuterArcFraction(ring: TimerRingMark): number {
+  return ring.kind === 'lease' ? (ring.service ?? 0) : ring.share;
+}
+
+function getRingClass(ring: TimerRingMark): string {
+  switch (ring.kind) {
+    case 'window':
+      return 'node-ring node-ring--window';
+    case 'lease':
+      return 'node-ring node-ring--service';
+    case 'arc':
+      return ring.danger ? 'node-ring node-ring--danger' : 'node-ring node-ring--arc';
+    case 'countdown':
+      if (!ring.racing) return 'node-ring';
+      return ring.first ? 'node-ring is-racing is-first' : 'node-ring is-racing';
+  }
+}

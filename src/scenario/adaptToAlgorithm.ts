@@ -1,0 +1,38 @@
+/**
+ * Adapts a scenario to another algorithm, so that clusters of different algorithms can be compared
+ * under one list of faults.
+ */
+import type { Algorithm } from '../engine/protocol';
+import { failWithProblems } from './validationProblems';
+import { validateScenario } from './validateScenario';
+import type { Problem, Result, Scenario } from './types';
+
+export interface AdaptedScenario {
+  readonly scenario: Scenario;
+  readonly leftOut: number;
+}
+
+/**
+ * Removes the commands and top-level settings that the algorithm does not support. `leftOut` counts
+ * the removed items.
+ */
+export function adaptScenarioToAlgorithm(scenario: Scenario, algorithm: Algorithm, leftOut = 0): Result<AdaptedScenario> {
+  const checked = validateScenario(scenario, algorithm, 'link');
+  if (checked.ok) return { ok: true, value: { scenario: checked.value, leftOut } };
+  const unsupported = new Set(checked.problems.map(getProblemKey));
+  const { commands = [] } = scenario;
+  const kept = commands.filter((_, index) => !unsupported.has(`commands[${index}]`));
+  const rest = Object.fromEntries(
+    Object.entries(scenario).filter(([key]) => !REMOVABLE_KEYS.includes(key) || !unsupported.has(key)),
+  );
+  const removedCount =
+    commands.length - kept.length + Object.keys(scenario).length - Object.keys(rest).length;
+  if (removedCount === 0) return failWithProblems(checked.problems);
+  return adaptScenarioToAlgorithm({ ...(rest as unknown as Scenario), commands: kept }, algorithm, leftOut + removedCount);
+}
+
+/** Top-level settings that may be removed from a comparison cluster. */
+const REMOVABLE_KEYS: readonly string[] = ['clocks', 'initial', 'network', 'disk'];
+
+/** Returns the command (`commands[2]`) or the top-level key that a problem refers to. */
+const getProblemKey = ({ path }: Problem): string => /^commands\[\d+\]|^\w+/.exec(path)?.[0] ?? '';

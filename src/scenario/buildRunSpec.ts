@@ -1,0 +1,228 @@
+/**
+ * Converts a validated scenario to the kernel's `RunSpec`, with defaults filled in and times in
+ * integer microseconds. Time ranges stay ranges. Only the two random values that apply to the
+ * entire run are drawn here: the node order and the command shift.
+ */
+import type { Algorithm, Json, NodeId, InitialState, Micros } from '../engine/protocol';
+import type {
+  ActorSpec,
+  CommandSpec,
+  DelaySpec,
+  DiskSpec,
+  LinkSpec,
+  RunSpec,
+} from '../engine/runSpec';
+import type { Command, NetworkDelay, LinkRules, NumberOrRange, Scenario } from './types';
+import {
+  DEFAULT_CRASHED_INBOX,
+  DEFAULT_DELAY_MS,
+  DEFAULT_DUPLICATE,
+  DEFAULT_FIFO,
+  DEFAULT_LOSS,
+  DEFAULT_SEED,
+  DEFAULT_TIMERS,
+  DEFAULT_WRITE_MS,
+} from './defaults';
+import { selectVariant } from '../engine/variants';
+import { RandomStream } from '../lib/random';
+import { getNonCandidateIds, getNonCandidateSpecs } from '../engine/nonCandidateNodes';
+import { getCandidateIds, getCandidatePriorities } from './nodeList';
+import { getCommandShiftUs, getScenarioShiftUs, getRunEndUs } from './commandTimeShift';
+import { rangeMsToUs, msToUs } from './timeUnits';
+
+export { msToUs };
+
+function toDelaySpec(delay: NetworkDelay): DelaySpec {
+  if (typeof delay === 'object' && 'dist' in delay) {
+    const { dist, p50, p99, min } = delay;
+    return { dist, p50Us: msToUs(p50), p99Us: msToUs(p99), minUs: msToUs(min) };
+  }
+  const [loUs, hiUs] = rangeMsToUs(delay);
+  return loUs === hiUs ? { dist: 'fixed', us: loUs } : { dist: 'uniform', loUs, hiUs };
+}
+
+/** Converts only the link settings that are specified, without adding defaults. */
+function toPartialLinkSpec({ delayMs, loss, duplicate, fifo }: LinkRules): Partial<LinkSpec> {
+  return {
+    ...(delayMs !== undefined && { delay: toDelaySpec(delayMs) }),
+    ...(loss !== undefined && { loss }),
+    ...(duplicate !== undefined && { duplicate }),
+    ...(fifo !== undefined && { fifo }),
+  };
+}
+
+function applyLinkRules(rules: LinkRules, base: LinkSpec): LinkSpec {
+  return Object.assign({}, base, toPartialLinkSpec(rules));
+}
+
+/** Returns the link settings that a command changes, or undefined if it changes none. */
+function getCommandLinkRules(command: Command): LinkRules | undefined {
+  if (command.do !== 'set') return undefined;
+  if ('network' in command) return command.network;
+  return 'link' in command ? command.link : undefined;
+}
+
+function toDiskSpec(writeMs: NumberOrRange): DiskSpec {
+  const [loUs, hiUs] = rangeMsToUs(writeMs);
+  return { loUs, hiUs };
+}
+
+/** Returns the disk write latency that a command sets, or undefined if it sets none. */
+function getCommandDiskSpec(command: Command): DiskSpec | undefined {
+  if (command.do !== 'set' || !('disk' in command)) return undefined;
+  const { writeMs } = command.disk;
+  return writeMs === undefined ? undefined : toDiskSpec(writeMs);
+}
+
+const DEFAULT_LINK: LinkSpec = {
+  delay: toDelaySpec(DEFAULT_DELAY_MS),
+  loss: DEFAULT_LOSS,
+  duplicate: DEFAULT_DUPLICATE,
+  fifo: DEFAULT_FIFO,
+};
+
+function buildActorSpecs(
+  scenario: Scenario,
+  algorithm: Algorithm,
+  given: { readonly [name: string]: Json },
+): ActorSpec[] {
+  const priorities = applyPlacement(getCandidatePriorities(scenario.nodes), scenario);
+  const candidates = getCandidateIds(scenario.nodes).map((id, index) => ({
+    id,
+    kind: algorithm.candidates,
+    candidate: true,
+    priority: priorities[index] ?? index + 1,
+  }));
+  return [...candidates, ...getNonCandidateSpecs(algorithm, given)];
+}
+
+/**
+ * With `placement: "random"`, shuffles the priorities (Fisher-Yates, using the seed's `layout`
+ * stream). Otherwise returns them unchanged.
+ */
+function applyPlacement(priorities: readonly number[], { params, seed }: Scenario): readonly number[] {
+  if (params?.['placement'] !== 'random') return priorities;
+  const stream = new RandomStream(`${seed ?? DEFAULT_SEED}/layout`);
+  const shuffled = [...priorities];
+  for (let last = shuffled.length - 1; last > 0; last--) {
+    const other = stream.between(0, last);
+    const kept = shuffled[last] as number;
+    shuffled[last] = shuffled[other] as number;
+    shuffled[other] = kept;
+  }
+  return shuffled;
+}
+
+/**
+ * Returns a value for every parameter, from the scenario or else the default. Ranges are normalized
+ * to [lo, hi], so that algorithms never see a bare number. The first variant is the default.
+ */
+export function getParamsWithDefaults(
+  scenario: Scenario,
+  algorithm: Algorithm,
+): { readonly [name: string]: Json } {
+  const given = scenario.params ?? {};
+  const filled: { [name: string]: Json } = {};
+  for (const { name, shape, default: defaultValue } of algorithm.params) {
+    const value = given[name] ?? (Object.hasOwn(given, name) ? null : defaultValue);
+    filled[name] = shape === 'range' && typeof value === 'number' ? [value, value] : value;
+  }
+  const variant = given['variant'] ?? algorithm.variantNames[0];
+  if (variant !== undefined) filled['variant'] = variant;
+  if (scenario.workload !== undefined) filled['workload'] = scenario.workload;
+  return filled;
+}
+
+/**
+ * Returns the IDs of the non-candidate nodes that the algorithm adds to this scenario, in list
+ * order.
+ */
+export function getAuxiliaryNodeIds(scenario: Scenario, baseAlgorithm: Algorithm): readonly NodeId[] {
+  const algorithm = selectVariant(baseAlgorithm, scenario.params);
+  return getNonCandidateIds(algorithm, getParamsWithDefaults(scenario, algorithm));
+}
+
+function getInitialState({ initial }: Scenario): InitialState | null {
+  if (initial?.leader === undefined && initial?.logs === undefined) return null;
+  return { leader: initial.leader ?? null, logs: initial.logs ?? {} };
+}
+
+/**
+ * Converts the command at `index` to microseconds. Its random draws come from the stream named by
+ * `key`.
+ */
+export function buildCommandSpec(command: Command, index: number): CommandSpec {
+  const [atLoUs, atHiUs] = rangeMsToUs(command.atMs);
+  const rules = getCommandLinkRules(command);
+  const disk = getCommandDiskSpec(command);
+  return {
+    command,
+    atLoUs,
+    atHiUs,
+    after: command.after ?? 0,
+    key: command.id ?? String(index),
+    ...(rules !== undefined && { rules: toPartialLinkSpec(rules) }),
+    ...(disk !== undefined && { disk }),
+  };
+}
+
+/** Converts the commands and delays the scripted ones by `shiftUs`. */
+export function buildCommandSpecs(
+  commands: readonly Command[],
+  shiftUs: Micros,
+): readonly CommandSpec[] {
+  return commands.map((command, index) => {
+    const spec = buildCommandSpec(command, index);
+    const byUs = getCommandShiftUs(command, shiftUs);
+    return byUs === 0 ? spec : { ...spec, atLoUs: spec.atLoUs + byUs, atHiUs: spec.atHiUs + byUs };
+  });
+}
+
+/**
+ * Builds the kernel's input. The scenario must have passed `validateScenario` for this algorithm.
+ */
+export function buildRunSpec(scenario: Scenario, baseAlgorithm: Algorithm): RunSpec {
+  const algorithm = selectVariant(baseAlgorithm, scenario.params);
+  const { network, disk, clocks, initial, commands } = scenario;
+  const link = applyLinkRules(network ?? {}, DEFAULT_LINK);
+  const links = new Map<string, LinkSpec>();
+  for (const [name, rules] of Object.entries(network?.links ?? {})) {
+    links.set(name, applyLinkRules(rules, link));
+  }
+  const clockSpecs = new Map<NodeId, { readonly ppm: number; readonly offsetUs: Micros }>();
+  for (const [node, { ppm, offsetMs }] of Object.entries(clocks ?? {})) {
+    clockSpecs.set(node, { ppm: ppm ?? 0, offsetUs: msToUs(offsetMs ?? 0) });
+  }
+  const disks = new Map(
+    Object.entries(disk?.nodes ?? {}).map(([node, writeMs]) => [node, toDiskSpec(writeMs)]),
+  );
+  const given = getParamsWithDefaults(scenario, algorithm);
+  return {
+    algorithm,
+    seed: scenario.seed ?? DEFAULT_SEED,
+    given,
+    params: algorithm.resolveParams(given),
+    actors: buildActorSpecs(scenario, algorithm, given),
+    link,
+    links,
+    crashedInbox: network?.crashedInbox ?? DEFAULT_CRASHED_INBOX,
+    disk: toDiskSpec(disk?.writeMs ?? DEFAULT_WRITE_MS),
+    disks,
+    clocks: clockSpecs,
+    initial: { timers: initial?.timers ?? DEFAULT_TIMERS, state: getInitialState(scenario) },
+    commands: buildCommandSpecs(commands ?? [], getScenarioShiftUs(scenario)),
+    untilUs: getRunEndUs(scenario),
+  };
+}
+
+/**
+ * Returns `spec` adapted to the seed of `scenario`. Seed-independent data is shared, so that a
+ * batch run builds it only once.
+ */
+export function reseedRunSpec(spec: RunSpec, scenario: Scenario, baseAlgorithm: Algorithm): RunSpec {
+  const dependsOnSeed = scenario.params?.['placement'] === 'random' || Array.isArray(scenario.shiftMs);
+  if (dependsOnSeed) return buildRunSpec(scenario, baseAlgorithm);
+  // Avoid object spread: V8 gives the first copies a different hidden class than later ones, and
+  // then compiles the kernel twice.
+  return Object.assign({}, spec, { seed: scenario.seed ?? DEFAULT_SEED });
+}

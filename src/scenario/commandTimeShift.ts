@@ -1,0 +1,32 @@
+/**
+ * Implements `shiftMs`, which delays all scripted commands and the end of the run by one random
+ * offset per seed. Without it, a fault at 1,000 ms would hit every run at the same phase of the
+ * cluster's periodic activity, and a batch would measure only that phase. The offset has its own
+ * random stream and depends only on the seed and the range, so compared clusters get the same one.
+ */
+import type { Micros } from '../engine/protocol';
+import type { Command, Scenario } from './types';
+import { RandomStream } from '../lib/random';
+import { DEFAULT_SEED } from './defaults';
+import { rangeMsToUs, msToUs } from './timeUnits';
+
+/**
+ * Returns the offset by which this seed delays the commands and the end of the run. It is 0 without
+ * `shiftMs`.
+ */
+export function getScenarioShiftUs({ shiftMs = 0, seed }: Scenario): Micros {
+  const [loUs, hiUs] = rangeMsToUs(shiftMs);
+  if (loUs === hiUs) return loUs;
+  return new RandomStream(`${seed ?? DEFAULT_SEED}/shift`).between(loUs, hiUs);
+}
+
+/** Returns the shifted end time of the run, or null if the scenario has no `untilMs`. */
+export function getRunEndUs(scenario: Scenario): Micros | null {
+  const { untilMs } = scenario;
+  return untilMs === undefined ? null : msToUs(untilMs) + getScenarioShiftUs(scenario);
+}
+
+/** Only scripted commands are shifted. User commands keep the time at which they were issued. */
+export function getCommandShiftUs({ origin }: Command, shiftUs: Micros): Micros {
+  return origin === 'hand' ? 0 : shiftUs;
+}

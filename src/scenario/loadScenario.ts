@@ -1,0 +1,261 @@
+/**
+ * Loads a scenario and its algorithm from a link, a file or a parsed document. This is the single
+ * entry point for the web app and the CLI. A promise rejects only if the algorithm cannot be loaded
+ * from the registry.
+ */
+import * as z from 'zod/mini';
+import type { Algorithm } from '../engine/protocol';
+import type { AnswerMetadata, LinkContent, Problem, Versions, Result, Scenario } from './types';
+import type { ValidationMode } from './validateScenario';
+import { migrateBullyEventCounts } from './migrateBullyV1';
+import type { MigratableRun } from './migrateBullyV1';
+import { parseJsonFile, parseJson, stripTextAroundJson } from './parseJsonText';
+import { findFirstToken } from './jsonParser';
+import { MAX_FILE_BYTES, MAX_REPORTED_PROBLEMS } from './limits';
+import type { DecodedLink } from './shareLink';
+import { LOCAL_RUN_LINK_PREFIX, SHARE_LINK_PREFIX, combineRunResults, decodeLinkContent, decodeLink, validateDecodedLink } from './shareLink';
+import { migrateAlgorithm, migrateSchema } from './migrations';
+import { findFirstPastedLink, findPastedLinks } from './pastedLinks';
+import type { PastedLink } from './pastedLinks';
+import type { JsonObject } from './plainJson';
+import { isJsonObject, copyAsPlainJson } from './plainJson';
+import { createProblem, failWithProblem } from './validationProblems';
+import { versionsSchema } from './scenarioSchema';
+import { normalizeScenarioSpelling, normalizeParamNames } from './normalizeSpelling';
+import { loadAlgorithmWithWorkload, parseWorkloadKind } from './loadWorkload';
+import { parseAlgorithmId, validateScenario } from './validateScenario';
+
+/** A validated scenario with its algorithm, ready for `buildRunSpec`. */
+export interface LoadedScenario {
+  readonly scenario: Scenario;
+  readonly algorithm: Algorithm;
+  /** The playhead position at which the link was copied, if recorded. */
+  readonly at?: NonNullable<LinkContent['at']>;
+  /** The versions that saved the scenario. Null if none were recorded. */
+  readonly made: Versions | null;
+  /**
+   * The run with its original event counts, present only if they were migrated. Save this run
+   * together with `made`.
+   */
+  readonly saved?: MigratableRun;
+  /** True if the document had format version 1 before it was migrated. */
+  readonly isFormat1?: true;
+  /** The lesson task that the link claims to answer. */
+  readonly answer?: AnswerMetadata;
+  /** The comparison runs. */
+  readonly beside?: readonly LoadedScenario[];
+}
+
+/** Loads the algorithm with the verified `id` and attaches the workload that the document names. */
+async function loadDocumentAlgorithm(id: string, document: unknown): Promise<Result<Algorithm>> {
+  const kind = parseWorkloadKind(document);
+  if (!kind.ok) return kind;
+  const algorithm = await loadAlgorithmWithWorkload(id, kind.value);
+  if (algorithm === null) throw new Error(`There is no algorithm ${id} in the registry`);
+  return { ok: true, value: algorithm };
+}
+
+/**
+ * Validates a document against the algorithm it names, and reads the versions recorded under
+ * `made`.
+ */
+export async function loadScenarioDocument(document: unknown, mode: ValidationMode): Promise<Result<LoadedScenario>> {
+  const plain = copyAsPlainJson(document);
+  if (!plain.ok || !isJsonObject(plain.value)) return loadAsWritten(document, mode, null);
+  const { made: recorded, ...scenario } = plain.value;
+  const made = z.safeParse(versionsSchema, recorded).data ?? null;
+  const read = await (mode === 'file'
+    ? loadWithCorrections(scenario, made)
+    : loadAsWritten(scenario, mode, made));
+  if (!read.ok || recorded === undefined || made !== null) return read;
+  const note = createProblem(
+    'made',
+    'The recorded version numbers are invalid and were ignored.',
+    'Remove this key, or use the form {"engine": 2, "algorithm": 1}.',
+  );
+  return { ...read, notes: [note, ...(read.notes ?? [])] };
+}
+
+/**
+ * Loads a file after correcting case and whitespace in its keys and names. Corrected keys are
+ * listed in the notes.
+ */
+async function loadWithCorrections(document: JsonObject, made: Versions | null): Promise<Result<LoadedScenario>> {
+  const { document: corrected, notes } = normalizeScenarioSpelling(document);
+  const known = [...notes];
+  const read = await loadAsWritten(corrected, 'file', made, (whole) => {
+    const { document: named, notes: more } = normalizeParamNames(corrected, whole);
+    known.push(...more);
+    return named;
+  });
+  if (known.length === 0) return read;
+  // List dropped keys before corrected ones, because they matter more.
+  if (read.ok) return { ...read, notes: [...(read.notes ?? []), ...known].slice(0, MAX_REPORTED_PROBLEMS) };
+  // A corrected key may hold a value that is invalid for it. Retry without corrections, which drops
+  // that key as unknown.
+  const uncorrected = await loadAsWritten(document, 'file', made);
+  return uncorrected.ok ? uncorrected : read;
+}
+
+/**
+ * Loads a document without spelling corrections. `correct` can modify it once its algorithm is
+ * loaded.
+ */
+async function loadAsWritten(
+  document: unknown,
+  mode: ValidationMode,
+  made: Versions | null,
+  correct: (whole: Algorithm) => unknown = () => document,
+): Promise<Result<LoadedScenario>> {
+  const id = parseAlgorithmId(document);
+  if (!id.ok) return id;
+  const algorithm = await loadDocumentAlgorithm(id.value, document);
+  if (!algorithm.ok) return algorithm;
+  // The cast is safe because `parseAlgorithmId` rejects anything but an object.
+  const written = correct(algorithm.value) as JsonObject;
+  const scenario = validateScenario(migrate(written, made, algorithm.value), algorithm.value, mode);
+  if (!scenario.ok) return scenario;
+  const run = migrateBullyEventCounts({ scenario: scenario.value }, made, algorithm.value);
+  const value = { ...run, algorithm: algorithm.value, made };
+  return { ...scenario, value: { ...value, ...markFormat(written) } };
+}
+
+/**
+ * Applies the algorithm's migrations, as for a link. An invalid `v` is left for `validateScenario`
+ * to report.
+ */
+function migrate(document: JsonObject, made: Versions | null, { version }: Algorithm): JsonObject {
+  if (made === null) return document;
+  const current = migrateSchema(document);
+  return current.ok ? migrateAlgorithm(current.value, made.algorithm, version) : document;
+}
+
+function markFormat(document: JsonObject): Pick<LoadedScenario, 'isFormat1'> {
+  return document['v'] === 1 ? { isFormat1: true } : {};
+}
+
+const openFragment = (fragment: string): Promise<Result<LoadedScenario>> =>
+  openDecoded(decodeLink(fragment));
+
+/**
+ * Loads link content from uncompressed JSON, the format in which runs too large for a link are
+ * stored.
+ */
+export async function loadLinkContentJson(text: string): Promise<Result<LoadedScenario>> {
+  const json = parseJson(text);
+  const plain = json.ok ? copyAsPlainJson(json.value) : json;
+  return plain.ok ? openDecoded(decodeLinkContent(plain.value)) : plain;
+}
+
+async function openDecoded(decoded: Result<DecodedLink>): Promise<Result<LoadedScenario>> {
+  if (!decoded.ok) return decoded;
+  const { beside = [], ...first } = decoded.value;
+  const runs = combineRunResults(await Promise.all([first, ...beside].map(loadRun)));
+  if (!runs.ok) return runs;
+  const [run, ...others] = runs.value;
+  return { ok: true, value: { ...(run as LoadedScenario), ...(others.length > 0 && { beside: others }) } };
+}
+
+async function loadRun(decoded: Omit<DecodedLink, 'beside'>): Promise<Result<LoadedScenario>> {
+  const algorithm = await loadDocumentAlgorithm(decoded.algorithm, decoded.document);
+  if (!algorithm.ok) return algorithm;
+  const run = validateDecodedLink(decoded, algorithm.value);
+  if (!run.ok) return run;
+  const migrated = migrateBullyEventCounts(run.value, decoded.made, algorithm.value);
+  return {
+    ok: true,
+    value: {
+      ...run.value,
+      ...migrated,
+      algorithm: algorithm.value,
+      ...markFormat(decoded.document),
+    },
+  };
+}
+
+/** Prefixes a link's problems with its line number, unless the link is on the first line. */
+function failWithLineNumber(problems: readonly Problem[], text: string, link: PastedLink): Result<never> {
+  const line = text.slice(0, link.from).split('\n').length;
+  if (line === 1) return { ok: false, problems };
+  const where = `line ${line}`;
+  return {
+    ok: false,
+    problems: problems.map(({ path, problem, hint }) =>
+      createProblem(path === '' ? where : `${where}, ${path}`, problem, hint),
+    ),
+  };
+}
+
+/** Returns a note if the text contains another, different link after this one. */
+function warnAboutOtherLinks(text: string, link: PastedLink): readonly Problem[] {
+  for (const { whole, fragment } of findPastedLinks(text.slice(link.to))) {
+    if (!whole || fragment === link.fragment) continue;
+    const problem = 'The text contains several links. Only the first one was opened.';
+    return [createProblem('link', problem, 'Open the other links separately.')];
+  }
+  return [];
+}
+
+/** Returns the error for a `#kept=` link whose run is not stored on this device. */
+export function failWithMissingLocalRun(): Result<never> {
+  const problem = 'This run was too large to fit in a link, and it is not stored on this device.';
+  return failWithProblem(
+    'link',
+    problem,
+    'Ask for the run as a file, or open the link on the device where it was created.',
+  );
+}
+
+/** Loads a scenario from a URL fragment, a full URL, or any text that contains a link. */
+export async function loadScenarioLink(text: string): Promise<Result<LoadedScenario>> {
+  const link = findFirstPastedLink(text);
+  if (link === null) return text.includes(LOCAL_RUN_LINK_PREFIX) ? failWithMissingLocalRun() : openFragment(text);
+  const opened = await openFragment(link.fragment);
+  if (!opened.ok) return failWithLineNumber(opened.problems, text, link);
+  const notes = warnAboutOtherLinks(text, link);
+  return { ...opened, ...(notes.length > 0 && { notes }) };
+}
+
+/**
+ * Loads the contents of a scenario file, or of a run report, which includes the scenario that was
+ * run.
+ */
+export async function loadScenarioFile(text: string): Promise<Result<LoadedScenario>> {
+  const document = parseJsonFile(text);
+  if (!document.ok) return document;
+  const { value } = document;
+  const { v: version, scenario: within, made, points, clusters } = isJsonObject(value) ? value : {};
+  if (version === undefined && (points ?? clusters) !== undefined) {
+    return failWithProblem(
+      '',
+      'This report contains several scenarios.',
+      'Copy one of the scenarios into a separate file.',
+    );
+  }
+  if (version !== undefined || !isJsonObject(within)) return loadScenarioDocument(value, 'file');
+  const read = await loadScenarioDocument({ ...within, ...(made !== undefined && { made }) }, 'file');
+  if (!read.ok) return read;
+  const problem = 'This file is a report. Opened the scenario that it contains.';
+  const note = createProblem('scenario', problem, 'The results in the report are ignored.');
+  return { ...read, notes: [note, ...(read.notes ?? [])] };
+}
+
+/** True if the text starts with a JSON object, other than the output of `sim link`. */
+function isDocument(text: string): boolean {
+  const document = stripTextAroundJson(text);
+  return /^\{(?!\s*"link")/.test(document.slice(findFirstToken(document)));
+}
+
+/**
+ * Loads file or clipboard contents, which may be a scenario document or text that contains a link.
+ */
+export async function loadScenarioText(text: string): Promise<Result<LoadedScenario>> {
+  const isLink = text.length <= MAX_FILE_BYTES && !isDocument(text) && findFirstPastedLink(text) !== null;
+  return isLink ? loadScenarioLink(text) : loadScenarioFile(text);
+}
+
+/** True if `text` is meant as a link rather than a file name. */
+export function looksLikeScenarioLink(text: string): boolean {
+  const isUrl = /[a-z]+:\/\/[^\s]*(?:#|%23)(?:s|kept=)/i.test(text);
+  return text.trimStart().startsWith(SHARE_LINK_PREFIX) || isUrl || findFirstPastedLink(text)?.whole === true;
+}

@@ -1,0 +1,43 @@
+/**
+ * Reads which workload a scenario document names, and loads the algorithm with that workload
+ * attached. The workloads module defines how the two are combined.
+ */
+import type { Algorithm } from '../engine/protocol';
+import type { Result } from './types';
+import { loadAlgorithm } from '../algorithms/registry';
+import { loadWorkload, workloadKinds } from '../workloads/registry';
+import { formatAlternatives, quoteValue, failWithProblem } from './validationProblems';
+
+/**
+ * Returns the document's workload kind, or undefined if it has no workload. Fails for an unknown
+ * workload.
+ */
+export function parseWorkloadKind(document: unknown): Result<string | undefined> {
+  if (typeof document !== 'object' || document === null || !Object.hasOwn(document, 'workload')) {
+    return { ok: true, value: undefined };
+  }
+  const workload: unknown = Reflect.get(document, 'workload');
+  if (workload === undefined) return { ok: true, value: undefined };
+  const hint = `Use ${formatAlternatives(workloadKinds)}.`;
+  if (typeof workload !== 'object' || workload === null || !Object.hasOwn(workload, 'kind')) {
+    return failWithProblem('workload.kind', 'The workload has no "kind" key.', hint);
+  }
+  const kind: unknown = Reflect.get(workload, 'kind');
+  const found = workloadKinds.find((one) => one === kind);
+  if (found !== undefined) return { ok: true, value: found };
+  return failWithProblem('workload.kind', `Unknown workload ${quoteValue(kind)}.`, hint);
+}
+
+/**
+ * Loads an algorithm by ID and attaches the workload `kind`, if given. Returns null for an unknown
+ * algorithm.
+ */
+export async function loadAlgorithmWithWorkload(id: string, kind?: string): Promise<Algorithm | null> {
+  const algorithm = await loadAlgorithm(id);
+  if (algorithm === null || kind === undefined) return algorithm;
+  const [{ withWorkload }, workload] = await Promise.all([
+    import('../workloads/withWorkload'),
+    loadWorkload(kind),
+  ]);
+  return withWorkload(algorithm, workload);
+}

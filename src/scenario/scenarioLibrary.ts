@@ -1,0 +1,160 @@
+/**
+ * The built-in scenario library: the presets of every registered algorithm and workload. Listing
+ * them requires loading the algorithms, so the functions are asynchronous.
+ */
+import type { Algorithm, Preset } from '../engine/protocol';
+import type { DifficultyLevel, ScenarioTopic } from './classifyScenario';
+import { getScenarioDifficulty, getScenarioTopic } from './classifyScenario';
+import type { Result, Scenario } from './types';
+import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
+import { loadWorkload, workloadRegistry } from '../workloads/registry';
+import type { WorkloadEntry } from '../workloads/registry';
+import { loadAlgorithmWithWorkload } from './loadWorkload';
+import { getAlgorithmPresets, getTextsWithPresets } from './algorithmPresets';
+import { getPresetHighlightField } from './presetHighlights';
+import { parseAlgorithmId, validateScenario } from './validateScenario';
+
+/** A built-in scenario as listed in the library. */
+export interface LibraryEntry {
+  /** Unique across the library, for example `raft/split-vote`. */
+  readonly id: string;
+  readonly algorithm: string;
+  readonly title: string;
+  /** A description of what to watch for during the run. */
+  readonly watch: string;
+  /** The caption of the scenario's highlight. Empty if it has none. */
+  readonly point: string;
+  /** The topic and difficulty under which the scenario is listed. */
+  readonly question: ScenarioTopic;
+  readonly level: DifficultyLevel;
+  /** Validates the scenario and returns it with its algorithm. */
+  load(): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }>;
+}
+
+function loadPreset(
+  { id, scenario: example }: Preset,
+  owner: string,
+  algorithm: Algorithm,
+): Result<{ readonly scenario: Scenario; readonly algorithm: Algorithm }> {
+  const document = { ...(example as object), ...getPresetHighlightField(owner, id) };
+  // Use the strict `link` mode: built-in scenarios must not contain unknown keys.
+  const scenario = validateScenario(document, algorithm, 'link');
+  if (!scenario.ok) return scenario;
+  return { ok: true, value: { scenario: scenario.value, algorithm } };
+}
+
+function createEntry(owner: string, preset: Preset, algorithm: Algorithm): LibraryEntry {
+  // Skip validation: a test loads every preset, and validating them all here would cause a
+  // noticeable delay.
+  const scenario = preset.scenario as unknown as Scenario;
+  const texts = getTextsWithPresets(algorithm);
+  return {
+    id: `${owner}/${preset.id}`,
+    algorithm: algorithm.id,
+    title: texts[preset.title] ?? preset.title,
+    watch: texts[preset.watch] ?? preset.watch,
+    point: getPresetHighlightField(owner, preset.id).point?.say ?? '',
+    question: getScenarioTopic(scenario),
+    level: getScenarioDifficulty(scenario),
+    load: () => loadPreset(preset, owner, algorithm),
+  };
+}
+
+/** Returns an algorithm's built-in scenarios in declaration order. */
+export function getAlgorithmLibraryEntries(algorithm: Algorithm): readonly LibraryEntry[] {
+  return getAlgorithmPresets(algorithm).map((preset) => createEntry(algorithm.id, preset, algorithm));
+}
+
+/**
+ * A workload's built-in scenarios. `algorithm` has the workload attached and supplies the scenario
+ * texts.
+ */
+export interface WorkloadCatalog {
+  readonly kind: string;
+  readonly name: string;
+  readonly idea: string;
+  readonly algorithm: Algorithm;
+  readonly entries: readonly LibraryEntry[];
+}
+
+async function loadWorkloadCatalog({ kind, name }: WorkloadEntry): Promise<WorkloadCatalog> {
+  const { idea, presets } = await loadWorkload(kind);
+  const entries: LibraryEntry[] = [];
+  let first: Algorithm | null = null;
+  for (const preset of presets) {
+    const id = parseAlgorithmId(preset.scenario);
+    const algorithm = id.ok ? await loadAlgorithmWithWorkload(id.value, kind) : null;
+    if (algorithm === null)
+      throw new Error(`The scenario ${kind}/${preset.id} does not specify a known algorithm`);
+    first ??= algorithm;
+    entries.push(createEntry(kind, preset, algorithm));
+  }
+  if (first === null) throw new Error(`The workload ${kind} has no scenarios`);
+  return { kind, name, idea, algorithm: first, entries };
+}
+
+/** Loads the built-in scenarios of every workload, in registry order. */
+export function loadWorkloadCatalogs(): Promise<readonly WorkloadCatalog[]> {
+  return Promise.all(workloadRegistry.map(loadWorkloadCatalog));
+}
+
+/**
+ * Loads all built-in scenarios in registry order: first those of the algorithms, then those of the
+ * workloads.
+ */
+export async function loadScenarioLibrary(): Promise<readonly LibraryEntry[]> {
+  const loads = await Promise.all(algorithmRegistry.map((registryEntry) => registryEntry.load()));
+  const catalogs = await loadWorkloadCatalogs();
+  return [
+    ...loads.flatMap(({ algorithm }) => getAlgorithmLibraryEntries(algorithm)),
+    ...catalogs.flatMap(({ entries }) => entries),
+  ];
+}
+
+/**
+ * Loads the scenarios of a single algorithm or workload. Returns an empty list for an unknown
+ * `owner`.
+ */
+async function loadOwnerEntries(owner: string): Promise<readonly LibraryEntry[]> {
+  const algorithm = await loadAlgorithm(owner);
+  if (algorithm !== null) return getAlgorithmLibraryEntries(algorithm);
+  const workloadEntry = workloadRegistry.find(({ kind }) => kind === owner);
+  return workloadEntry === undefined ? [] : (await loadWorkloadCatalog(workloadEntry)).entries;
+}
+
+/**
+ * Finds a built-in scenario by ID without loading the entire library. Returns null if there is
+ * none.
+ */
+export async function findLibraryEntry(id: string): Promise<LibraryEntry | null> {
+  const entries = await loadOwnerEntries(id.slice(0, Math.max(0, id.indexOf('/'))));
+  return entries.find((entry) => entry.id === id) ?? null;
+}
+
+/**
+ * Serializes the fields that determine a run. The scenario must be validated, so that its keys are
+ * in canonical order.
+ */
+function serializeRun(scenario: Scenario): string {
+  const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
+  const { view: _view, point: _point, ...run } = rest;
+  return JSON.stringify(run);
+}
+
+/**
+ * Finds the built-in scenario that produces the same run as `scenario`. Returns null if there is
+ * none.
+ */
+export async function findEquivalentLibraryEntry(scenario: Scenario): Promise<LibraryEntry | null> {
+  const { algorithm, workload, seed } = scenario;
+  const owners = workload === undefined ? [algorithm] : [algorithm, workload.kind];
+  for (const owner of owners) {
+    for (const entry of await loadOwnerEntries(owner)) {
+      const read = entry.load();
+      if (!read.ok || read.value.scenario.seed !== seed) continue;
+      const own = validateScenario(scenario, read.value.algorithm, 'link');
+      if (own.ok && serializeRun(own.value) === serializeRun(read.value.scenario)) return entry;
+    }
+  }
+  return null;
+}

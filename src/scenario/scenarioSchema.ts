@@ -1,0 +1,149 @@
+/**
+ * Zod schemas for scenario documents and share link contents. Strict schemas reject unknown keys
+ * and loose schemas drop them. Both rebuild every object with its keys in the order declared here.
+ * Command schemas and cross-field checks are in separate modules.
+ */
+import * as z from 'zod/mini';
+import type { AnswerMetadata, LinkedRun, Scenario, Versions, WorkloadConfig } from './types';
+import { highlightFields } from './conditionSchema';
+import type { FieldSchema } from './schemaCombinators';
+import type { ObjectSchemaFactory } from './sharedSchemas';
+import {
+  MAX_ABOUT_CODE_POINTS,
+  MAX_CLOCK_DRIFT_PPM,
+  MAX_COMPARED_CLUSTERS,
+  MAX_INITIAL_LOG_ENTRIES,
+  MAX_NODES,
+  MAX_NOTES_CODE_POINTS,
+  MAX_DOCUMENT_INTEGER,
+  MAX_PLAYBACK_SPEED,
+  MIN_PLAYBACK_SPEED,
+  MAX_EVENTS_PER_RUN,
+  MAX_SENTENCE_CODE_POINTS,
+  MAX_TIME_MS,
+  MAX_WATCH_ENTRIES,
+} from './limits';
+import { createCommandListSchema } from './commandSchema';
+import { recordSchema, dispatchSchema, customSchema, listSchema, pairSchema } from './schemaCombinators';
+import {
+  TIME_BOUNDS,
+  POSITIVE_TIME_BOUNDS,
+  nodeIdSchema,
+  numberSchema,
+  multilineTextSchema,
+  rangeSchema,
+  singleLineTextSchema,
+  integerSchema,
+  enumSchema,
+} from './valueSchemas';
+import { anyJsonSchema, networkLinkNameSchema, createLinkRuleFields, looseObjectSchema, optionalKey, createKeyCollectingFactory, ratioSchema, strictObjectSchema } from './sharedSchemas';
+import { quoteValue } from './validationProblems';
+
+function createNodesSchema(object: ObjectSchemaFactory): FieldSchema<Scenario['nodes']> {
+  const priority = optionalKey(integerSchema(0, MAX_DOCUMENT_INTEGER));
+  const list = listSchema(object({ id: nodeIdSchema, priority }), 1, MAX_NODES, 'nodes');
+  const count = integerSchema(1, MAX_NODES);
+  return dispatchSchema<Scenario['nodes']>((value) => (Array.isArray(value) ? list : count));
+}
+
+/** Workload parameters are validated by the compatibility check, once the workload is loaded. */
+const workloadSchema = recordSchema(singleLineTextSchema(), anyJsonSchema) as unknown as FieldSchema<WorkloadConfig>;
+
+function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario> {
+  const rules = createLinkRuleFields(object);
+  const clock = object({
+    ppm: optionalKey(integerSchema(-MAX_CLOCK_DRIFT_PPM, MAX_CLOCK_DRIFT_PPM)),
+    offsetMs: optionalKey(numberSchema({ min: -MAX_TIME_MS, max: MAX_TIME_MS, ms: true })),
+  });
+  const log = listSchema(integerSchema(1, MAX_DOCUMENT_INTEGER), 0, MAX_INITIAL_LOG_ENTRIES, 'terms');
+  const pace = dispatchSchema<'auto' | number>((value) =>
+    typeof value === 'number' ? numberSchema({ min: MIN_PLAYBACK_SPEED, max: MAX_PLAYBACK_SPEED }) : enumSchema(['auto']),
+  );
+  const watchEntry = object({ beat: integerSchema(0, MAX_EVENTS_PER_RUN), say: singleLineTextSchema(MAX_SENTENCE_CODE_POINTS) });
+  return object({
+    v: z.literal(2),
+    name: optionalKey(singleLineTextSchema()),
+    about: optionalKey(multilineTextSchema(MAX_ABOUT_CODE_POINTS)),
+    algorithm: singleLineTextSchema(),
+    nodes: createNodesSchema(object),
+    seed: optionalKey(singleLineTextSchema()),
+    params: optionalKey(recordSchema(singleLineTextSchema(), anyJsonSchema)),
+    workload: optionalKey(workloadSchema),
+    network: optionalKey(
+      object({
+        ...rules,
+        links: optionalKey(recordSchema(networkLinkNameSchema, object(rules))),
+        crashedInbox: optionalKey(enumSchema(['lost', 'kept'])),
+      }),
+    ),
+    disk: optionalKey(
+      object({ writeMs: optionalKey(rangeSchema(TIME_BOUNDS)), nodes: optionalKey(recordSchema(nodeIdSchema, rangeSchema(TIME_BOUNDS))) }),
+    ),
+    clocks: optionalKey(recordSchema(nodeIdSchema, clock)),
+    initial: optionalKey(
+      object({
+        timers: optionalKey(enumSchema(['fresh', 'random'])),
+        leader: optionalKey(nodeIdSchema),
+        logs: optionalKey(recordSchema(nodeIdSchema, log)),
+      }),
+    ),
+    commands: optionalKey(createCommandListSchema(object)),
+    untilMs: optionalKey(numberSchema(POSITIVE_TIME_BOUNDS)),
+    shiftMs: optionalKey(rangeSchema(TIME_BOUNDS)),
+    point: optionalKey(object(highlightFields)),
+    watch: optionalKey(listSchema(watchEntry, 0, MAX_WATCH_ENTRIES, '"watch" entries')),
+    notes: optionalKey(multilineTextSchema(MAX_NOTES_CODE_POINTS)),
+    view: optionalKey(
+      object({
+        at: optionalKey(integerSchema(0, MAX_EVENTS_PER_RUN)),
+        pace: optionalKey(pace),
+        messages: optionalKey(enumSchema(['focus', 'all'])),
+        select: optionalKey(nodeIdSchema),
+        windowMs: optionalKey(pairSchema(numberSchema(TIME_BOUNDS), 'times in ms')),
+        seats: optionalKey(recordSchema(nodeIdSchema, pairSchema(ratioSchema, 'numbers from 0 to 1'))),
+      }),
+    ),
+  });
+}
+
+const keys = new Set<string>();
+
+/** Rejects unknown keys. */
+export const strictScenarioSchema: FieldSchema<Scenario> = createScenarioSchema(createKeyCollectingFactory(keys));
+/** All keys that can appear anywhere in a scenario, excluding node IDs and parameter names. */
+export const SCENARIO_KEYS: readonly string[] = [...keys];
+/** Drops unknown keys. */
+export const looseScenarioSchema: FieldSchema<Scenario> = createScenarioSchema(looseObjectSchema);
+
+/** Schema for the `made` key of a link or a file. */
+export const versionsSchema: FieldSchema<Versions> = strictObjectSchema({
+  engine: integerSchema(1, MAX_DOCUMENT_INTEGER),
+  algorithm: integerSchema(1, MAX_DOCUMENT_INTEGER),
+  workload: optionalKey(integerSchema(1, MAX_DOCUMENT_INTEGER)),
+});
+
+export type UnvalidatedLinkRun = Omit<LinkedRun, 'scenario'> & { readonly scenario: unknown };
+
+const linkRunFields = {
+  scenario: z.unknown(),
+  at: optionalKey(
+    strictObjectSchema({
+      event: integerSchema(0, MAX_EVENTS_PER_RUN),
+      hash: customSchema((value, report) =>
+        typeof value === 'string' && /^[0-9a-f]{32}$/.test(value)
+          ? value
+          : report(`${quoteValue(value)} is not a valid trace hash.`, 'Copy the link again.'),
+      ),
+    }),
+  ),
+  made: versionsSchema,
+};
+
+/** Strict schema for the contents of a share link. The scenarios in it are validated separately. */
+export const linkEnvelopeSchema: FieldSchema<
+  UnvalidatedLinkRun & { readonly answer?: AnswerMetadata; readonly beside?: readonly UnvalidatedLinkRun[] }
+> = strictObjectSchema({
+  ...linkRunFields,
+  answer: optionalKey(strictObjectSchema({ task: singleLineTextSchema(), lesson: singleLineTextSchema(), by: optionalKey(singleLineTextSchema()) })),
+  beside: optionalKey(listSchema(strictObjectSchema(linkRunFields), 1, MAX_COMPARED_CLUSTERS - 1, 'additional clusters')),
+});

@@ -1,0 +1,104 @@
+/**
+ * The only way to turn an untrusted value into a `Scenario`. The value is copied as plain JSON,
+ * migrated, checked for structure, semantics and algorithm compatibility, and rebuilt in canonical
+ * key order. Invalid input never throws.
+ */
+import type { Algorithm } from '../engine/protocol';
+import type { Problem, Result, Scenario } from './types';
+import { algorithmRegistry } from '../algorithms/registry';
+import { sortScenarioKeys } from './canonicalKeyOrder';
+import { getAuxiliaryNodeIds } from './buildRunSpec';
+import { getParamWarnings } from './paramWarnings';
+import { checkAlgorithmCompatibility } from './algorithmCompatibility';
+import { parseWithSchema } from './schemaErrors';
+import type { ValidationMode } from './schemaErrors';
+import { ProblemCollector, checkScenarioSemantics } from './semanticChecks';
+import { migrateSchema } from './migrations';
+import { formatDidYouMeanHint } from './fuzzyMatch';
+import { isJsonObject, copyAsPlainJson } from './plainJson';
+import { getCandidateIds } from './nodeList';
+import { formatAlternatives, createProblem, quoteValue, failWithProblems, failWithProblem } from './validationProblems';
+import { looseScenarioSchema, strictScenarioSchema } from './scenarioSchema';
+import { markUnsupportedTargets } from './unsupportedTargets';
+
+export type { ValidationMode };
+
+/**
+ * Returns the algorithm ID of a document, so that the algorithm can be loaded before
+ * `validateScenario`. Fails if the document is not an object or its algorithm is missing or
+ * unknown.
+ */
+export function parseAlgorithmId(
+  document: unknown,
+  known: readonly string[] = algorithmRegistry.map((entry) => entry.id),
+): Result<string> {
+  if (typeof document !== 'object' || document === null || Array.isArray(document)) {
+    const hint = 'Open a file saved by Conclave, or use one as a template.';
+    return failWithProblem('', `A scenario must be a JSON object, not ${quoteValue(document)}.`, hint);
+  }
+  const id: unknown = Object.hasOwn(document, 'algorithm')
+    ? Reflect.get(document, 'algorithm')
+    : undefined;
+  const hint = `Use ${formatAlternatives(known)}.`;
+  if (id === undefined && Object.hasOwn(document, 'scenes')) {
+    const lessonHint = 'Open the file in the app, or run it with the "lesson" subcommand.';
+    return failWithProblem('', 'This is a lesson, not a scenario.', lessonHint);
+  }
+  if (id === undefined)
+    return failWithProblem('algorithm', 'The scenario does not specify an algorithm.', hint);
+  const found = known.find((one) => one === id);
+  if (found !== undefined) return { ok: true, value: found };
+  return failWithProblem('algorithm', `Unknown algorithm ${quoteValue(id)}.`, formatDidYouMeanHint(id, known, hint));
+}
+
+/**
+ * Returns the validated scenario, or up to 20 problems. If `algorithm` is null, parameters, message
+ * types and timers are not checked.
+ */
+export function validateScenario(
+  document: unknown,
+  algorithm: Algorithm | null,
+  mode: ValidationMode,
+): Result<Scenario> {
+  const plain = copyAsPlainJson(document);
+  if (!plain.ok) return plain;
+  if (!isJsonObject(plain.value)) {
+    const hint = 'Open a file saved by Conclave, or use one as a template.';
+    return failWithProblem('', `A scenario must be a JSON object, not ${quoteValue(plain.value)}.`, hint);
+  }
+  const current = migrateSchema(plain.value);
+  if (!current.ok) return current;
+  const shape = parseWithSchema(strictScenarioSchema, looseScenarioSchema, current.value, mode);
+  if (!shape.ok) return shape;
+
+  const found = new ProblemCollector();
+  const otherNodes = algorithm === null ? null : getAuxiliaryNodeIds(shape.value, algorithm);
+  checkScenarioSemantics(shape.value, found, otherNodes);
+  let scenario = shape.value;
+  let notes: Problem[] = [...(shape.notes ?? [])];
+  if (notes.length > 0) {
+    const nodes = [...getCandidateIds(scenario.nodes), ...(otherNodes ?? [])];
+    const marked = markUnsupportedTargets(current.value, scenario, nodes);
+    scenario = marked.scenario;
+    const others = notes.filter(({ path }) => !marked.notes.some((note) => note.path === path));
+    notes = [...marked.notes, ...others];
+  }
+  if (algorithm !== null) {
+    const compatibility = checkAlgorithmCompatibility(scenario, algorithm, found);
+    if (mode === 'file') notes.push(...compatibility.unknownKeys);
+    else found.problems.push(...compatibility.unknownKeys);
+    // Object spread preserves the position of existing keys.
+    if (scenario.params !== undefined) scenario = { ...scenario, params: compatibility.params };
+    if (scenario.commands !== undefined) scenario = { ...scenario, commands: compatibility.commands };
+    if (compatibility.workload !== undefined) scenario = { ...scenario, workload: compatibility.workload };
+  }
+  if (found.problems.length > 0) return failWithProblems(found.problems);
+  for (const warning of algorithm === null ? [] : getParamWarnings(scenario, algorithm)) {
+    notes.push(createProblem('params', warning, 'The simulation will run anyway.'));
+  }
+  return {
+    ok: true,
+    value: sortScenarioKeys(scenario, otherNodes ?? []),
+    ...(notes.length > 0 && { notes }),
+  };
+}

@@ -1,0 +1,174 @@
+/**
+ * Computes the bounding boxes of a scene's labels, nodes and pills, with the font sizes that the
+ * painters use. Tests use the boxes to check for overlaps, clipping, small text and small hit
+ * areas.
+ */
+import type { NodeId } from '../engine/protocol';
+import { SMALL_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
+import { getExclusiveHitRadius } from './hitTest';
+import { PILL_FONT_PX } from './messagePillSizes';
+import type { Box, NodeLabelMark, NodeMark, Scene } from './types';
+
+export const NAME_FONT_PX = 18;
+export const BADGE_FONT_PX = 14;
+export const LOG_CELL_FONT_PX = 13;
+export const LOG_CELL_SIZE = 17;
+/** Height of a label's first line, which holds the name. The badge line is below it. */
+export const NAME_LINE_HEIGHT = 22;
+const BADGE_LINE_HEIGHT = 20;
+/** Gap between two items on a label line, in px. */
+const ITEM_GAP = 6;
+
+export interface SceneElementBox extends Box {
+  readonly what: 'name' | 'badge' | 'flag' | 'tally' | 'cells' | 'chip' | 'node' | 'pill';
+  readonly of: string;
+  /** Font size, or 0 for an element that is not text. */
+  readonly fontPx: number;
+}
+
+export interface SceneBoundingBoxes {
+  readonly boxes: readonly SceneElementBox[];
+  /** Diameter of each node's exclusive hit area, in px. */
+  readonly hits: readonly { readonly node: NodeId; readonly diameter: number }[];
+}
+
+export const LEADER_FLAG_PADDING = 7;
+
+/** Returns the ID of the leader that a node believes in, or "?" if it knows none. */
+export function formatLeaderFlag(leader: NodeId | null): string {
+  return leader ?? '?';
+}
+
+interface LabelItem {
+  readonly what: SceneElementBox['what'];
+  readonly w: number;
+  readonly fontPx: number;
+}
+
+const CHIP_PADDING = 6;
+const LONE_CHIP_OVERFLOW_FACTOR = 1.4;
+
+function getLineWidth(items: readonly LabelItem[]): number {
+  return items.reduce((sum, item) => sum + item.w, 0) + Math.max(0, items.length - 1) * ITEM_GAP;
+}
+
+/** Returns a one-item list for a text, or an empty list if the text is empty. */
+function createTextItem(
+  what: SceneElementBox['what'],
+  text: string,
+  fontPx: number,
+  pad = 0,
+  bold = false,
+): readonly LabelItem[] {
+  if (text === '') return [];
+  return [{ what, w: estimateTextWidth(text, fontPx, bold) + 2 * pad, fontPx }];
+}
+
+/** Distributes a label's items over its lines, in reading order. */
+function buildLabelLines(id: string, label: NodeLabelMark): readonly (readonly LabelItem[])[] {
+  if (label.form === 'small') return [createTextItem('name', id, SMALL_NAME_FONT_PX)];
+  const name = createTextItem('name', id, NAME_FONT_PX, 0, true);
+  if (label.form === 'name') return [name];
+  const badge = createTextItem('badge', label.badge, BADGE_FONT_PX);
+  const tally = createTextItem('tally', label.tally, BADGE_FONT_PX, LEADER_FLAG_PADDING, true);
+  if (label.form === 'line') return [[...name, ...badge, ...tally]];
+  const flag =
+    label.flag === null
+      ? []
+      : createTextItem('flag', formatLeaderFlag(label.flag.leader), BADGE_FONT_PX, LEADER_FLAG_PADDING);
+  const cells: readonly LabelItem[] =
+    label.cells === null
+      ? []
+      : [{ what: 'cells', w: label.cells.terms.length * LOG_CELL_SIZE, fontPx: LOG_CELL_FONT_PX }];
+  const isRows = label.form === 'rows';
+  const first = isRows ? [...name, ...cells] : [...name, ...tally, ...flag];
+  const second = isRows ? [...badge, ...tally, ...flag] : [...badge];
+  const chips = label.chips.flatMap(({ text }) => createTextItem('chip', text, BADGE_FONT_PX, CHIP_PADDING));
+  const fitsOnLine = (line: readonly LabelItem[], more: readonly LabelItem[]): boolean =>
+    getLineWidth([...line, ...more]) <= label.box.w;
+  // If the chips do not all fit on the second line, the first chip moves up beside the name.
+  const [firstChip] = chips;
+  if (firstChip !== undefined && !fitsOnLine(second, chips) && fitsOnLine(first, [firstChip])) {
+    first.push(firstChip);
+    chips.shift();
+  }
+  const [nextChip] = chips;
+  const isAlarm = label.chips[label.chips.length - chips.length]?.alarm === true;
+  // A chip alone on its line may overflow slightly. An alarm chip takes priority over the term
+  // badge.
+  if (nextChip !== undefined && (isAlarm || second.length === 0) && !isRows && !fitsOnLine(second, [nextChip])) {
+    return [first, nextChip.w <= label.box.w * LONE_CHIP_OVERFLOW_FACTOR ? [nextChip] : second];
+  }
+  for (const chip of chips) {
+    // Chips that do not fit are shown only in the Node panel.
+    if (!fitsOnLine(second, [chip])) break;
+    second.push(chip);
+  }
+  return [first, second];
+}
+
+/** Minimum gap between text and the edge of the stage, in px. */
+const STAGE_MARGIN = 3;
+
+/**
+ * Returns the x coordinate where a label line starts. The line follows the label's alignment, but
+ * is kept on the stage if the label's box is on it.
+ */
+function getLineStartX({ box, align, stageWidth }: NodeLabelMark, width: number): number {
+  const free = box.w - width;
+  const x = box.x + (align === 'start' ? 0 : align === 'end' ? free : free / 2);
+  const isOn = box.x >= 0 && box.x + box.w <= stageWidth;
+  return isOn ? Math.max(STAGE_MARGIN, Math.min(x, stageWidth - STAGE_MARGIN - width)) : x;
+}
+
+/** Returns the box of every item in a node's label, in reading order. */
+export function getNodeLabelBoxes(node: NodeMark): readonly SceneElementBox[] {
+  const label = node.label;
+  if (label === null) return [];
+  const placed: SceneElementBox[] = [];
+  const first = label.form === 'small' ? label.box.h : NAME_LINE_HEIGHT;
+  buildLabelLines(node.id, label).forEach((row, index) => {
+    let x = getLineStartX(label, getLineWidth(row));
+    for (const { what, w, fontPx } of row) {
+      const y = label.box.y + (index === 0 ? 0 : first);
+      const h = index === 0 ? first : BADGE_LINE_HEIGHT;
+      placed.push({ what, of: node.id, fontPx, x, y, w, h });
+      x += w + ITEM_GAP;
+    }
+  });
+  return placed;
+}
+
+/** Returns the box of every scene element that must not be covered or clipped. */
+export function getSceneBoundingBoxes(scene: Scene): SceneBoundingBoxes {
+  const boxes: SceneElementBox[] = [];
+  for (const node of scene.nodes) {
+    boxes.push({
+      what: 'node',
+      of: node.id,
+      fontPx: 0,
+      x: node.x - node.radius,
+      y: node.y - node.radius,
+      w: node.radius * 2,
+      h: node.radius * 2,
+    });
+    boxes.push(...getNodeLabelBoxes(node));
+  }
+  for (const mark of scene.messages) {
+    if (mark.form !== 'pill') continue;
+    boxes.push({
+      what: 'pill',
+      of: mark.name,
+      fontPx: PILL_FONT_PX,
+      x: mark.x - mark.w / 2,
+      y: mark.y - mark.h / 2,
+      w: mark.w,
+      h: mark.h,
+    });
+  }
+  const hits = scene.nodes.map((node) => ({
+    node: node.id,
+    diameter: 2 * getExclusiveHitRadius(scene, node.id),
+  }));
+  return { boxes, hits };
+}

@@ -1,0 +1,204 @@
+/**
+ * Computes the angles and sizes for nodes on a circle, including a circle that a partition splits
+ * into groups.
+ */
+import type { NodeLabelSize } from './labelSizes';
+import { MIN_NODES_FOR_COMPACT_LAYOUT, MAX_NODES_FOR_FULL_LABELS } from './labelSizes';
+import { TAU, getPointOnEllipse, normalizeAngle } from './geometry';
+import type { Box, DetailLevel, Point, PartitionGapMark } from './types';
+
+const NODE_RADIUS_MAX = 34;
+/** Upper limit for the node radius on a large stage, where nodes grow with the circle. */
+const NODE_RADIUS_LARGE = 48;
+const NODE_RADIUS_MIN = 9;
+/** Up to this radius, a node may take a larger fraction of a small circle than of a large one. */
+const SMALL_CIRCLE_NODE_RADIUS = 18;
+/** Node radius as a fraction of the distance to the neighboring node. */
+const NODE_RADIUS_RATIO = 0.23;
+const DOT_RADIUS_MAX = 16;
+const STAGE_MARGIN = 6;
+/** Extra space above and below a large cluster, for a full label placed beyond the small ones. */
+const SMALL_LABEL_MARGIN = 14;
+/** Fraction of the full circle that partition gaps take in addition to the normal spacing. */
+const GAP_TURN_FRACTION = 0.2;
+const COMPACT_GAP_TURN_FRACTION = 0.13;
+const COMPACT_STAGE_MARGIN = 12;
+const MAX_GAP_ANGLE = (50 / 360) * TAU;
+const MAX_PARTITION_GAP_WIDTH = 30;
+
+/** Returns the radius that a node needs, including its ring. */
+export function getNodeClearance(nodeRadius: number): number {
+  return nodeRadius + Math.max(4, nodeRadius * 0.36);
+}
+
+export function getNodeRadiusForSpacing(spacing: number, detail: DetailLevel, limit = NODE_RADIUS_LARGE): number {
+  const wanted = spacing * NODE_RADIUS_RATIO;
+  if (detail === 'dots') return Math.max(NODE_RADIUS_MIN, Math.min(wanted * 1.1, DOT_RADIUS_MAX));
+  return Math.max(NODE_RADIUS_MIN, Math.min(wanted, limit, NODE_RADIUS_LARGE));
+}
+
+/**
+ * Returns a node's angle on the circle when there is no partition. The first node is at the top.
+ */
+export function getDefaultNodeAngle(index: number, count: number): number {
+  const start = count === 2 ? -0.5 * TAU : -0.25 * TAU;
+  return start + (index * TAU) / count;
+}
+
+/** Returns the circular mean of the angles, or the first angle if they cancel out. */
+function getMeanAngle(angles: readonly number[]): number {
+  let x = 0;
+  let y = 0;
+  for (const angle of angles) {
+    x += Math.cos(angle);
+    y += Math.sin(angle);
+  }
+  return Math.hypot(x, y) < 1e-9 ? (angles[0] ?? 0) : Math.atan2(y, x);
+}
+
+/** Orders a group's members around the circle, starting after the widest gap between them. */
+function sortAlongCircle(members: readonly number[], count: number): readonly number[] {
+  let start = 0;
+  let widest = -1;
+  members.forEach((index, position) => {
+    const before = members[(position + members.length - 1) % members.length] as number;
+    const hole = (index - before + count) % count || count;
+    if (hole > widest) {
+      widest = hole;
+      start = position;
+    }
+  });
+  return [...members.slice(start), ...members.slice(0, start)];
+}
+
+/** True if each group occupies one unbroken arc of a ring of `count` nodes. */
+export function areGroupsContiguous(groups: readonly (readonly number[])[], count: number): boolean {
+  return groups.every((members) => {
+    const ends = members.filter((index) => !members.includes((index + 1) % count));
+    return ends.length === 1;
+  });
+}
+
+/**
+ * Returns each node's angle and the center angle of each gap, for partition groups given as node
+ * indexes.
+ */
+export function computePartitionedAngles(
+  groups: readonly (readonly number[])[],
+  count: number,
+): { readonly angles: readonly number[]; readonly gaps: readonly number[] } {
+  const arcs = groups
+    .map((members) => sortAlongCircle(members, count))
+    .map((members) => ({
+      members,
+      middle: normalizeAngle(getMeanAngle(members.map((index) => getDefaultNodeAngle(index, count))) + 0.25 * TAU),
+    }))
+    .sort((a, b) => a.middle - b.middle || (a.members[0] ?? 0) - (b.members[0] ?? 0));
+  const share = count >= MIN_NODES_FOR_COMPACT_LAYOUT && count <= MAX_NODES_FOR_FULL_LABELS ? COMPACT_GAP_TURN_FRACTION : GAP_TURN_FRACTION;
+  const extra = Math.min(MAX_GAP_ANGLE, (share * TAU) / groups.length);
+  const step = (TAU - groups.length * extra) / count;
+  const angles = new Array<number>(count).fill(0);
+  const gaps: number[] = [];
+  let at = 0;
+  for (const { members } of arcs) {
+    for (const index of members) {
+      angles[index] = at;
+      at += step;
+    }
+    gaps.push(at - step + (step + extra) / 2);
+    at += extra;
+  }
+  const shift = getMeanAngle(angles.map((angle, index) => getDefaultNodeAngle(index, count) - angle));
+  return { angles: angles.map((angle) => angle + shift), gaps: gaps.map((gap) => gap + shift) };
+}
+
+export interface CircleLayout {
+  readonly radius: number;
+  readonly nodeRadius: number;
+}
+
+/** Returns the distance between neighboring nodes on a circle of radius 1. */
+function getUnitChord(count: number): number {
+  return count > 1 ? 2 * Math.sin(Math.PI / count) : 2;
+}
+
+/**
+ * Returns the horizontal space needed beside a node's center for its label and the stage margin, in
+ * px.
+ */
+function getSidePadding(nodeRadius: number, beside: boolean, label: NodeLabelSize): number {
+  const clearance = getNodeClearance(nodeRadius);
+  const sideways = beside || label.form === 'name' || label.form === 'small';
+  return clearance + (sideways ? label.w : Math.max(0, label.w / 2 - clearance)) + STAGE_MARGIN;
+}
+
+/** An ellipse that is stretched further than this no longer looks like a ring. */
+const MAX_ASPECT_RATIO = 1.6;
+
+/**
+ * Returns how much the circle can be stretched horizontally within its box, to make space for
+ * message labels.
+ */
+export function getCircleAspectRatio(
+  { radius, nodeRadius }: CircleLayout,
+  { w }: Box,
+  beside: boolean,
+  label: NodeLabelSize,
+): number {
+  const limit = (w / 2 - getSidePadding(nodeRadius, beside, label)) / radius;
+  return Math.max(1, Math.min(MAX_ASPECT_RATIO, limit));
+}
+
+/**
+ * Returns the circle radius and node radius that fit a box, with labels either beside the circle or
+ * above and below it.
+ */
+export function fitCircle(
+  { w, h }: Box,
+  count: number,
+  detail: DetailLevel,
+  beside: boolean,
+  label: NodeLabelSize,
+): CircleLayout {
+  const chord = getUnitChord(count);
+  const many = detail === 'dots' ? SMALL_LABEL_MARGIN : 0;
+  let nodeRadius = NODE_RADIUS_MAX;
+  let radius = 0;
+  for (let round = 0; round < 4; round++) {
+    const clearance = getNodeClearance(nodeRadius);
+    const padX = getSidePadding(nodeRadius, beside, label);
+    const close = beside && count >= MIN_NODES_FOR_COMPACT_LAYOUT ? COMPACT_STAGE_MARGIN : 0;
+    const padY = clearance + (beside ? close : label.h + 3 + many) + STAGE_MARGIN;
+    radius = Math.max(20, Math.min(w / 2 - padX, h / 2 - padY));
+    const largest = Math.max(NODE_RADIUS_MAX, Math.min(NODE_RADIUS_LARGE, radius * 0.155));
+    // On a small circle, readable nodes matter more than the space between them.
+    const limit = Math.max(radius * 0.2, Math.min(SMALL_CIRCLE_NODE_RADIUS, radius * 0.36));
+    nodeRadius = getNodeRadiusForSpacing(radius * chord, detail, Math.min(largest, limit));
+  }
+  return { radius, nodeRadius };
+}
+
+export function getCircleNodeSpacing(circle: CircleLayout, count: number): number {
+  return circle.radius * getUnitChord(count);
+}
+
+/**
+ * Builds the center lines of a partition gap: one line across for two groups, or spokes from the
+ * center for more.
+ */
+export function buildPartitionGapMark(
+  centre: Point,
+  radius: number,
+  gaps: readonly number[],
+  nodeRadius: number,
+  aspectRatio = 1,
+): PartitionGapMark {
+  const rim = radius + nodeRadius * 0.9;
+  const ends = gaps.map((gap) => getPointOnEllipse(centre, rim, gap, aspectRatio));
+  const width = Math.max(16, Math.min(MAX_PARTITION_GAP_WIDTH, radius * 0.15));
+  const [a, b] = ends;
+  if (ends.length === 2 && a !== undefined && b !== undefined) {
+    return { lines: [[a, b]], centre: null, width };
+  }
+  return { lines: ends.map((end) => [centre, end] as const), centre, width };
+}

@@ -1,0 +1,129 @@
+/**
+ * Builds the persistent lines between nodes (watches, client connections and ring successors), and
+ * spaces the nodes of a large ring along an ellipse. Only ring algorithms and coordination services
+ * use these.
+ */
+import type { Presentation, NodeId, Decoration, WorldView } from '../engine/protocol';
+import { TAU, trimSegment } from './geometry';
+import type { ClusterTopology, NodeLayout } from './nodeLayout';
+import type { Point, RingEdgeMark, ConnectionMark } from './types';
+
+/** Sideways bend of a watch line, as a fraction of its length and as a maximum in px. */
+const BEND_RATIO = 0.1;
+const MAX_BEND = 26;
+
+/**
+ * Appends one node's watch and connection lines to a list. Lines over a cut link are omitted, so
+ * that the cut stays visible.
+ */
+export function addConnectionMarks(
+  connections: ConnectionMark[],
+  { linked }: WorldView,
+  node: NodeId,
+  decorations: readonly Decoration[],
+  positions: ReadonlyMap<NodeId, Point>,
+  plan: NodeLayout,
+): void {
+  const from = positions.get(node);
+  if (from === undefined) return;
+  for (const decoration of decorations) {
+    if (decoration.kind !== 'sight' && decoration.kind !== 'tie') continue;
+    const to = positions.get(decoration.to);
+    if (to === undefined || decoration.to === node) continue;
+    if (!linked(node, decoration.to) || !linked(decoration.to, node)) continue;
+    const [start, end] = trimSegment(from, to, plan.clearance);
+    const dx = end.x - start.x;
+    const dy = end.y - start.y;
+    const length = Math.hypot(dx, dy) || 1;
+    const aside = decoration.kind === 'tie' ? 0 : Math.min(MAX_BEND, length * BEND_RATIO) / length;
+    const bend = { x: (start.x + end.x) / 2 - dy * aside, y: (start.y + end.y) / 2 + dx * aside };
+    const word = decoration.label ?? '';
+    connections.push({ kind: decoration.kind, from: node, to: decoration.to, start, bend, end, word });
+  }
+}
+
+/**
+ * Returns a node's successor in the ring: the one that the algorithm reports, or else the next live
+ * node.
+ */
+function findRingSuccessor(
+  face: Presentation,
+  world: WorldView,
+  topology: ClusterTopology,
+  index: number,
+  up: (id: NodeId) => boolean,
+): { readonly to: NodeId | null; readonly closed: boolean } {
+  const { main } = topology;
+  const id = main[index] as NodeId;
+  const declared = face.ring?.next?.(world.node(id).state, world, id);
+  if (declared !== undefined) {
+    const closed = declared !== null && declared !== main[(index + 1) % main.length];
+    return { to: declared, closed };
+  }
+  for (let step = 1; step < main.length; step++) {
+    const to = main[(index + step) % main.length] as NodeId;
+    if (up(to)) return { to, closed: step > 1 };
+  }
+  return { to: null, closed: false };
+}
+
+/** Returns an arrow from each live ring node to its current successor. */
+export function buildRingEdges(
+  face: Presentation,
+  world: WorldView,
+  topology: ClusterTopology,
+  positions: ReadonlyMap<NodeId, Point>,
+  plan: NodeLayout,
+): readonly RingEdgeMark[] {
+  const steps: RingEdgeMark[] = [];
+  const bothWays = face.ring?.bothWays?.(world.params) ?? false;
+  const up = (id: NodeId): boolean => world.node(id).up;
+  topology.main.forEach((from, index) => {
+    if (!up(from)) return;
+    const { to, closed } = findRingSuccessor(face, world, topology, index, up);
+    const a = positions.get(from);
+    const b = to === null ? undefined : positions.get(to);
+    if (to === null || a === undefined || b === undefined || to === from) return;
+    if (!world.linked(from, to)) return;
+    const [start, end] = trimSegment(a, b, plan.clearance);
+    steps.push({ from, to, start, end, bothWays, closed });
+  });
+  return steps;
+}
+
+const ELLIPSE_SAMPLES = 720;
+
+/**
+ * Returns evenly spaced points on an ellipse, clockwise from the top, each with its outward normal.
+ */
+export function distributePointsOnEllipse(
+  center: Point,
+  rx: number,
+  ry: number,
+  count: number,
+): {
+  readonly points: readonly { readonly at: Point; readonly out: Point }[];
+  readonly pitch: number;
+} {
+  const at = (angle: number): Point => ({
+    x: center.x + rx * Math.cos(angle - TAU / 4),
+    y: center.y + ry * Math.sin(angle - TAU / 4),
+  });
+  const along: number[] = [0];
+  for (let i = 1; i <= ELLIPSE_SAMPLES; i++) {
+    const a = at(((i - 1) * TAU) / ELLIPSE_SAMPLES);
+    const b = at((i * TAU) / ELLIPSE_SAMPLES);
+    along.push((along[i - 1] as number) + Math.hypot(b.x - a.x, b.y - a.y));
+  }
+  const perimeter = along[ELLIPSE_SAMPLES] as number;
+  const points = Array.from({ length: count }, (_, index) => {
+    const wanted = (perimeter * index) / count;
+    const sample = along.findIndex((length) => length >= wanted);
+    const angle = (sample * TAU) / ELLIPSE_SAMPLES;
+    const nx = Math.cos(angle - TAU / 4) / rx;
+    const ny = Math.sin(angle - TAU / 4) / ry;
+    const length = Math.hypot(nx, ny);
+    return { at: at(angle), out: { x: nx / length, y: ny / length } };
+  });
+  return { points, pitch: perimeter / count };
+}

@@ -1,0 +1,329 @@
+/**
+ * Places the label beside each node so that it covers no node, no other label and, if possible, no
+ * link. Placement is computed once per layout from the reserved label size, not from the text, so
+ * changing values never move a label.
+ */
+import type { NodeId } from '../engine/protocol';
+import type { NodeLabelFormat, NodeLabelSize } from './labelSizes';
+import { SMALL_LABEL_SIZE } from './labelSizes';
+import { SMALL_NAME_FONT_PX, estimateTextWidth } from './fontMetrics';
+import { TAU, distanceToBox, isBoxWithinBounds, getPointOnEllipse, getOverlapArea, doesSegmentIntersectBox } from './geometry';
+import type { NodeLayout } from './nodeLayout';
+import type { Box, NodeLabelMark, Point } from './types';
+
+/** A label's position relative to its node, so that the label follows when the node moves. */
+export interface LabelPlacement {
+  readonly form: NodeLabelFormat;
+  readonly dx: number;
+  readonly dy: number;
+  readonly w: number;
+  readonly h: number;
+  readonly align: NodeLabelMark['align'];
+}
+
+interface Candidate extends LabelPlacement {
+  /** Unit vector from the node toward the label. */
+  readonly ux: number;
+  readonly uy: number;
+}
+
+const DIAGONAL = Math.SQRT1_2;
+/** Gap between a node's ring (or selection halo) and its label, in px. */
+const LABEL_GAP = 7;
+/** Gap between a node's ring and a small label, in px. Large clusters have no space for more. */
+const SMALL_GAP = 4;
+/** Minimum distance between a label and the center line of a partition gap, in px. */
+const PARTITION_MARGIN = 12;
+const RIM_SAMPLES = 180;
+const RIM_COST = 3;
+/** Fraction of a label's reserved width that its text usually fills. */
+const TYPICAL_TEXT_WIDTH_RATIO = 0.84;
+/**
+ * Penalty for a label that is closer to another node than to its own, and so appears to belong to
+ * that node.
+ */
+const WRONG_NODE_COST = 500;
+/** Outer radius of a node's timer arc, relative to the node's radius. */
+const RING_RADIUS_FACTOR = 1.25;
+
+/** Lists possible label positions around a node, `gap` px from its center. */
+function getCandidatePlacements(form: NodeLabelFormat, w: number, h: number, gap: number): readonly Candidate[] {
+  const nearX = gap * 0.86;
+  const nearY = gap * 0.52;
+  const right = { align: 'start', dx: gap } as const;
+  const left = { align: 'end', dx: -w - gap } as const;
+  return [
+    { ...right, dy: -h / 2, ux: 1, uy: 0 },
+    { ...left, dy: -h / 2, ux: -1, uy: 0 },
+    { ...right, dy: -h * 0.9, ux: 0.9, uy: -0.4 },
+    { ...left, dy: -h * 0.9, ux: -0.9, uy: -0.4 },
+    { ...right, dy: -h * 0.1, ux: 0.9, uy: 0.4 },
+    { ...left, dy: -h * 0.1, ux: -0.9, uy: 0.4 },
+    { ...right, dx: gap * 0.92, dy: -h * 1.25, ux: 0.8, uy: -0.6 },
+    { ...left, dx: -w - gap * 0.92, dy: -h * 1.25, ux: -0.8, uy: -0.6 },
+    { ...right, dx: gap * 0.92, dy: h * 0.25, ux: 0.8, uy: 0.6 },
+    { ...left, dx: -w - gap * 0.92, dy: h * 0.25, ux: -0.8, uy: 0.6 },
+    { dx: nearX, dy: -h - nearY, ux: DIAGONAL, uy: -DIAGONAL, align: 'start' },
+    { dx: -w - nearX, dy: -h - nearY, ux: -DIAGONAL, uy: -DIAGONAL, align: 'end' },
+    { dx: nearX, dy: nearY, ux: DIAGONAL, uy: DIAGONAL, align: 'start' },
+    { dx: -w - nearX, dy: nearY, ux: -DIAGONAL, uy: DIAGONAL, align: 'end' },
+    { dx: -w / 2, dy: -h - gap, ux: 0, uy: -1, align: 'middle' },
+    { dx: -w / 2, dy: gap, ux: 0, uy: 1, align: 'middle' },
+    { dx: -w * 0.2, dy: -h - gap, ux: 0.4, uy: -0.9, align: 'start' },
+    { dx: -w * 0.8, dy: -h - gap, ux: -0.4, uy: -0.9, align: 'end' },
+    { dx: -w * 0.2, dy: gap, ux: 0.4, uy: 0.9, align: 'start' },
+    { dx: -w * 0.8, dy: gap, ux: -0.4, uy: 0.9, align: 'end' },
+    ...(form === 'line' ? getOffCenterPlacements(w, h, gap) : []),
+  ].map((place) => ({ ...place, form, w, h }) as Candidate);
+}
+
+/**
+ * Lists slightly off-center positions above and below a node, for nodes that have both the stage
+ * edge and a neighbor nearby.
+ */
+function getOffCenterPlacements(
+  w: number,
+  h: number,
+  gap: number,
+): readonly Omit<Candidate, keyof NodeLabelSize>[] {
+  return ([-h - gap, gap] as const).flatMap((dy) => [
+    { dx: -w * 0.36, dy, ux: 0.2, uy: Math.sign(dy) * 0.95, align: 'start' as const },
+    { dx: -w * 0.64, dy, ux: -0.2, uy: Math.sign(dy) * 0.95, align: 'end' as const },
+  ]);
+}
+
+function getLabelBox(node: Point, place: LabelPlacement): Box {
+  return { x: node.x + place.dx, y: node.y + place.dy, w: place.w, h: place.h };
+}
+
+interface PlacementContext {
+  readonly plan: NodeLayout;
+  readonly width: number;
+  readonly height: number;
+  readonly links: readonly (readonly [Point, Point])[];
+  readonly rim: readonly Point[];
+  /** The default boxes of small labels, which are used unless something is in the way. */
+  readonly small: ReadonlyMap<NodeId, Box>;
+}
+
+/**
+ * Samples points on the cluster circle, because a label that crosses its outline is harder to read.
+ */
+function sampleCircleOutline({ table }: NodeLayout): readonly Point[] {
+  if (table.radius <= 0) return [];
+  return Array.from({ length: RIM_SAMPLES }, (_, index) =>
+    getPointOnEllipse(table, table.radius, (index * TAU) / RIM_SAMPLES, table.wide),
+  );
+}
+
+function containsPoint(box: Box, p: Point): boolean {
+  return p.x >= box.x && p.x <= box.x + box.w && p.y >= box.y && p.y <= box.y + box.h;
+}
+
+/** Fraction of the cluster circle's radius that is reserved for messages. */
+const MESSAGE_AREA_RATIO = 0.8;
+
+/** True if a box's center lies in the inner area where messages travel. */
+function isInMessageArea({ table, positions }: NodeLayout, { x, y, w, h }: Box): boolean {
+  if (positions.size < 3) return false;
+  return Math.hypot((x + w / 2 - table.x) / table.wide, y + h / 2 - table.y) < table.radius * MESSAGE_AREA_RATIO;
+}
+
+/**
+ * Scores a label position (lower is better), penalizing clipping, overlaps and not facing outward.
+ */
+function computePlacementCost(
+  id: NodeId,
+  place: Candidate,
+  placed: ReadonlyMap<NodeId, Box>,
+  context: PlacementContext,
+): number {
+  const node = context.plan.positions.get(id) as Point;
+  const box = getLabelBox(node, place);
+  let sum = isBoxWithinBounds(box, context.width, context.height) ? 0 : 5000;
+  const own = distanceToBox(node, box);
+  // Only one-line labels are penalized for being closer to another node. Smaller formats stay near
+  // their nodes, so overlaps matter more.
+  const mayStray = place.form === 'line';
+  for (const at of context.plan.positions.values()) {
+    const apart = distanceToBox(at, box);
+    const margin = apart - context.plan.clearance;
+    if (margin < 0) sum += 2000 - margin * 20;
+    if (mayStray && at !== node && apart <= own) sum += WRONG_NODE_COST;
+  }
+  for (const [other, taken] of placed) {
+    if (other !== id) sum += Math.min(3000, getOverlapArea(taken, box) * 4);
+  }
+  for (const [other, taken] of context.small) {
+    if (other !== id && getOverlapArea(taken, box) > 0) sum += 60;
+  }
+  for (const [a, b] of context.links) if (doesSegmentIntersectBox(a, b, box)) sum += 40;
+  const wide = {
+    x: box.x - PARTITION_MARGIN,
+    y: box.y - PARTITION_MARGIN,
+    w: box.w + 2 * PARTITION_MARGIN,
+    h: box.h + 2 * PARTITION_MARGIN,
+  };
+  for (const [a, b] of context.plan.tear?.lines ?? []) if (doesSegmentIntersectBox(a, b, wide)) sum += 1500;
+  for (const point of context.rim) if (containsPoint(box, point)) sum += RIM_COST;
+  if (context.plan.detail === 'dots' && isInMessageArea(context.plan, box)) sum += 400;
+  const out = context.plan.outward.get(id) ?? { x: 0, y: 1 };
+  return sum + 24 * (1 - (place.ux * out.x + place.uy * out.y));
+}
+
+/**
+ * Returns all node pairs at full detail, and none in larger clusters, where idle links are not
+ * drawn.
+ */
+function getVisibleLinks(plan: NodeLayout): readonly (readonly [Point, Point])[] {
+  if (plan.detail !== 'words') return [];
+  const points = [...plan.positions.values()];
+  return points.flatMap((a, index) => points.slice(index + 1).map((b) => [a, b] as const));
+}
+
+/** Places a small label directly outward from its node. */
+function placeSmallLabel(plan: NodeLayout, id: NodeId): LabelPlacement {
+  const w = Math.ceil(estimateTextWidth(id, SMALL_NAME_FONT_PX)) + 2;
+  const { h } = SMALL_LABEL_SIZE;
+  const out = plan.outward.get(id) ?? { x: 0, y: 1 };
+  const away = plan.clearance + SMALL_GAP + (Math.abs(out.x) * w + Math.abs(out.y) * (h - 4)) / 2;
+  return {
+    form: 'small',
+    dx: out.x * away - w / 2,
+    dy: out.y * away - h / 2,
+    w,
+    h,
+    align: 'middle',
+  };
+}
+
+function getSmallLabelBoxes(plan: NodeLayout, ids: readonly NodeId[]): ReadonlyMap<NodeId, Box> {
+  const boxes = new Map<NodeId, Box>();
+  for (const id of ids) {
+    const node = plan.positions.get(id);
+    if (node !== undefined) boxes.set(id, getLabelBox(node, placeSmallLabel(plan, id)));
+  }
+  return boxes;
+}
+
+function findBestPlacement(
+  id: NodeId,
+  choices: readonly Candidate[],
+  boxes: ReadonlyMap<NodeId, Box>,
+  context: PlacementContext,
+): Candidate | null {
+  let best: Candidate | null = null;
+  let minCost = Infinity;
+  for (const choice of choices) {
+    const sum = computePlacementCost(id, choice, boxes, context);
+    if (sum < minCost) {
+      minCost = sum;
+      best = choice;
+    }
+  }
+  return best;
+}
+
+/** Adds a small label for each node where it would overlap nothing. */
+function addSmallLabels(
+  ids: readonly NodeId[],
+  context: PlacementContext,
+  places: Map<NodeId, LabelPlacement>,
+  boxes: Map<NodeId, Box>,
+): void {
+  const reach = context.plan.nodeRadius * RING_RADIUS_FACTOR + 1;
+  for (const id of ids) {
+    if (places.has(id)) continue;
+    const box = context.small.get(id);
+    if (box === undefined || !isBoxWithinBounds(box, context.width, context.height)) continue;
+    let free = true;
+    for (const at of context.plan.positions.values()) free &&= distanceToBox(at, box) >= reach;
+    for (const taken of boxes.values()) free &&= getOverlapArea(taken, box) === 0;
+    if (!free) continue;
+    places.set(id, placeSmallLabel(context.plan, id));
+    boxes.set(id, box);
+  }
+}
+
+/**
+ * Places a label for each node in `named`: greedily in list order, then again with all other labels
+ * in place. Nodes in `small` then get a small label where space remains.
+ */
+export function placeNodeLabels(
+  plan: NodeLayout,
+  named: readonly NodeId[],
+  width: number,
+  height: number,
+  small: readonly NodeId[] = [],
+): ReadonlyMap<NodeId, LabelPlacement> {
+  const { form, w, h } = plan.label;
+  const context: PlacementContext = {
+    plan,
+    width,
+    height,
+    links: getVisibleLinks(plan),
+    rim: sampleCircleOutline(plan),
+    small: getSmallLabelBoxes(plan, form === 'small' ? [...named, ...small] : small),
+  };
+  const places = new Map<NodeId, LabelPlacement>();
+  const boxes = new Map<NodeId, Box>();
+  if (form === 'small') {
+    addSmallLabels([...named, ...small], context, places, boxes);
+    return places;
+  }
+  const near = getCandidatePlacements(form, w, h, plan.clearance + LABEL_GAP);
+  const beyond = plan.clearance + LABEL_GAP + SMALL_LABEL_SIZE.h;
+  const choices = plan.detail === 'dots' ? [...near, ...getCandidatePlacements(form, w, h, beyond)] : near;
+  for (let round = 0; round < 2; round++) {
+    for (const id of named) {
+      const node = plan.positions.get(id);
+      const best = node === undefined ? null : findBestPlacement(id, choices, boxes, context);
+      if (node === undefined || best === null) continue;
+      places.set(id, best);
+      boxes.set(id, getLabelBox(node, best));
+    }
+  }
+  addSmallLabels(small, context, places, boxes);
+  return places;
+}
+
+/** Returns the part of a label's reserved box that text usually fills. */
+function getTypicalTextBox(box: Box, { align, form }: LabelPlacement): Box {
+  if (form === 'name' || form === 'small') return box;
+  const w = box.w * TYPICAL_TEXT_WIDTH_RATIO;
+  const free = box.w - w;
+  const x = box.x + (align === 'start' ? 0 : align === 'end' ? free : free / 2);
+  return { ...box, x, w };
+}
+
+/**
+ * Counts labels that are missing, clipped, or overlapping a node, another label or the message
+ * area.
+ */
+export function countLabelConflicts(
+  plan: NodeLayout,
+  places: ReadonlyMap<NodeId, LabelPlacement>,
+  named: readonly NodeId[],
+  width: number,
+  height: number,
+): number {
+  let conflicts = 0;
+  const boxes: Box[] = [];
+  const reach = plan.nodeRadius * RING_RADIUS_FACTOR + 1;
+  for (const id of named) {
+    const place = places.get(id);
+    const node = plan.positions.get(id);
+    if (place === undefined || node === undefined) {
+      conflicts++;
+      continue;
+    }
+    const fullBox = getLabelBox(node, place);
+    const box = getTypicalTextBox(fullBox, place);
+    if (!isBoxWithinBounds(box, width, height)) conflicts++;
+    if (isInMessageArea(plan, box)) conflicts++;
+    for (const at of plan.positions.values()) if (distanceToBox(at, box) < reach) conflicts++;
+    for (const other of boxes) if (getOverlapArea(other, box) > 2) conflicts++;
+    boxes.push(box);
+  }
+  return conflicts;
+}

@@ -1,0 +1,32 @@
+/** Converts each key event of a run into a marker for the leader bar. */
+import { KEY_EVENT_KINDS, isSymbolAlwaysShown } from '../../narration/keyEvent';
+import type { KeyEvent } from '../../narration/keyEvent';
+import { getKeyEvents } from '../../narration/keyEventList';
+import type { RunView } from '../../session/types';
+import type { KeyEventMarker } from './leaderBarTypes';
+
+const markersByList = new WeakMap<readonly KeyEvent[], readonly KeyEventMarker[]>();
+
+/** Key events are immutable, so a growing run needs markers only for its new events. */
+const markerByEvent = new WeakMap<KeyEvent, KeyEventMarker>();
+
+/**
+ * Returns the markers for the run so far. The array keeps its identity until a key event is added.
+ */
+export function getKeyEventMarkers(run: RunView): readonly KeyEventMarker[] {
+  const keyEvents = getKeyEvents(run).all;
+  let marks = markersByList.get(keyEvents);
+  if (marks === undefined) markersByList.set(keyEvents, (marks = keyEvents.map(toMarker)));
+  return marks;
+}
+
+function toMarker(keyEvent: KeyEvent): KeyEventMarker {
+  let marker = markerByEvent.get(keyEvent);
+  if (marker === undefined) {
+    const { us, until, phrase } = keyEvent;
+    const { sign } = KEY_EVENT_KINDS[keyEvent.kind];
+    marker = { kind: sign, us, event: until, always: isSymbolAlwaysShown(keyEvent), phrase };
+    markerByEvent.set(keyEvent, marker);
+  }
+  return marker;
+}

@@ -1,0 +1,134 @@
+/**
+ * Computes the leader bar's geometry from the facts of a run. Everything is placed on one linear
+ * time scale, so nothing moves during playback except when the time span doubles.
+ */
+import { ticks } from 'd3';
+import type { Micros } from '../../engine/protocol';
+import { EVENT_SYMBOL_STYLES, EVENT_SYMBOLS_BY_SEVERITY } from '../../narration/keyEvent';
+import type { EventSymbol } from '../../narration/keyEvent';
+import { buildLeadershipBands, findLeaderChurnRegions, splitIntoLeadershipIntervals, buildLeaderlessGaps, isInsideChurnRegion, buildLeaderOverlaps } from './leadershipBands';
+import { buildSelfDeclaredLeaderLines } from './selfDeclaredLeaders';
+import type { KeyEventMarkerGroup, MarkerGroupIcon, KeyEventMarker, TimeToPixelScale, LeaderBarInput, LeaderBarLayout } from './leaderBarTypes';
+
+/** The leader bar's initial time span, which doubles whenever the run reaches its end. */
+export const INITIAL_LEADER_BAR_SPAN_US = 2_000_000;
+
+const MINUTE_US = 60_000_000;
+
+/** Markers closer than this are grouped. Extra icons and counts widen a group. */
+export const MARKER_MERGE_DISTANCE_PX = 12;
+export const MARKER_ICON_WIDTH_PX = 10;
+const COUNT_PX = 20;
+
+/** Returns the smallest doubling of the initial span that extends past the simulated time. */
+export function getLeaderBarSpanUs(frontierUs: Micros): Micros {
+  let span = INITIAL_LEADER_BAR_SPAN_US;
+  while (span <= frontierUs) span *= 2;
+  return span;
+}
+
+export function buildLeaderBarLayout(input: LeaderBarInput): LeaderBarLayout {
+  const { spanUs, widthPx } = input;
+  const x: TimeToPixelScale = (us) => (Math.min(us, spanUs) / spanUs) * widthPx;
+  const crowds = findLeaderChurnRegions(input.reigns, input);
+  const pieces = splitIntoLeadershipIntervals(input.reigns, spanUs).filter(
+    ({ fromUs, toUs }) => !isInsideChurnRegion(crowds, x(fromUs), x(toUs)),
+  );
+  return {
+    bands: buildLeadershipBands(pieces, input, x),
+    shared: buildLeaderOverlaps(pieces, input, x),
+    gaps: buildLeaderlessGaps(pieces, input, x),
+    crowds,
+    lines: buildSelfDeclaredLeaderLines(input, x).filter((line) => !isInsideChurnRegion(crowds, line.x, line.x + line.width)),
+    marks: groupNearbyMarkers(input.moments, x, widthPx),
+    ticks: getAxisTicks(spanUs, Math.max(2, Math.floor(widthPx / 120)))
+      .filter((us) => us < spanUs * 0.98)
+      .map((us) => ({ us, x: x(us) })),
+  };
+}
+
+/** Returns about `count` round tick times. For long runs they are round numbers of minutes. */
+function getAxisTicks(spanUs: Micros, count: number): Micros[] {
+  const unitUs = spanUs > 4 * MINUTE_US ? MINUTE_US : 1;
+  return ticks(0, spanUs / unitUs, count).map((at) => at * unitUs);
+}
+
+/** A group with more icons than this omits their counts, which would take too much of the bar. */
+const MAX_ICONS_WITH_COUNTS = 2;
+
+/**
+ * Returns the markers that determine a group's icons: those flagged `always`, or all of them if
+ * none is.
+ */
+const getProminentMarkers = (members: readonly KeyEventMarker[]): readonly KeyEventMarker[] =>
+  members.some(({ always }) => always) ? members.filter((one) => one.always) : members;
+
+/**
+ * Builds a group's icons: one per severe kind, and one for the rest, which is generic if their
+ * kinds differ. Election attempts get no icon of their own next to their outcome.
+ */
+function buildGroupIcons(members: readonly KeyEventMarker[]): readonly MarkerGroupIcon[] {
+  const prominent = getProminentMarkers(members);
+  const kinds = EVENT_SYMBOLS_BY_SEVERITY.filter((kind) => prominent.some((one) => one.kind === kind));
+  const isSevere = (kind: EventSymbol): boolean => EVENT_SYMBOL_STYLES[kind].isCritical === true;
+  const others = kinds.filter((kind) => !isSevere(kind));
+  const count = (kind: EventSymbol): number => prominent.filter((one) => one.kind === kind).length;
+  const shown = kinds.filter(isSevere).map((kind) => ({ kind, count: count(kind) }));
+  const [rest] = others;
+  if (rest !== undefined) {
+    const sum = others.reduce((all, kind) => all + count(kind), 0);
+    shown.push({ kind: others.length === 1 ? rest : 'other', count: sum });
+  }
+  const isShort = shown.length <= MAX_ICONS_WITH_COUNTS;
+  let dx = 0;
+  return shown.map((sign) => {
+    const counted = isShort && sign.count > 1;
+    const at = dx;
+    dx += MARKER_ICON_WIDTH_PX + (counted ? COUNT_PX : 0);
+    return { ...sign, look: EVENT_SYMBOL_STYLES[sign.kind], dx: at, counted };
+  });
+}
+
+/** Returns the width of a group's icons and counts, in px. */
+function getGroupWidth(signs: readonly MarkerGroupIcon[]): number {
+  const last = signs.at(-1);
+  return MARKER_MERGE_DISTANCE_PX + (last === undefined ? 0 : last.dx + (last.counted ? COUNT_PX : 0));
+}
+
+/**
+ * Merges each marker into the previous group if it falls within that group's width (at least 12
+ * px). Severe kinds keep their own icon.
+ */
+export function groupNearbyMarkers(moments: readonly KeyEventMarker[], x: TimeToPixelScale, widthPx: number): KeyEventMarkerGroup[] {
+  // Clamps the position so that the marker is not clipped at either end of the bar.
+  const getMarkerX = ({ us }: KeyEventMarker): number =>
+    Math.min(widthPx - MARKER_MERGE_DISTANCE_PX / 2, Math.max(MARKER_MERGE_DISTANCE_PX / 2, x(us)));
+  /** A group is positioned at its first marker that has an icon. */
+  const getGroupX = (members: readonly KeyEventMarker[]): number => {
+    const [first] = getProminentMarkers(members);
+    return first === undefined ? 0 : getMarkerX(first);
+  };
+  const groups: KeyEventMarker[][] = [];
+  for (const marker of [...moments].sort((a, b) => a.us - b.us || a.event - b.event)) {
+    const group = groups.at(-1);
+    const isNear =
+      group !== undefined && getMarkerX(marker) - getGroupX(group) < getGroupWidth(buildGroupIcons(group));
+    if (isNear) group.push(marker);
+    else groups.push([marker]);
+  }
+  return groups.map((members) => {
+    const signs = buildGroupIcons(members);
+    // Keeps all of the group's icons inside the right end of the bar.
+    const end = Math.max(MARKER_MERGE_DISTANCE_PX / 2, widthPx - getGroupWidth(signs) + MARKER_MERGE_DISTANCE_PX / 2);
+    return { x: Math.min(getGroupX(members), end), signs, moments: members };
+  });
+}
+
+/**
+ * Returns the fraction of a horizontal drag that moves the playhead: 1 on the bar, and less as the
+ * pointer moves above it.
+ */
+export function getScrubSensitivity(risePx: number): number {
+  const beyond = Math.max(0, risePx - 24);
+  return 1 / (1 + beyond / 32);
+}

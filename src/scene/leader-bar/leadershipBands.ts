@@ -1,0 +1,184 @@
+/**
+ * Computes the leader bar's bands for leadership periods, gaps for times without a leader, and
+ * churn regions where leaders change too fast to draw individually. The output is bounded by the
+ * bar's width, however long the run is.
+ */
+import type { Micros } from '../../engine/protocol';
+import type { LeadershipPeriod } from '../../session/types';
+import type { LeadershipBand, LeaderChurnRegion, LeaderlessGap, TimeToPixelScale, LeaderOverlap, LeaderBarInput } from './leaderBarTypes';
+
+/**
+ * Minimum width of a leadership band. A cell of this width in which three or more periods start
+ * counts as churn.
+ */
+export const MIN_LEADERSHIP_BAND_PX = 3;
+const MIN_PERIODS_FOR_CHURN = 3;
+
+/**
+ * Numbers of colors and patterns for distinguishing leaders. Together they give 24 combinations.
+ */
+export const LEADER_COLOR_COUNT = 6;
+export const LEADER_PATTERN_COUNT = 4;
+
+/** Estimates the width that a node name needs in a band at a 13 px font size. */
+const estimateLabelWidth = (name: string): number => 8 + name.length * 8;
+/** Widths needed for the explanatory text of a band or gap, excluding any node name. */
+const LEADS_LABEL_PX = 104;
+const NO_LEADER_LABEL_PX = 76;
+const SPLIT_BRAIN_LABEL_PX = 96;
+const STALE_LEADER_LABEL_PX = 190;
+
+/** A time range during which the set of leaders does not change. */
+export interface LeadershipInterval {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+  readonly reigns: readonly LeadershipPeriod[];
+}
+
+/** Splits the run at every start and end of a leadership period, in a single sweep. */
+export function splitIntoLeadershipIntervals(reigns: readonly LeadershipPeriod[], spanUs: Micros): LeadershipInterval[] {
+  const ends = reigns.flatMap(({ fromUs, toUs }) => [fromUs, toUs ?? spanUs]);
+  const cuts = [...new Set([0, ...ends, spanUs])]
+    .filter((us) => us <= spanUs)
+    .sort((a, b) => a - b);
+  const starting = [...reigns].sort((a, b) => a.fromUs - b.fromUs);
+  let next = 0;
+  let active: readonly LeadershipPeriod[] = [];
+  return cuts.slice(0, -1).map((fromUs, index) => {
+    const fresh: LeadershipPeriod[] = [];
+    for (let one = starting[next]; one !== undefined && one.fromUs <= fromUs;) {
+      fresh.push(one);
+      one = starting[++next];
+    }
+    active = [...active, ...fresh].filter(({ toUs }) => (toUs ?? spanUs) > fromUs);
+    return { fromUs, toUs: cuts[index + 1]!, reigns: active };
+  });
+}
+
+/**
+ * Finds the regions where at least three leadership periods start within the minimum band width.
+ */
+export function findLeaderChurnRegions(reigns: readonly LeadershipPeriod[], { spanUs, widthPx }: LeaderBarInput): LeaderChurnRegion[] {
+  const counts = new Map<number, number>();
+  for (const { fromUs } of reigns) {
+    if (fromUs > spanUs) continue;
+    const cell = Math.floor(((fromUs / spanUs) * widthPx) / MIN_LEADERSHIP_BAND_PX);
+    counts.set(cell, (counts.get(cell) ?? 0) + 1);
+  }
+  const regions: { x: number; width: number; count: number }[] = [];
+  const crowded = [...counts].filter(([, count]) => count >= MIN_PERIODS_FOR_CHURN).sort(([a], [b]) => a - b);
+  for (const [cell, count] of crowded) {
+    const x = cell * MIN_LEADERSHIP_BAND_PX;
+    const last = regions[regions.length - 1];
+    if (last !== undefined && last.x + last.width === x) {
+      last.width += MIN_LEADERSHIP_BAND_PX;
+      last.count += count;
+    } else regions.push({ x, width: MIN_LEADERSHIP_BAND_PX, count });
+  }
+  return regions;
+}
+
+/**
+ * True if the range lies entirely within a churn region. The regions must be sorted and disjoint.
+ */
+export function isInsideChurnRegion(regions: readonly LeaderChurnRegion[], x: number, endX: number): boolean {
+  let low = 0;
+  let high = regions.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    const { x: from, width } = regions[middle]!;
+    if (from + width <= x) low = middle + 1;
+    else high = middle;
+  }
+  const region = regions[low];
+  return region !== undefined && x >= region.x && endX <= region.x + region.width;
+}
+
+/**
+ * Builds the leadership bands, merging adjacent intervals of one period that are in the same row.
+ */
+export function buildLeadershipBands(intervals: readonly LeadershipInterval[], input: LeaderBarInput, x: TimeToPixelScale): LeadershipBand[] {
+  const bands: (LeadershipBand & { readonly reign: LeadershipPeriod; readonly endUs: Micros })[] = [];
+  /** Index of the most recent band of each leadership period. */
+  const lastBandIndexes = new Map<LeadershipPeriod, number>();
+  const indices = new Map(input.nodes.map((id, index) => [id, index]));
+  for (const interval of intervals) {
+    interval.reigns.forEach((reign, row) => {
+      const rows = interval.reigns.length;
+      const place = lastBandIndexes.get(reign) ?? -1;
+      const last = bands[place];
+      const continues = last?.row === row && last.rows === rows && last.endUs === interval.fromUs;
+      const from = continues ? last.x : x(interval.fromUs);
+      const index = indices.get(reign.leader) ?? 0;
+      const band = {
+        reign,
+        endUs: interval.toUs,
+        node: reign.leader,
+        fromUs: reign.fromUs,
+        toUs: reign.toUs,
+        attempt: reign.attempt,
+        x: from,
+        width: Math.max(MIN_LEADERSHIP_BAND_PX, x(interval.toUs) - from),
+        row,
+        rows,
+        tint: (index % LEADER_COLOR_COUNT) + 1,
+        pattern: (Math.floor(index / LEADER_COLOR_COUNT) + index) % LEADER_PATTERN_COUNT,
+        label: null,
+        said: false,
+      };
+      if (continues) bands[place] = band;
+      else lastBandIndexes.set(reign, bands.push(band) - 1);
+    });
+  }
+  const widest = new Map<LeadershipPeriod, LeadershipBand>();
+  for (const band of bands) {
+    // A band that shares its height with another is too short for a name.
+    if (band.rows > 1) continue;
+    if (band.width > (widest.get(band.reign)?.width ?? 0)) widest.set(band.reign, band);
+  }
+  return bands.map(({ reign, endUs: _, ...band }) => {
+    const best = widest.get(reign);
+    const named = best?.x === band.x && band.rows === 1;
+    const known = Math.min(band.x + band.width, x(input.frontierUs)) - band.x;
+    const freePx = known - estimateLabelWidth(band.node);
+    return { ...band, label: named && freePx >= 0 ? band.node : null, said: freePx >= LEADS_LABEL_PX };
+  });
+}
+
+/**
+ * Returns the intervals with several simultaneous leaders that are wide enough to show their names.
+ */
+export function buildLeaderOverlaps(
+  intervals: readonly LeadershipInterval[],
+  { frontierUs, spanUs, canBothLead }: LeaderBarInput,
+  x: TimeToPixelScale,
+): LeaderOverlap[] {
+  return intervals
+    .filter(({ reigns }) => reigns.length > 1)
+    .flatMap(({ fromUs, toUs, reigns }) => {
+      const outdated = canBothLead?.(reigns) === false;
+      const inOrder = outdated ? reigns.toSorted((a, b) => a.attempt - b.attempt) : reigns;
+      const nodes = inOrder.map(({ leader }) => leader);
+      const freePx = x(Math.min(toUs, frontierUs)) - x(fromUs) - estimateLabelWidth(nodes.join(', '));
+      if (freePx < 0) return [];
+      const ends = toUs < spanUs ? toUs : null;
+      const said = freePx >= (outdated ? STALE_LEADER_LABEL_PX : SPLIT_BRAIN_LABEL_PX);
+      return [{ nodes, outdated, x: x(fromUs), width: x(toUs) - x(fromUs), toUs: ends, said }];
+    });
+}
+
+export function buildLeaderlessGaps(
+  intervals: readonly LeadershipInterval[],
+  { frontierUs, spanUs }: LeaderBarInput,
+  x: TimeToPixelScale,
+): LeaderlessGap[] {
+  return intervals
+    .filter(({ reigns }) => reigns.length === 0)
+    .map(({ fromUs, toUs }) => ({
+      x: x(fromUs),
+      width: x(toUs) - x(fromUs),
+      fromUs,
+      toUs: toUs < spanUs ? toUs : null,
+      said: x(Math.min(toUs, frontierUs)) - x(fromUs) >= NO_LEADER_LABEL_PX,
+    }));
+}

@@ -1,0 +1,125 @@
+/**
+ * Computes the leader bar's lines and labels for nodes that believe they lead but are not the
+ * established leader.
+ */
+import type { Fact, NodeId, Micros } from '../../engine/protocol';
+import type { LeadershipPeriod } from '../../session/types';
+import type { LeadershipBand, SelfDeclaredLeaderLine, TimeToPixelScale, LeaderBarInput } from './leaderBarTypes';
+
+/**
+ * Returns the times when a node believed it led, minus its actual leadership periods. If the node
+ * crashed with that belief, a hatched line continues until its restart.
+ */
+export function buildSelfDeclaredLeaderLines(input: LeaderBarInput, x: TimeToPixelScale): SelfDeclaredLeaderLine[] {
+  const { reigns, selfBeliefs, facts, spanUs, nodes } = input;
+  const known = new Set(nodes);
+  const rowOf = new Map<NodeId, number>();
+  const lines: SelfDeclaredLeaderLine[] = [];
+  const addLine = (node: NodeId, fromUs: Micros, toUs: Micros, down: boolean): void => {
+    if (toUs <= fromUs || !known.has(node)) return;
+    const row = rowOf.get(node) ?? rowOf.size % 2;
+    rowOf.set(node, row);
+    lines.push({ node, x: x(fromUs), width: Math.max(2, x(toUs) - x(fromUs)), down, row });
+  };
+  const periodsByLeader = groupByLeader(reigns);
+  const restartTimes = getRestartTimes(facts, spanUs);
+  for (const belief of selfBeliefs) {
+    const { node } = belief;
+    const endUs = belief.toUs ?? spanUs;
+    let { fromUs } = belief;
+    const own = periodsByLeader.get(node) ?? [];
+    for (let i = findFirstEndingAfter(own, fromUs, spanUs); i < own.length; i++) {
+      const period = own[i]!;
+      if (period.fromUs >= endUs) break;
+      addLine(node, fromUs, period.fromUs, false);
+      fromUs = Math.max(fromUs, period.toUs ?? spanUs);
+    }
+    addLine(node, fromUs, endUs, false);
+    const restartUs = belief.toUs === null ? undefined : restartTimes.get(node)?.get(endUs);
+    if (fromUs < endUs && restartUs !== undefined) addLine(node, endUs, restartUs, true);
+  }
+  return lines;
+}
+
+/**
+ * Groups leadership periods by node. One node's periods never overlap, so each list is sorted by
+ * both start and end.
+ */
+function groupByLeader(reigns: readonly LeadershipPeriod[]): ReadonlyMap<NodeId, readonly LeadershipPeriod[]> {
+  const byNode = new Map<NodeId, LeadershipPeriod[]>();
+  for (const period of reigns) {
+    const own = byNode.get(period.leader);
+    if (own === undefined) byNode.set(period.leader, [period]);
+    else own.push(period);
+  }
+  return byNode;
+}
+
+/** Returns the index of the first leadership period that ends after `us`. */
+function findFirstEndingAfter(reigns: readonly LeadershipPeriod[], us: Micros, spanUs: Micros): number {
+  let low = 0;
+  let high = reigns.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((reigns[middle]!.toUs ?? spanUs) <= us) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/**
+ * Maps each node and crash time to the restart time, or to the end of the bar if the node never
+ * restarted. Relies on facts being in event order, because a crash and a restart can share a
+ * timestamp.
+ */
+function getRestartTimes(facts: readonly Fact[], spanUs: Micros) {
+  const restartTimes = new Map<NodeId, Map<Micros, Micros>>();
+  const since = new Map<NodeId, Micros>();
+  for (const fact of facts) {
+    if (fact.fact !== 'crashed' && fact.fact !== 'up') continue;
+    const known = restartTimes.get(fact.node) ?? new Map<Micros, Micros>();
+    restartTimes.set(fact.node, known);
+    if (fact.fact === 'crashed') {
+      since.set(fact.node, fact.us);
+      known.set(fact.us, spanUs);
+    } else {
+      const crashedUs = since.get(fact.node);
+      if (crashedUs !== undefined) known.set(crashedUs, fact.us);
+    }
+  }
+  return restartTimes;
+}
+
+/**
+ * A label for a node that believes it leads, placed after the actual leader's name in that leader's
+ * band.
+ */
+export interface SelfDeclaredLeaderLabel {
+  readonly node: NodeId;
+  readonly x: number;
+  /** X coordinate at which the node's belief ends. */
+  readonly endX: number;
+}
+
+/** Widths reserved for the actual leader's label and for the self-declared leader's label. */
+const LEADER_LABEL_PX = 140;
+const BELIEF_LABEL_PX = 192;
+
+/**
+ * Labels each belief line once, in the first band that has enough space after the leader's name.
+ */
+export function placeSelfDeclaredLeaderLabels(
+  lines: readonly SelfDeclaredLeaderLine[],
+  bands: readonly LeadershipBand[],
+  knownX: number,
+): readonly SelfDeclaredLeaderLabel[] {
+  return lines.flatMap(({ node, x: fromX, width, down }): readonly SelfDeclaredLeaderLabel[] => {
+    const endX = fromX + width;
+    for (const band of down ? [] : bands) {
+      const x = Math.max(fromX + 6, band.x + LEADER_LABEL_PX);
+      const freePx = Math.min(endX, knownX, band.x + band.width) - x;
+      if (band.rows === 1 && freePx >= BELIEF_LABEL_PX) return [{ node, x, endX }];
+    }
+    return [];
+  });
+}

@@ -1,0 +1,312 @@
+/**
+ * Chooses the detail level and a route for each message in a burst, so that none hides another. A
+ * burst is a chain of significant messages whose flights overlap in time. Layout uses the flights
+ * as planned at send time, so detail can drop when more messages are sent but never rises
+ * mid-flight. The levels are full labels, initials and dots.
+ */
+import type { Micros } from '../engine/protocol';
+import { wasNotableWhenSent } from '../narration/notableEvents';
+import type { InFlightMessage, RunView } from '../session/types';
+import type { RoutedMessage, BurstMessage, RouteAssignment, PillDetailLevel } from './messageCollisions';
+import { NEVER_DUE_US, doMessagesCollide } from './messageCollisions';
+import { getSentMessageAppearance } from './messageAppearance';
+import type { MessageAppearance } from './messageAppearance';
+import type { MessageLabelOptions } from './messagePillSizes';
+import { measurePill, formatPillText } from './messagePillSizes';
+import type { MessageQueueLayout } from './messageQueueLayout';
+import type { MessageRoute, MessageRouteFinder } from './messageRoutes';
+import { getDistanceToLeadingEdge, getHalfExtentAcrossPath } from './messageRoutes';
+import type { DetailLevel, SceneViewOptions } from './types';
+
+/** With more messages than this in flight at once, all are drawn as dots. */
+export const MAX_MESSAGE_PILLS = 60;
+/**
+ * Under continuous traffic, a burst starts one or two blocks of this many sends ago. The start
+ * stays fixed for a whole block, which keeps the layout stable between frames.
+ */
+const SEND_BLOCK_SIZE = 64;
+/** Limit on the routes tried for the messages that one event sent. */
+const MAX_ROUTE_ATTEMPTS = 300;
+/** Fraction of its flight time that a pill takes to move aside for an oncoming one. */
+const YIELD_FRACTION = 0.15;
+
+export interface MessageBurstLayout {
+  readonly detail: DetailLevel;
+  /** Routes of the messages drawn as pills, by send index. */
+  readonly runs: ReadonlyMap<number, RouteAssignment>;
+}
+
+const PLACEHOLDER_APPEARANCE: MessageAppearance = {
+  face: { word: '', initial: '', shape: 'answer', color: 'quiet' },
+  type: '',
+  routine: false,
+};
+/** Converts held messages into stationary obstacles that other messages must avoid. */
+function heldObstacles({ places }: MessageQueueLayout, flights: readonly InFlightMessage[]): readonly RoutedMessage[] {
+  return flights.flatMap(({ sent, from, to }): readonly RoutedMessage[] => {
+    const place = places.get(sent);
+    if (place === undefined) return [];
+    const route = { ...place.route, first: place.along, last: place.along };
+    const member = { sent, from, to, sentUs: 0, dueUs: NEVER_DUE_US, sentBy: 0, look: PLACEHOLDER_APPEARANCE };
+    return [{ member, detail: 'initials', route, before: route, sinceUs: 0, overUs: 1 }];
+  });
+}
+
+/** Returns the number of messages sent up to the playhead. */
+function countSendsAtPlayhead(run: RunView): number {
+  const { event } = run.playhead;
+  return event < run.trace.length ? run.trace.event(event).sends[0] : run.trace.sends;
+}
+
+/** Returns the significant messages of the current burst, in send order. */
+function getBurstMessages(run: RunView, all: boolean): readonly BurstMessage[] {
+  const members: BurstMessage[] = [];
+  const end = countSendsAtPlayhead(run);
+  let earliest = run.playhead.us;
+  const longest = run.delayUs.max;
+  const first = Math.max(0, (Math.floor(end / SEND_BLOCK_SIZE) - 1) * SEND_BLOCK_SIZE);
+  for (let sent = end - 1; sent >= first; sent--) {
+    const one = run.trace.sent(sent);
+    if (one.sentUs + longest < earliest) break;
+    if (one.dueUs < earliest || one.from === one.to) continue;
+    if (!all && !wasNotableWhenSent(run, one)) continue;
+    earliest = Math.min(earliest, one.sentUs);
+    members.push({ ...one, sent, look: getSentMessageAppearance(run, sent) });
+  }
+  return members.reverse();
+}
+
+/** A message and its possible routes, best first. */
+interface UnroutedMessage {
+  readonly member: BurstMessage;
+  readonly choices: readonly MessageRoute[];
+}
+
+/** Assigns routes to the messages of a burst, one event at a time in send order. */
+class RouteSolver {
+  readonly runs = new Map<number, RoutedMessage>();
+  /** Number of messages for which no free route was found. */
+  unplacedCount = 0;
+  private tries = 0;
+
+  constructor(
+    private readonly detail: PillDetailLevel,
+    private readonly routes: MessageRouteFinder,
+    private readonly naming: MessageLabelOptions,
+    private readonly standing: readonly RoutedMessage[],
+  ) {}
+
+  /** Routes all messages that one event sent. Returns false if any did not fit. */
+  add(members: readonly BurstMessage[]): boolean {
+    const flying = this.flyingAt(members[0]?.sentUs ?? 0);
+    const open = members.map((member) => this.getRouteChoices(member, flying));
+    this.tries = 0;
+    const fit = open.every(({ choices }) => choices.length > 0);
+    const found = fit ? this.solve(open, [], this.flyingAt(members[0]?.sentUs ?? 0)) : null;
+    if (found !== null) {
+      for (const routed of found) this.runs.set(routed.member.sent, routed);
+      return true;
+    }
+    return this.addSome(open);
+  }
+
+  /** Routes as many of the messages as fit, in order. */
+  private addSome(open: readonly UnroutedMessage[]): false {
+    for (const one of open) {
+      const flying = this.flyingAt(one.member.sentUs);
+      this.tries = 0;
+      const found = this.solve([one], [], flying)?.[0];
+      if (found === undefined) this.unplacedCount++;
+      else this.runs.set(one.member.sent, found);
+    }
+    return false;
+  }
+
+  private flyingAt(us: Micros): readonly RoutedMessage[] {
+    const flying = [...this.runs.values()].filter((other) => other.member.dueUs >= us);
+    return [...flying, ...this.standing];
+  }
+
+  private getRoutes(member: BurstMessage, detail = this.detail): readonly MessageRoute[] {
+    const { face } = member.look;
+    const text = formatPillText(member.look, detail, this.naming);
+    const { w, h } = measurePill(face.shape, text, detail);
+    return this.routes.getRoutes(this.routes.paths.get(member.from, member.to), w, h);
+  }
+
+  /**
+   * Lists a message's possible routes. If another message is coming the opposite way, both prefer
+   * their own half of the link.
+   */
+  private getRouteChoices(member: BurstMessage, flying: readonly RoutedMessage[]): UnroutedMessage {
+    const choices = this.getRoutes(member);
+    const oncoming = flying.filter(
+      (other) =>
+        other.member.dueUs < NEVER_DUE_US &&
+        other.member.from === member.to &&
+        other.member.to === member.from,
+    );
+    if (oncoming.length === 0) return { member, choices };
+    for (const other of oncoming) this.moveAside(other, member.sentUs);
+    const beside = choices.filter(isOnOwnSide);
+    return { member, choices: [...beside, ...choices.filter((route) => !beside.includes(route))] };
+  }
+
+  private moveAside(other: RoutedMessage, sinceUs: Micros): void {
+    if (isOnOwnSide(other.route)) return;
+    const overUs = Math.max(1, (other.member.dueUs - other.member.sentUs) * YIELD_FRACTION);
+    const rest = this.flyingAt(sinceUs).filter(({ member }) => member !== other.member);
+    const moved = this.getRoutes(other.member)
+      .filter(isOnOwnSide)
+      .map((route): RoutedMessage => ({ ...other, route, before: other.route, sinceUs, overUs }))
+      .find((routed) => !rest.some((one) => doMessagesCollide(routed, one)));
+    if (moved !== undefined) this.runs.set(other.member.sent, moved);
+  }
+
+  /**
+   * Backtracks to find collision-free routes for all messages. Returns null if there are none or
+   * the attempt limit is reached.
+   */
+  private solve(
+    open: readonly UnroutedMessage[],
+    found: readonly RoutedMessage[],
+    flying: readonly RoutedMessage[],
+  ): readonly RoutedMessage[] | null {
+    const next = open[found.length];
+    if (next === undefined) return found;
+    for (const route of next.choices) {
+      if (this.tries++ > MAX_ROUTE_ATTEMPTS) return null;
+      const { member } = next;
+      const { detail } = this;
+      const routed = { member, detail, route, before: route, sinceUs: member.sentUs, overUs: 1 };
+      if (flying.some((other) => doMessagesCollide(routed, other))) continue;
+      if (found.some((other) => doMessagesCollide(routed, other))) continue;
+      const rest = this.solve(open, [...found, routed], flying);
+      if (rest !== null) return rest;
+    }
+    return null;
+  }
+}
+
+/** True if the pill lies entirely on its own side of the link. */
+function isOnOwnSide({ path, w, h, shift }: MessageRoute): boolean {
+  return shift >= getHalfExtentAcrossPath(path, w, h) - path.side - 0.5;
+}
+
+function groupBySendEvent(members: readonly BurstMessage[]): readonly (readonly BurstMessage[])[] {
+  const groups: BurstMessage[][] = [];
+  for (const member of members) {
+    const last = groups.at(-1);
+    if (last?.[0]?.sentBy === member.sentBy) last.push(member);
+    else groups.push([member]);
+  }
+  return groups;
+}
+
+/**
+ * Lays out a burst incrementally, event by event. All messages get full labels while they fit. From
+ * the first event at which they do not, all get initials, and any that still do not fit become
+ * dots. This keeps messages of one kind labeled consistently.
+ */
+class BurstPlanner {
+  /** Send indexes of the messages laid out so far. */
+  readonly sends: number[] = [];
+  private allFitFullLabels: boolean;
+  private isFull = false;
+
+  constructor(
+    maxDetail: PillDetailLevel,
+    private readonly words: RouteSolver,
+    private readonly initials: RouteSolver,
+  ) {
+    this.allFitFullLabels = maxDetail === 'words';
+  }
+
+  get burst(): MessageBurstLayout {
+    if (this.isFull) return DOTS_ONLY;
+    if (this.allFitFullLabels) return { detail: 'words', runs: this.words.runs };
+    return { detail: 'initials', runs: this.initials.runs };
+  }
+
+  /** Adds all messages that one event sent. */
+  add(group: readonly BurstMessage[]): void {
+    for (const { sent } of group) this.sends.push(sent);
+    const { initials, words } = this;
+    this.allFitFullLabels &&= words.add(group);
+    initials.add(group);
+    // If most messages would be dots anyway, draw all of them as dots.
+    this.isFull ||= !this.allFitFullLabels && initials.unplacedCount > initials.runs.size;
+  }
+}
+
+const DOTS_ONLY: MessageBurstLayout = { detail: 'dots', runs: new Map() };
+
+/** True if more than `MAX_MESSAGE_PILLS` messages were in flight at any send. */
+function hasTooManyInFlight(members: readonly BurstMessage[]): boolean {
+  if (members.length <= MAX_MESSAGE_PILLS) return false;
+  return members.some(({ sentUs }, index) => {
+    let inFlight = 0;
+    for (let i = 0; i <= index; i++) if ((members[i]?.dueUs ?? 0) >= sentUs) inFlight++;
+    return inFlight > MAX_MESSAGE_PILLS;
+  });
+}
+
+/** The most recent burst layout. Most frames reuse it, or extend it by one event. */
+export interface CachedBurstLayout {
+  readonly key: string;
+  readonly routes: MessageRouteFinder;
+  readonly run: RunView;
+  readonly plan: BurstPlanner;
+}
+
+/**
+ * Lays out the burst at the playhead, with no more detail than `maxDetail`. Routes avoid the held
+ * messages in `queues`.
+ */
+export function layoutMessageBurst(
+  run: RunView,
+  view: SceneViewOptions,
+  maxDetail: DetailLevel,
+  all: boolean,
+  routes: MessageRouteFinder,
+  queues: MessageQueueLayout,
+  cache: { burst: CachedBurstLayout | null },
+): MessageBurstLayout {
+  if (maxDetail === 'dots') return DOTS_ONLY;
+  const members = getBurstMessages(run, all);
+  const held = run.world.holding.includes('messages');
+  const waiting = held ? heldObstacles(queues, run.flights()) : [];
+  const heldKey = waiting.map(({ member }) => member.sent).join(' ');
+  if (hasTooManyInFlight(members)) return DOTS_ONLY;
+  const key = `${run.revision} ${maxDetail} ${all} ${view.plainLabels} ${heldKey}`;
+  const last = cache.burst;
+  const same = last?.key === key && last.routes === routes && last.run === run;
+  let plan = same ? last?.plan : undefined;
+  // The cached layout is reusable only if it is a prefix of the current burst.
+  if (!plan?.sends.every((sent, index) => members[index]?.sent === sent)) {
+    const layout = (detail: PillDetailLevel): RouteSolver => new RouteSolver(detail, routes, view, waiting);
+    plan = new BurstPlanner(maxDetail, layout('words'), layout('initials'));
+    cache.burst = { key, routes, run, plan };
+  }
+  for (const group of groupBySendEvent(members.slice(plan.sends.length))) plan.add(group);
+  return plan.burst;
+}
+
+/** Returns a message's route at a given time, easing from its previous route to its new one. */
+export function interpolateRoute(run: RouteAssignment, us: Micros): MessageRoute {
+  const share = Math.max(0, Math.min(1, (us - run.sinceUs) / run.overUs));
+  if (share >= 1) return run.route;
+  const ease = (a: number, b: number): number => a + (b - a) * share;
+  const { path, w, h } = run.route;
+  const shift = ease(run.before.shift, run.route.shift);
+  return {
+    path,
+    w,
+    h,
+    shift,
+    first: ease(run.before.first, run.route.first),
+    last: ease(run.before.last, run.route.last),
+    ahead:
+      getDistanceToLeadingEdge(path, w, h, shift) + (run.route.ahead - getDistanceToLeadingEdge(path, w, h, run.route.shift)),
+  };
+}

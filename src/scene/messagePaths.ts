@@ -1,0 +1,242 @@
+/**
+ * Computes the paths that messages follow on the stage. A path runs from rim to rim, offset from
+ * the link's center line so that the two directions never share a lane.
+ */
+import type { NodeId } from '../engine/protocol';
+import type { NodeLayout } from './nodeLayout';
+import { getStopBeforeGap } from './partitionGap';
+import type { Point } from './types';
+
+/**
+ * Distance of a lane from the link's center line in px: normally, on a cramped stage, and for dots.
+ */
+const LANE_OFFSET = 13;
+const LANE_OFFSET_COMPACT = 11;
+const LANE_OFFSET_DOTS = 5;
+/**
+ * Limits the lane offset to this fraction of a node's clearance radius, so that paths still meet
+ * small nodes.
+ */
+const MAX_LANE_OFFSET_RATIO = 0.6;
+/**
+ * The offset limit, as a fraction of the clearance radius, when both lanes shift to avoid a node
+ * near the link.
+ */
+const MAX_DETOUR_OFFSET_RATIO = 0.92;
+/** Gap between a nearby node's ring and the center of a passing message, in px. */
+const PILL_NODE_CLEARANCE = 11;
+
+/**
+ * Gap between a nearby node's ring and a passing dot, in px. A path bends by at most
+ * `MAX_BEND_RATIO` of its length to keep the gap.
+ */
+const DOT_NODE_CLEARANCE = 5;
+const MAX_BEND_RATIO = 0.3;
+
+/** The path of messages in one direction between two nodes. */
+export interface MessagePath {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** The points where the path leaves the sender's rim and meets the receiver's rim. */
+  readonly start: Point;
+  readonly end: Point;
+  /** Direction of travel, from the sender's center to the receiver's. */
+  readonly angle: number;
+  readonly ux: number;
+  readonly uy: number;
+  /** Unit vector that points away from the link's center line. */
+  readonly outX: number;
+  readonly outY: number;
+  /** Distance from the line midway between the link's two lanes, in px. */
+  readonly side: number;
+  readonly length: number;
+  /**
+   * Outward bend at the path's midpoint to avoid other nodes, in px. Negative values bend inward.
+   */
+  readonly bow: number;
+  /** Fraction of the path at which a cut stops a message, just before the gap. */
+  readonly tearAt: number;
+}
+
+/**
+ * Returns the unit vector from a link's center line to the lane for one direction. Rightward
+ * traffic uses the link's right edge and leftward traffic its left edge, so pills that fan out from
+ * a node or meet on a link lean away from each other.
+ */
+export function getLaneNormal(ux: number, uy: number): Point {
+  const rightward = ux > 1e-9 || (ux >= -1e-9 && uy > 0);
+  const descends = rightward ? uy >= 0 : -uy >= 0;
+  const side = rightward === descends ? 1 : -1;
+  const x = uy * side;
+  const y = -ux * side;
+  return rightward ? { x, y } : { x: -x, y: -y };
+}
+
+/** Returns the distance of a lane from the link's center line in this layout, in px. */
+export function getLaneOffset(plan: NodeLayout): number {
+  const preferred = plan.detail === 'dots' ? LANE_OFFSET_DOTS : plan.crowded ? LANE_OFFSET_COMPACT : LANE_OFFSET;
+  return Math.min(preferred, plan.clearance * MAX_LANE_OFFSET_RATIO);
+}
+
+/** Distance that a vote ring extends beyond a node's clearance radius, in px. */
+const VOTE_RING_MARGIN = 6;
+const VOTE_RING_MARGIN_DOTS = 3;
+
+/** Returns the radius around a node within which no message is drawn. */
+export function getNodeKeepOutRadius(plan: NodeLayout): number {
+  return plan.clearance + (plan.detail === 'dots' ? VOTE_RING_MARGIN_DOTS : VOTE_RING_MARGIN);
+}
+
+/** Lazily computes and caches the message paths for one set of node positions. */
+export class MessagePathCache {
+  private readonly paths = new Map<NodeId, Map<NodeId, MessagePath>>();
+
+  constructor(
+    readonly plan: NodeLayout,
+    readonly positions: ReadonlyMap<NodeId, Point>,
+  ) {}
+
+  /** Returns the path from one node to another. A path from a node to itself is a point. */
+  get(from: NodeId, to: NodeId): MessagePath {
+    let pathsFromSender = this.paths.get(from);
+    if (pathsFromSender === undefined) {
+      pathsFromSender = new Map();
+      this.paths.set(from, pathsFromSender);
+    }
+    let path = pathsFromSender.get(to);
+    if (path === undefined) {
+      path = this.createPath(from, to);
+      pathsFromSender.set(to, path);
+    }
+    return path;
+  }
+
+  private createPath(from: NodeId, to: NodeId): MessagePath {
+    const { plan } = this;
+    const a = this.positions.get(from) ?? plan.centre;
+    const b = this.positions.get(to) ?? plan.centre;
+    const dx = b.x - a.x;
+    const dy = b.y - a.y;
+    const whole = Math.hypot(dx, dy) || 1;
+    const ux = dx / whole;
+    const uy = dy / whole;
+    const out = getLaneNormal(ux, uy);
+    const side = getLaneOffset(plan);
+    const offset = side + this.computeDetour(from, to, { ux, uy, whole }, out, side);
+    const leave = Math.min(Math.sqrt(getNodeKeepOutRadius(plan) ** 2 - offset * offset), whole / 2);
+    const point = (along: number): Point => ({
+      x: a.x + ux * along + out.x * offset,
+      y: a.y + uy * along + out.y * offset,
+    });
+    const start = point(leave);
+    const end = point(Math.max(leave, whole - leave));
+    return {
+      from,
+      to,
+      start,
+      end,
+      angle: Math.atan2(dy, dx),
+      ux,
+      uy,
+      outX: out.x,
+      outY: out.y,
+      side,
+      length: Math.max(1, whole - 2 * leave),
+      bow: plan.detail === 'dots' ? this.computeBend(from, to, { ux, uy, whole }, out, offset) : 0,
+      tearAt: getStopBeforeGap(plan.tear, start, end),
+    };
+  }
+
+  /**
+   * Returns the bend that lets dots pass nodes near the line, or 0 if there are nodes on both
+   * sides.
+   */
+  private computeBend(from: NodeId, to: NodeId, link: LinkVector, out: Point, offset: number): number {
+    const a = this.positions.get(from) ?? this.plan.centre;
+    const need = this.plan.clearance + DOT_NODE_CLEARANCE;
+    let bow = 0;
+    for (const [id, node] of this.positions) {
+      if (id === from || id === to) continue;
+      const part = ((node.x - a.x) * link.ux + (node.y - a.y) * link.uy) / link.whole;
+      const across = (node.x - a.x) * out.x + (node.y - a.y) * out.y - offset;
+      if (part <= 0 || part >= 1 || Math.abs(across) >= need) continue;
+      const push = (need - Math.abs(across)) / getBendFactor(part);
+      if (bow !== 0 && bow < 0 !== across > 0) return 0;
+      bow = across > 0 ? Math.min(bow, -push) : Math.max(bow, push);
+    }
+    const limit = link.whole * MAX_BEND_RATIO;
+    return Math.max(-limit, Math.min(limit, bow));
+  }
+
+  /**
+   * Returns the smallest outward shift of both lanes that lets messages clear other nodes, or 0 if
+   * no shift is needed or none works.
+   */
+  private computeDetour(from: NodeId, to: NodeId, link: LinkVector, out: Point, side: number): number {
+    const { plan } = this;
+    if (plan.detail === 'dots') return 0;
+    const a = this.positions.get(from) ?? plan.centre;
+    const need = getNodeKeepOutRadius(plan) + PILL_NODE_CLEARANCE;
+    const near: number[] = [];
+    for (const [id, node] of this.positions) {
+      if (id === from || id === to) continue;
+      const along = (node.x - a.x) * link.ux + (node.y - a.y) * link.uy;
+      if (along <= 0 || along >= link.whole) continue;
+      const across = (node.x - a.x) * out.x + (node.y - a.y) * out.y;
+      if (Math.abs(across) < need + side) near.push(across);
+    }
+    if (near.length === 0) return 0;
+    const limit = plan.clearance * MAX_DETOUR_OFFSET_RATIO - side;
+    let best = 0;
+    let smallestShift = Infinity;
+    for (const across of near) {
+      for (const past of [need, -need]) {
+        for (const path of [side, -side]) {
+          const move = across + past - path;
+          if (Math.abs(move) > limit || Math.abs(move) >= smallestShift) continue;
+          const isFree = near.every(
+            (other) =>
+              Math.abs(other - move - side) > need - 0.01 &&
+              Math.abs(other - move + side) > need - 0.01,
+          );
+          if (!isFree) continue;
+          smallestShift = Math.abs(move);
+          best = move;
+        }
+      }
+    }
+    const isFree = near.every(
+      (other) => Math.abs(other - side) >= need && Math.abs(other + side) >= need,
+    );
+    return isFree ? 0 : best;
+  }
+}
+
+interface LinkVector {
+  readonly ux: number;
+  readonly uy: number;
+  readonly whole: number;
+}
+
+/**
+ * Returns the fraction of the full bend at a position along a path: 0 at the ends and 1 at the
+ * midpoint.
+ */
+function getBendFactor(share: number): number {
+  return 4 * share * (1 - share);
+}
+
+/** Returns a path's outward offset from a straight line at `along` px from its start. */
+export function getPathBendAt({ bow, length }: MessagePath, along: number): number {
+  return bow === 0 ? 0 : bow * getBendFactor(Math.max(0, Math.min(1, along / length)));
+}
+
+/** Returns the point at a fraction (0 to 1) of a path. */
+export function getPointOnPath(path: MessagePath, share: number): Point {
+  const { start, end } = path;
+  const bow = getPathBendAt(path, share * path.length);
+  return {
+    x: start.x + (end.x - start.x) * share + path.outX * bow,
+    y: start.y + (end.y - start.y) * share + path.outY * bow,
+  };
+}

@@ -1,0 +1,196 @@
+/**
+ * Lays out messages that have arrived but are waiting, either held by the user or in the inbox of a
+ * busy or paused node. They queue along their path, with the first at the receiver's rim, at the
+ * highest detail level that fits.
+ */
+import type { InFlightMessage } from '../session/types';
+import { doBoxesOverlap } from './geometry';
+import type { MessagePath, MessagePathCache } from './messagePaths';
+import type { MessageAppearance } from './messageAppearance';
+import type { MessageLabelOptions } from './messagePillSizes';
+import { getMessageDotSize, measurePill, formatPillText } from './messagePillSizes';
+import type { MessageRoute, MessageRouteFinder } from './messageRoutes';
+import { PILL_ARROW_TIP_LENGTH, createDotRoute, getMessageCenter } from './messageRoutes';
+import type { Box, DetailLevel } from './types';
+
+export interface WaitingMessage {
+  readonly flight: InFlightMessage;
+  readonly look: MessageAppearance;
+}
+
+export interface QueuedMessagePosition {
+  readonly route: MessageRoute;
+  readonly along: number;
+  readonly text: string;
+}
+
+export interface MessageQueueLayout {
+  /**
+   * The detail level of the waiting messages. If none is waiting, this is the maximum level
+   * allowed.
+   */
+  readonly detail: DetailLevel;
+  /** Positions by send index. */
+  readonly places: ReadonlyMap<number, QueuedMessagePosition>;
+}
+
+/** With more waiting messages than this, all are drawn as dots. */
+const MAX_QUEUED_PILLS = 60;
+/** Gap between two queued pills, in addition to the rear pill's arrow tip, in px. */
+const GAP = 2;
+
+function groupByPath(
+  waiting: readonly WaitingMessage[],
+  paths: MessagePathCache,
+): ReadonlyMap<MessagePath, WaitingMessage[]> {
+  const found = new Map<MessagePath, WaitingMessage[]>();
+  for (const one of waiting) {
+    const path = paths.get(one.flight.from, one.flight.to);
+    const queue = found.get(path);
+    if (queue === undefined) found.set(path, [one]);
+    else queue.push(one);
+  }
+  return found;
+}
+
+/** Returns the minimum distance along the path between the centers of two queued pills. */
+function getPillSpacing({ path, w, h }: MessageRoute, before: MessageRoute): number {
+  const toX = (w + before.w) / 2 / Math.max(1e-6, Math.abs(path.ux));
+  const toY = (h + before.h) / 2 / Math.max(1e-6, Math.abs(path.uy));
+  return Math.min(toX, toY) + PILL_ARROW_TIP_LENGTH + GAP;
+}
+
+/**
+ * Lays out one path's queue using the route at index `choice`. Returns null if the queue does not
+ * fit.
+ */
+function layoutQueue(
+  queue: readonly WaitingMessage[],
+  path: MessagePath,
+  detail: Exclude<DetailLevel, 'dots'>,
+  routes: MessageRouteFinder,
+  labelOptions: MessageLabelOptions,
+  choice: number,
+): ReadonlyMap<number, QueuedMessagePosition> | null {
+  const places = new Map<number, QueuedMessagePosition>();
+  let last: QueuedMessagePosition | null = null;
+  for (const { flight, look } of queue) {
+    const text = formatPillText(look, detail, labelOptions);
+    const { w, h } = measurePill(look.face.shape, text, detail);
+    const route = routes.getRoutes(path, w, h)[choice];
+    if (route === undefined) return null;
+    const along: number = last === null ? route.last : last.along - getPillSpacing(route, last.route);
+    if (along < route.first) return null;
+    last = { route, along, text };
+    places.set(flight.sent, last);
+  }
+  return places;
+}
+
+function getBox({ route, along }: QueuedMessagePosition, share: number): Box {
+  const { x, y } = getMessageCenter(route, along);
+  const w = route.w * share;
+  const h = route.h * share;
+  return { x: x - w / 2, y: y - h / 2, w, h };
+}
+
+/** Fraction of a dot's bounding box that must not overlap other dots. */
+const DOT_BOX_RATIO = 0.7;
+/** Indexes of the routes to try for each queue, best first. */
+const ROUTE_INDEXES = Array.from({ length: 30 }, (_, choice) => choice);
+
+class OccupiedSpace {
+  readonly places = new Map<number, QueuedMessagePosition>();
+  private readonly boxes: Box[] = [];
+
+  /** `share` is the fraction of each mark's size that must not overlap other marks. */
+  constructor(private readonly share: number) {}
+
+  isFree(places: ReadonlyMap<number, QueuedMessagePosition>): boolean {
+    return [...places.values()].every((place) => {
+      const box = getBox(place, this.share);
+      return !this.boxes.some((other) => doBoxesOverlap(other, box));
+    });
+  }
+
+  add(places: ReadonlyMap<number, QueuedMessagePosition>): void {
+    for (const [sent, place] of places) {
+      this.places.set(sent, place);
+      this.boxes.push(getBox(place, this.share));
+    }
+  }
+}
+
+/** Lays out every queue as pills at one detail level. Returns null if any queue does not fit. */
+function layoutAsPills(
+  lines: ReadonlyMap<MessagePath, readonly WaitingMessage[]>,
+  detail: Exclude<DetailLevel, 'dots'>,
+  routes: MessageRouteFinder,
+  labelOptions: MessageLabelOptions,
+): ReadonlyMap<number, QueuedMessagePosition> | null {
+  const occupied = new OccupiedSpace(1);
+  for (const [path, queue] of lines) {
+    const found = ROUTE_INDEXES.map((choice) =>
+      layoutQueue(queue, path, detail, routes, labelOptions, choice),
+    ).find((places) => places !== null && occupied.isFree(places));
+    if (found === undefined || found === null) return null;
+    occupied.add(found);
+  }
+  return occupied.places;
+}
+
+/**
+ * Lays out every queue as dots. A queue moves back from the rim if other dots are there, and is
+ * packed tighter on a short path.
+ */
+function layoutAsDots(lines: ReadonlyMap<MessagePath, readonly WaitingMessage[]>, size: number): OccupiedSpace {
+  const occupied = new OccupiedSpace(DOT_BOX_RATIO);
+  for (const [path, queue] of lines) {
+    const route = createDotRoute(path, size);
+    const available = route.last - route.first;
+    const step = Math.min(size + 2, available / Math.max(1, queue.length - 1));
+    const at = (back: number): ReadonlyMap<number, QueuedMessagePosition> =>
+      new Map(
+        queue.map(({ flight }, index) => {
+          return [flight.sent, { route, along: route.last - back - step * index, text: '' }];
+        }),
+      );
+    const limit = available - step * (queue.length - 1);
+    let places = at(0);
+    for (let back = size / 2; back <= limit && !occupied.isFree(places); back += size / 2) {
+      places = at(back);
+    }
+    occupied.add(occupied.isFree(places) ? places : at(0));
+  }
+  return occupied;
+}
+
+/**
+ * Returns how far along its path a moving message can go before it reaches the end of the queue, in
+ * px.
+ */
+export function getStopBehindQueue({ places }: MessageQueueLayout, sent: ReadonlySet<number>, route: MessageRoute): number {
+  let last = route.last;
+  for (const [one, place] of places) {
+    if (sent.has(one)) last = Math.min(last, place.along - getPillSpacing(route, place.route));
+  }
+  return Math.max(route.first, last);
+}
+
+/** Positions all waiting messages at the highest detail level that fits, up to `limit`. */
+export function layoutMessageQueues(
+  waiting: readonly WaitingMessage[],
+  limit: DetailLevel,
+  routes: MessageRouteFinder,
+  labelOptions: MessageLabelOptions,
+): MessageQueueLayout {
+  const lines = groupByPath(waiting, routes.paths);
+  if (limit !== 'dots' && waiting.length <= MAX_QUEUED_PILLS) {
+    const details = limit === 'words' ? (['words', 'initials'] as const) : (['initials'] as const);
+    for (const detail of details) {
+      const places = layoutAsPills(lines, detail, routes, labelOptions);
+      if (places !== null) return { detail, places };
+    }
+  }
+  return { detail: 'dots', places: layoutAsDots(lines, getMessageDotSize(routes.paths.plan.detail)).places };
+}

@@ -1,0 +1,227 @@
+/**
+ * Finds routes along a message path for a mark of a given size, from the sender's rim to the
+ * receiver's and clear of all other nodes and labels. Routes depend only on the node layout, not on
+ * which messages exist.
+ */
+import { distanceToBox, doBoxesOverlap } from './geometry';
+import { getPathBendAt, getNodeKeepOutRadius } from './messagePaths';
+import type { MessagePath, MessagePathCache } from './messagePaths';
+import { areInDifferentPartitions } from './nodeLayout';
+import type { Box, Point } from './types';
+
+/** One way for a mark to travel along a message path. */
+export interface MessageRoute {
+  readonly path: MessagePath;
+  readonly w: number;
+  readonly h: number;
+  /** Outward offset of the mark's center from the path, in px. */
+  readonly shift: number;
+  /** Distance of the mark's center along the path at departure and at arrival, in px. */
+  readonly first: number;
+  readonly last: number;
+  /** Distance from the mark's center to its front, including the arrow tip, in px. */
+  readonly ahead: number;
+}
+
+/** Distance that a pill's arrow tip extends beyond its body, in px. */
+export const PILL_ARROW_TIP_LENGTH = 10;
+/** Distance between the points at which a route is checked for obstacles, in px. */
+const SAMPLE_STEP = 5;
+/** Minimum length of a route, in px. On a shorter one, the pill would flash rather than move. */
+const MIN_TRAVEL_DISTANCE = 6;
+const BISECTION_STEPS = 14;
+/**
+ * Shortened routes for avoiding other messages, as [px removed at the start, px removed at the
+ * end].
+ */
+const ROUTE_TRIMS = [
+  [26, 0],
+  [52, 0],
+  [80, 0],
+  [0, 20],
+  [26, 20],
+  [0, 44],
+] as const;
+/** A shortened route must keep at least this fraction of its length. */
+const MIN_TRIMMED_FRACTION = 0.5;
+
+/** Returns half the extent of an axis-aligned box perpendicular to a path, in px. */
+export function getHalfExtentAcrossPath(path: MessagePath, w: number, h: number): number {
+  return (Math.abs(path.outX) * w + Math.abs(path.outY) * h) / 2;
+}
+
+/**
+ * Returns the distance along the path from a box's center to where the path exits the box, in px.
+ * The result can be negative if the box is shifted off the path.
+ */
+export function getDistanceToLeadingEdge(path: MessagePath, w: number, h: number, shift: number): number {
+  const { ux, uy } = path;
+  const x = -path.outX * shift;
+  const y = -path.outY * shift;
+  const toX = Math.abs(ux) < 1e-9 ? Infinity : ((ux > 0 ? w / 2 : -w / 2) - x) / ux;
+  const toY = Math.abs(uy) < 1e-9 ? Infinity : ((uy > 0 ? h / 2 : -h / 2) - y) / uy;
+  return Math.min(toX, toY);
+}
+
+/** Returns the center of a mark that is `along` px along its path. */
+export function getMessageCenter({ path, shift }: Pick<MessageRoute, 'path' | 'shift'>, along: number): Point {
+  const aside = shift + getPathBendAt(path, along);
+  return {
+    x: path.start.x + path.ux * along + path.outX * aside,
+    y: path.start.y + path.uy * along + path.outY * aside,
+  };
+}
+
+/**
+ * Converts a message's progress (0 to 1) to px along its route. If `isCut` is set, the mark stops
+ * short of the gap at `path.tearAt`.
+ */
+export function getDistanceAlongRoute(route: MessageRoute, share: number, isCut: boolean): number {
+  const { path, first, last, ahead } = route;
+  if (!isCut) return first + share * (last - first);
+  const stop = Math.max(first, path.tearAt * path.length - ahead);
+  if (share <= path.tearAt) return first + (share / path.tearAt) * (stop - first);
+  return stop + ((share - path.tearAt) / (1 - path.tearAt)) * Math.max(0, last - stop);
+}
+
+/** Creates the route for a dot or tick, which runs from rim to rim with no sideways shift. */
+export function createDotRoute(path: MessagePath, size: number): MessageRoute {
+  const margin = Math.min(size / 2, path.length / 2);
+  return {
+    path,
+    w: size,
+    h: size,
+    shift: 0,
+    first: margin,
+    last: path.length - margin,
+    ahead: margin,
+  };
+}
+
+/** Transfers a route to a path that has moved during a layout transition. */
+export function moveRouteToPath(route: MessageRoute, path: MessagePath): MessageRoute {
+  if (route.path === path) return route;
+  const last = Math.max(route.first, route.last + path.length - route.path.length);
+  return { ...route, path, last };
+}
+
+/** Returns a function that shortens a route at both ends, or discards it if too little remains. */
+function createRouteTrimmer(startTrim: number, endTrim: number): (route: MessageRoute) => readonly MessageRoute[] {
+  return (route) => {
+    const first = route.first + startTrim;
+    const last = route.last - endTrim;
+    return last - first < (route.last - route.first) * MIN_TRIMMED_FRACTION
+      ? []
+      : [{ ...route, first, last }];
+  };
+}
+
+export class MessageRouteFinder {
+  private readonly cache = new Map<string, readonly MessageRoute[]>();
+  private readonly nodes: readonly Point[];
+  private readonly rim: number;
+
+  /** `labels` holds the boxes of all node labels, which routes must avoid. */
+  constructor(
+    readonly paths: MessagePathCache,
+    private readonly labels: readonly Box[],
+  ) {
+    this.nodes = [...paths.positions.values()];
+    this.rim = getNodeKeepOutRadius(paths.plan);
+  }
+
+  /**
+   * Returns all unobstructed routes for a mark of this size, best first. The list is empty if the
+   * mark does not fit.
+   */
+  getRoutes(path: MessagePath, w: number, h: number): readonly MessageRoute[] {
+    const key = `${path.from}>${path.to} ${w} ${h}`;
+    let routes = this.cache.get(key);
+    if (routes === undefined) {
+      if (this.cache.size > 4000) this.cache.clear();
+      routes = this.find(path, w, h);
+      this.cache.set(key, routes);
+    }
+    return routes;
+  }
+
+  /**
+   * Tries the path itself, then outward shifts until the box clears the link's center line, then
+   * inward shifts.
+   */
+  private find(path: MessagePath, w: number, h: number): readonly MessageRoute[] {
+    const lean = Math.max(0, getHalfExtentAcrossPath(path, w, h) - path.side);
+    const shifts = lean < 2 ? [lean] : [0, lean, lean / 2, -lean / 2, -lean];
+    const fullRoutes = shifts
+      .map((shift) => this.fit(path, w, h, shift))
+      .filter((route) => route !== null);
+    const candidates = [...fullRoutes, ...ROUTE_TRIMS.flatMap(([startTrim, endTrim]) => fullRoutes.flatMap(createRouteTrimmer(startTrim, endTrim)))];
+    const { plan } = this.paths;
+    if (plan.tear === null || !areInDifferentPartitions(plan, path.from, path.to)) return candidates;
+    // The pill must be able to stop on the sender's side of the partition.
+    const stop = path.tearAt * path.length;
+    return candidates.filter(({ first, ahead }) => first + ahead - PILL_ARROW_TIP_LENGTH <= stop);
+  }
+
+  private fit(path: MessagePath, w: number, h: number, shift: number): MessageRoute | null {
+    const { positions, plan } = this.paths;
+    const a = positions.get(path.from);
+    const b = positions.get(path.to);
+    if (a === undefined || b === undefined) return null;
+    const edge = getDistanceToLeadingEdge(path, w, h, shift);
+    const first = this.findStartOffset(path, w, h, shift, a);
+    // The arrow tip may overlap the receiver's ring, but never its disc.
+    const slack = (getNodeKeepOutRadius(plan) - plan.nodeRadius) * 0.6;
+    const last = Math.min(this.findEndOffset(path, w, h, shift, b), path.length + slack - edge - PILL_ARROW_TIP_LENGTH);
+    if (last - first < MIN_TRAVEL_DISTANCE) return null;
+    const route = { path, w, h, shift, first, last, ahead: edge + PILL_ARROW_TIP_LENGTH };
+    return this.isClear(route) ? route : null;
+  }
+
+  /** Finds the first position along the path at which the box is clear of the sender's ring. */
+  private findStartOffset(path: MessagePath, w: number, h: number, shift: number, a: Point): number {
+    let low = -this.rim;
+    let high = path.length;
+    for (let round = 0; round < BISECTION_STEPS; round++) {
+      const middle = (low + high) / 2;
+      if (this.touches(getMessageCenter({ path, shift }, middle), w, h, a)) low = middle;
+      else high = middle;
+    }
+    return high;
+  }
+
+  /**
+   * Finds the last position along the path at which the box is still clear of the receiver's ring.
+   */
+  private findEndOffset(path: MessagePath, w: number, h: number, shift: number, b: Point): number {
+    let low = 0;
+    let high = path.length + this.rim;
+    for (let round = 0; round < BISECTION_STEPS; round++) {
+      const middle = (low + high) / 2;
+      if (this.touches(getMessageCenter({ path, shift }, middle), w, h, b)) high = middle;
+      else low = middle;
+    }
+    return low;
+  }
+
+  private touches(at: Point, w: number, h: number, node: Point, margin = this.rim): boolean {
+    const box = { x: at.x - w / 2, y: at.y - h / 2, w, h };
+    return distanceToBox(node, box) < margin;
+  }
+
+  /** True if the box overlaps no node or label anywhere along the route. */
+  private isClear(route: MessageRoute): boolean {
+    const { path, w, h, first, last } = route;
+    // A passing pill may come as close as a node's ring. Only at its two ends must it also clear
+    // the vote ring.
+    const { clearance } = this.paths.plan;
+    const steps = Math.max(1, Math.ceil((last - first) / SAMPLE_STEP));
+    for (let step = 0; step <= steps; step++) {
+      const at = getMessageCenter({ path, shift: route.shift }, first + ((last - first) * step) / steps);
+      if (this.nodes.some((node) => this.touches(at, w, h, node, clearance))) return false;
+      const box = { x: at.x - w / 2, y: at.y - h / 2, w, h };
+      if (this.labels.some((label) => doBoxesOverlap(label, box))) return false;
+    }
+    return true;
+  }
+}

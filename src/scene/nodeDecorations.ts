@@ -1,0 +1,71 @@
+/**
+ * Converts a node's decorations into the number inside its disc (the plate) and the chips beside
+ * its name.
+ */
+import type { Decoration } from '../engine/protocol';
+import { findDecoration } from './nodeRingMarks';
+import type { LabelChipMark, NodeMark, NodeNumberPlateMark } from './types';
+
+/** Maximum number of characters on a plate or a chip. */
+const MAX_PLATE_CHARS = 4;
+const NO_CHIPS: readonly LabelChipMark[] = [];
+
+/** Truncates a number or ID to fit on a plate. */
+export function truncatePlateText(value: number | string): string {
+  return String(value).slice(0, MAX_PLATE_CHARS);
+}
+
+/**
+ * Returns the number shown in a node's disc: a resource's fencing number, else the node's token,
+ * else its sequence number in a queue.
+ */
+export function buildNodeNumberPlate(decorations: readonly Decoration[]): NodeNumberPlateMark | null {
+  if (decorations.length === 0) return null;
+  const door = findDecoration(decorations, 'door');
+  if (door !== undefined && door.number !== null) {
+    return { what: 'door', text: truncatePlateText(door.number), word: door.label ?? '' };
+  }
+  const token = findDecoration(decorations, 'token');
+  if (token !== undefined) {
+    const { value, spent, label = '' } = token;
+    return { what: 'token', text: truncatePlateText(value), spent, word: label };
+  }
+  const queue = findDecoration(decorations, 'queue');
+  if (queue?.number === undefined) return null;
+  return { what: 'queue', text: truncatePlateText(queue.number), word: queue.label ?? '' };
+}
+
+/** A disc with a smaller radius (px) fits a glyph or a number, but not both. */
+export const MIN_RADIUS_FOR_GLYPH_AND_PLATE = 19;
+
+/** In a small disc, a role glyph takes priority over the number. */
+export function isNumberPlateVisible({ up, glyph }: NodeMark, radius: number): boolean {
+  return up && (radius >= MIN_RADIUS_FOR_GLYPH_AND_PLATE || glyph === 'plain' || glyph === 'keeps');
+}
+
+/**
+ * Builds the chips for counters, votes and rejected numbers, in the order that the algorithm lists
+ * them.
+ */
+export function buildLabelChips(
+  decorations: readonly Decoration[],
+  translate: (key: string) => string,
+): readonly LabelChipMark[] {
+  let chips: LabelChipMark[] | null = null;
+  const add = (chip: LabelChipMark): void => {
+    (chips ??= []).push(chip);
+  };
+  for (const decoration of decorations) {
+    if (decoration.kind === 'count') {
+      const text = `${translate(decoration.word)} ${decoration.value ?? ''}`.trim();
+      add({ what: 'count', text, alarm: decoration.alarm === true });
+    } else if (decoration.kind === 'backs') {
+      add({ what: 'backs', text: decoration.node, alarm: false, word: decoration.label ?? '' });
+    } else if (decoration.kind === 'token' && decoration.swallowed !== undefined) {
+      add({ what: 'swallowed', text: truncatePlateText(decoration.swallowed), alarm: false });
+    } else if (decoration.kind === 'door' && decoration.refused !== undefined) {
+      add({ what: 'refused', text: truncatePlateText(decoration.refused), alarm: true });
+    }
+  }
+  return chips ?? NO_CHIPS;
+}

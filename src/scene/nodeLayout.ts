@@ -1,0 +1,396 @@
+/**
+ * Computes node positions: on a circle, in tiers or in a grid, with callers and resources at the
+ * sides. During a partition, the groups move apart. The layout is a pure function of the topology,
+ * stage and label size, and transitions are applied afterward.
+ */
+import type { Presentation, NodeKindPlacement, NodeId } from '../engine/protocol';
+import { getOwn } from '../lib/getOwn';
+import { getPartitionSides } from '../lib/partitionSides';
+import type { NodeLabelSize } from './labelSizes';
+import { MIN_NODES_FOR_COMPACT_LAYOUT, NARROW_STAGE_WIDTH_PX, getDetailLevel } from './labelSizes';
+import { TAU, getPointOnEllipse } from './geometry';
+import {
+  getDefaultNodeAngle,
+  getNodeClearance,
+  fitCircle,
+  getCircleNodeSpacing,
+  areGroupsContiguous,
+  buildPartitionGapMark,
+  computePartitionedAngles,
+  getCircleAspectRatio,
+} from './circleLayout';
+import type { CircleLayout } from './circleLayout';
+import { layoutNodeGrid, layoutCompactNodeRow, layoutNodeColumn, layoutNodeTier } from './rowLayout';
+import type { RowLayout } from './rowLayout';
+import { distributePointsOnEllipse } from './connectionMarks';
+import type { Box, DetailLevel, Point, SceneViewOptions, ClusterCircleMark, PartitionGapMark } from './types';
+
+/**
+ * A circle with a smaller radius has no space for full message labels, however wide the stage is.
+ */
+export const MIN_RADIUS_FOR_MESSAGE_LABELS_PX = 160;
+/** Clusters with at least this many nodes may be laid out as a grid. */
+const MIN_NODES_FOR_GRID = 16;
+/** Neighbors closer than this (px) on the circle are hard to distinguish and to click. */
+const MIN_CIRCLE_SPACING = 25;
+/** Fraction of the stage width taken by a side column of callers or resources. */
+const SIDE_WIDTH_RATIO = 0.17;
+const MIN_SIDE_WIDTH = 130;
+const MAX_SIDE_WIDTH = 190;
+/** Fraction of the width taken by a side column on a stage that is both narrow and short. */
+const SHORT_STAGE_SIDE_RATIO = 0.24;
+/**
+ * Above this width-to-height ratio, a narrow stage has more space at its sides than above and
+ * below.
+ */
+const SHORT_STAGE_ASPECT_RATIO = 1.4;
+const EDGE_ROW_HEIGHT_RATIO = 0.2;
+/**
+ * Fraction of the height for a row of callers or resources when only one such row exists, which
+ * leaves space for labels.
+ */
+const SINGLE_EDGE_ROW_HEIGHT_RATIO = 0.27;
+/**
+ * A row with this few nodes has its labels beside the nodes, and needs only `COMPACT_ROW_HEIGHT`
+ * px.
+ */
+const MAX_NODES_IN_COMPACT_ROW = 2;
+const COMPACT_ROW_HEIGHT = 58;
+/**
+ * Width of the tabs that open the side panel. They sit at the right edge when no space is reserved
+ * for the panel.
+ */
+const PANEL_TABS_WIDTH_PX = 40;
+/** Fraction of the height taken by each of the two tiers. */
+const TIER_HEIGHT_RATIO = 0.42;
+
+/** The nodes to lay out, with their partition groups and the algorithm's layout preferences. */
+export interface ClusterTopology {
+  /** All node IDs, in list order. */
+  readonly ids: readonly NodeId[];
+  /** The nodes of the main region, in ring order. */
+  readonly main: readonly NodeId[];
+  /** The region of every node that is not in the main region. */
+  readonly places: ReadonlyMap<NodeId, NodeKindPlacement>;
+  readonly groups: readonly (readonly NodeId[])[];
+  readonly layout: Presentation['layout'];
+}
+
+/** The final node positions and sizes of a layout, without any transition applied. */
+export interface NodeLayout {
+  readonly detail: DetailLevel;
+  readonly centre: Point;
+  /** Radius of the cluster circle. For tiers and grids, half of the stage's shorter side. */
+  readonly radius: number;
+  readonly nodeRadius: number;
+  /** Radius around a node that is reserved for its ring. */
+  readonly clearance: number;
+  readonly narrow: boolean;
+  /**
+   * True if the stage is too small for full message labels, which would hide node names even in a
+   * small cluster.
+   */
+  readonly crowded: boolean;
+  readonly label: NodeLabelSize;
+  readonly table: ClusterCircleMark;
+  readonly positions: ReadonlyMap<NodeId, Point>;
+  /** For each node, a unit vector that points away from the message area. */
+  readonly outward: ReadonlyMap<NodeId, Point>;
+  /** Each node's partition group. A node that can reach several groups has no entry. */
+  readonly groupOf: ReadonlyMap<NodeId, number>;
+  readonly groups: number;
+  readonly tear: PartitionGapMark | null;
+  /**
+   * True if there is a partition but the nodes stay in place, so background tints show the groups.
+   */
+  readonly tinted: boolean;
+}
+
+export type StageLayoutOptions = Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight' | 'positions' | 'present'>;
+
+interface Regions {
+  readonly main: Box;
+  readonly service: Box | null;
+  readonly callers: Box | null;
+  readonly resource: Box | null;
+  /**
+   * True if callers and resources are in columns at the sides, rather than in rows above and below.
+   */
+  readonly aside: boolean;
+}
+
+function getNodesInRegion(topology: ClusterTopology, place: NodeKindPlacement): readonly NodeId[] {
+  return topology.ids.filter((id) => topology.places.get(id) === place);
+}
+
+/**
+ * Divides the stage into side regions for callers and resources, and tiers for a service and its
+ * clients.
+ */
+function computeRegions(topology: ClusterTopology, width: number, height: number, tabs: number): Regions {
+  let main: Box = { x: 0, y: 0, w: width, h: height };
+  let callers: Box | null = null;
+  let resource: Box | null = null;
+  const hasCallers = getNodesInRegion(topology, 'callers').length > 0;
+  const hasResources = getNodesInRegion(topology, 'resource').length > 0;
+  const isNarrow = width < NARROW_STAGE_WIDTH_PX;
+  const aside = !isNarrow || width > height * SHORT_STAGE_ASPECT_RATIO;
+  if (aside) {
+    const w = isNarrow
+      ? width * SHORT_STAGE_SIDE_RATIO
+      : Math.max(MIN_SIDE_WIDTH, Math.min(MAX_SIDE_WIDTH, width * SIDE_WIDTH_RATIO));
+    if (hasCallers) {
+      callers = { ...main, w };
+      main = { ...main, x: main.x + w, w: main.w - w };
+    }
+    if (hasResources) {
+      main = { ...main, w: main.w - w - (isNarrow ? 0 : tabs) };
+      resource = { ...main, x: main.x + main.w, w };
+    }
+  } else {
+    const share = hasCallers && hasResources ? EDGE_ROW_HEIGHT_RATIO : SINGLE_EDGE_ROW_HEIGHT_RATIO;
+    const getRowHeight = (place: NodeKindPlacement): number =>
+      Math.min(height * share, getNodesInRegion(topology, place).length <= MAX_NODES_IN_COMPACT_ROW ? COMPACT_ROW_HEIGHT : Infinity);
+    if (hasCallers) {
+      const h = getRowHeight('callers');
+      callers = { ...main, y: main.y + main.h - h, h };
+      main = { ...main, h: main.h - h };
+    }
+    if (hasResources) {
+      const h = getRowHeight('resource');
+      resource = { ...main, h };
+      main = { ...main, y: main.y + h, h: main.h - h };
+    }
+  }
+  if (getNodesInRegion(topology, 'service').length === 0) return { main, service: null, callers, resource, aside };
+  const tierHeight = main.h * TIER_HEIGHT_RATIO;
+  const service = { ...main, h: tierHeight };
+  const below = { ...main, y: main.y + main.h - tierHeight, h: tierHeight };
+  return { main: below, service, callers, resource, aside };
+}
+
+interface CircularLayout {
+  readonly circle: CircleLayout;
+  readonly centre: Point;
+  /** Width-to-height ratio of the circle. */
+  readonly wide: number;
+  /** Set when a large ring on a short stage is stretched into an ellipse. */
+  readonly oval: ReturnType<typeof distributePointsOnEllipse> | null;
+}
+
+/** Maximum node radius on an ellipse, as a fraction of the spacing between nodes. */
+const ELLIPSE_NODE_RADIUS_RATIO = 0.4;
+
+/** Returns the circle for the main region, or null if its nodes are laid out in rows. */
+function computeCircularLayout(
+  topology: ClusterTopology,
+  box: Box,
+  detail: DetailLevel,
+  label: NodeLabelSize,
+  beside: boolean,
+  present: boolean,
+): CircularLayout | null {
+  if (topology.layout === 'tiers') return null;
+  const count = topology.main.length;
+  const circle = fitCircle(box, count, detail, beside, label);
+  const centre = { x: box.x + box.w / 2, y: box.y + box.h / 2 };
+  const close = count >= MIN_NODES_FOR_GRID && getCircleNodeSpacing(circle, count) < MIN_CIRCLE_SPACING;
+  if (!close) {
+    // Stretches the circle when labels would not fit between neighbors: with seven or more nodes,
+    // or on the short stage of presentation mode.
+    const canStretch = topology.layout === 'circle' && detail === 'words' && box.w >= NARROW_STAGE_WIDTH_PX;
+    const wide =
+      canStretch && (present || count >= MIN_NODES_FOR_COMPACT_LAYOUT) ? getCircleAspectRatio(circle, box, beside, label) : 1;
+    return { circle, centre, wide, oval: null };
+  }
+  if (topology.layout === 'circle') return null;
+  const aside = box.h / 2 - circle.radius;
+  const rx = Math.max(circle.radius, box.w / 2 - aside);
+  const oval = distributePointsOnEllipse(centre, rx, circle.radius, count);
+  const nodeRadius = Math.min(circle.nodeRadius, oval.pitch * ELLIPSE_NODE_RADIUS_RATIO);
+  return { circle: { radius: circle.radius, nodeRadius }, centre, wide: 1, oval };
+}
+
+/** Lays out all nodes that are not on the circle: tiers, side regions and the grid. */
+function computeRowLayouts(
+  topology: ClusterTopology,
+  regions: Regions,
+  round: CircularLayout | null,
+  detail: DetailLevel,
+  label: NodeLabelSize,
+): readonly RowLayout[] {
+  const rows: RowLayout[] = [];
+  const { main, service, callers, resource, aside } = regions;
+  if (service !== null) rows.push(layoutNodeTier(getNodesInRegion(topology, 'service'), service, true, detail, label));
+  for (const [place, box] of [
+    ['callers', callers],
+    ['resource', resource],
+  ] as const) {
+    if (box === null) continue;
+    const ids = getNodesInRegion(topology, place);
+    if (aside) rows.push(layoutNodeColumn(ids, box, detail, label));
+    else if (ids.length <= MAX_NODES_IN_COMPACT_ROW) rows.push(layoutCompactNodeRow(ids, box, detail));
+    else rows.push(layoutNodeTier(ids, box, place === 'resource', detail, label));
+  }
+  if (round === null && topology.main.length > 0) {
+    const tiers = topology.layout === 'tiers';
+    rows.push(
+      tiers
+        ? layoutNodeTier(topology.main, main, false, detail, label)
+        : layoutNodeGrid(topology.main, main, detail, label),
+    );
+  }
+  return rows;
+}
+
+interface PositionMaps {
+  readonly positions: Map<NodeId, Point>;
+  readonly outward: Map<NodeId, Point>;
+}
+
+/** Places the main region's nodes around the circle. */
+function placeOnCircle(
+  topology: ClusterTopology,
+  { circle, centre, wide, oval }: CircularLayout,
+  angles: readonly number[] | null,
+  { positions, outward }: PositionMaps,
+): void {
+  const count = topology.main.length;
+  topology.main.forEach((id, index) => {
+    const onOval = oval?.points[index];
+    if (onOval !== undefined) {
+      positions.set(id, onOval.at);
+      outward.set(id, onOval.out);
+      return;
+    }
+    const angle = angles?.[index] ?? getDefaultNodeAngle(index, count);
+    const alone = count === 1;
+    positions.set(id, alone ? centre : getPointOnEllipse(centre, circle.radius, angle, wide));
+    outward.set(
+      id,
+      alone ? { x: 1, y: 0 } : { x: Math.cos(angle % TAU), y: Math.sin(angle % TAU) },
+    );
+  });
+}
+
+/**
+ * Computes all node positions for a given label size. A partition moves the groups apart. In row
+ * layouts, with any manually placed node, or if moving would reorder a ring, the nodes stay in
+ * place and the groups are tinted instead.
+ */
+export function computeNodeLayout(
+  topology: ClusterTopology,
+  stage: StageLayoutOptions,
+  label: NodeLabelSize,
+  beside: boolean,
+): NodeLayout {
+  const detail = getDetailLevel(topology.ids.length);
+  const width = Math.max(1, stage.width - stage.reserveRight);
+  const regions = computeRegions(topology, width, stage.height, stage.reserveRight > 0 ? 0 : PANEL_TABS_WIDTH_PX);
+  const round = computeCircularLayout(topology, regions.main, detail, label, beside, stage.present === true);
+  const rows = computeRowLayouts(topology, regions, round, detail, label);
+  const sizes = rows.map((one) => one.nodeRadius);
+  const nodeRadius = Math.min(round?.circle.nodeRadius ?? Infinity, ...sizes);
+
+  const indexOf = new Map(topology.main.map((id, index) => [id, index]));
+  const groupOf = new Map<NodeId, number>();
+  const { sides, between } = getPartitionSides(topology.groups);
+  sides.forEach((members, group) => members.forEach((id) => groupOf.set(id, group)));
+  const hasManualPositions = topology.ids.some((id) => getOwn(stage.positions, id) !== undefined);
+  const indexed = sides.map((members) => members.map((id) => indexOf.get(id) ?? 0));
+  const keepsOrder = topology.layout === 'ring' ? areGroupsContiguous(indexed, topology.main.length) : true;
+  const canMoveApart = topology.layout !== 'tiers' && round !== null && rows.length === 0 && !hasManualPositions;
+  const showsGap = sides.length > 1 && between.length === 0 && canMoveApart && keepsOrder;
+  const partitioned = showsGap ? computePartitionedAngles(indexed, topology.main.length) : null;
+
+  const positions = new Map<NodeId, Point>(topology.ids.map((id) => [id, { x: 0, y: 0 }]));
+  const outward = new Map<NodeId, Point>();
+  if (round !== null) placeOnCircle(topology, round, partitioned?.angles ?? null, { positions, outward });
+  for (const row of rows) {
+    for (const { id, x, y, out } of row.positions) {
+      positions.set(id, { x, y });
+      outward.set(id, out);
+    }
+  }
+  for (const id of topology.ids) {
+    const given = getOwn(stage.positions, id);
+    if (given !== undefined) {
+      positions.set(id, { x: given[0] * width, y: given[1] * stage.height });
+    }
+  }
+
+  const centre = round?.centre ?? { x: width / 2, y: stage.height / 2 };
+  const wide = round?.wide ?? 1;
+  const radius = round?.circle.radius ?? Math.min(width, stage.height) / 2;
+  return {
+    detail,
+    centre,
+    radius,
+    nodeRadius,
+    clearance: getNodeClearance(nodeRadius),
+    narrow: !beside,
+    crowded: width < NARROW_STAGE_WIDTH_PX || radius < MIN_RADIUS_FOR_MESSAGE_LABELS_PX,
+    label,
+    table: { ...centre, radius: round === null || round.oval !== null ? 0 : radius, wide },
+    positions,
+    outward,
+    groupOf,
+    groups: sides.length,
+    tear: partitioned === null ? null : buildPartitionGapMark(centre, radius, partitioned.gaps, nodeRadius, wide),
+    tinted: sides.length > 1 && !showsGap,
+  };
+}
+
+export function areInDifferentPartitions({ groupOf }: NodeLayout, a: NodeId, b: NodeId): boolean {
+  const [one, other] = [groupOf.get(a), groupOf.get(b)];
+  return one !== undefined && other !== undefined && one !== other;
+}
+
+/**
+ * Returns node positions during a layout transition, interpolated linearly from where each node
+ * started.
+ */
+export function interpolateNodePositions(plan: NodeLayout, glide: SceneViewOptions['glide']): ReadonlyMap<NodeId, Point> {
+  if (glide === null || glide.progress >= 1) return plan.positions;
+  const moved = new Map<NodeId, Point>();
+  for (const [id, to] of plan.positions) {
+    const from = glide.from.get(id) ?? to;
+    moved.set(id, {
+      x: from.x + (to.x - from.x) * glide.progress,
+      y: from.y + (to.y - from.y) * glide.progress,
+    });
+  }
+  return moved;
+}
+
+/**
+ * Returns the nearest point that is at least `margin` px inside the stage and outside the area
+ * reserved on the right.
+ */
+export function clampToStage(
+  { x, y }: Point,
+  { width, height, reserveRight }: Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight'>,
+  margin: number,
+): Point {
+  const right = Math.max(1, width - reserveRight) - margin;
+  return {
+    x: Math.max(margin, Math.min(right, x)),
+    y: Math.max(margin, Math.min(height - margin, y)),
+  };
+}
+
+/**
+ * Converts a point to fractions of the stage's width and height, after clamping it to the stage.
+ */
+export function toRelativeStagePosition(
+  point: Point,
+  stage: Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight'>,
+  margin: number,
+): readonly [number, number] {
+  const { x, y } = clampToStage(point, stage, margin);
+  return [round3(x / Math.max(1, stage.width - stage.reserveRight)), round3(y / stage.height)];
+}
+
+function round3(value: number): number {
+  return Math.round(value * 1000) / 1000;
+}

@@ -1,0 +1,161 @@
+/**
+ * Chooses the one ring drawn around a node. In order of priority: votes, lease, time window, arc,
+ * countdown. Remaining time is measured on the clock that the timer runs on, using only the state
+ * at the playhead.
+ */
+import type { NodeView, Decoration, TimerView, Micros } from '../engine/protocol';
+import { getRemainingUs, findNodeTimer } from '../narration/remainingTime';
+import { TAU } from './geometry';
+import type { NodeMarkContext } from './nodeMarks';
+import type { NodeRingMark, VoteSegmentMark } from './types';
+
+const TOP_ANGLE = -0.25 * TAU;
+/**
+ * If the holder's lease outlasts the service's by less than this fraction, the difference is too
+ * small to draw.
+ */
+const MIN_DANGER_FRACTION = 0.004;
+
+type DecorationOfKind<K extends Decoration['kind']> = Extract<Decoration, { kind: K }>;
+
+/** Returns the first decoration of the given kind. */
+export function findDecoration<K extends Decoration['kind']>(
+  decorations: readonly Decoration[],
+  kind: K,
+): DecorationOfKind<K> | undefined {
+  return decorations.find((one): one is DecorationOfKind<K> => one.kind === kind);
+}
+
+function getRemainingFraction(remainingUs: Micros | null, totalUs: Micros): number {
+  if (remainingUs === null || totalUs <= 0) return 0;
+  return Math.max(0, Math.min(1, remainingUs / totalUs));
+}
+
+/**
+ * Returns the duration that a full circle represents. Timers with the same name share a scale, so a
+ * shorter arc expires sooner. The scale is the longest detection timeout or, for much shorter waits
+ * such as a ping reply, the longest such wait.
+ */
+function getCountdownScaleUs(context: NodeMarkContext, timer: TimerView): Micros {
+  const longest = context.longestUs.get(timer.name) ?? 0;
+  return longest * 3 <= context.detectionUs ? longest : Math.max(context.detectionUs, longest);
+}
+
+/** More vote segments than this cannot be distinguished around a small node. */
+const MAX_VOTE_SEGMENTS = 15;
+
+/**
+ * Builds a ring with one segment per voter, in the same order as the nodes on the stage. With many
+ * voters it is a gauge instead, which fills clockwise from the top toward a notch at the quorum.
+ * The two are never combined, because a gauge beside the segments of n1 and n2 would suggest that
+ * those two had voted.
+ */
+function buildVoteRing(decoration: DecorationOfKind<'voters'>, named: boolean): NodeRingMark {
+  const count = Math.max(1, decoration.voters.length);
+  const size = TAU / count;
+  const gap = Math.min(0.12, size * 0.16);
+  const start = TOP_ANGLE - size / 2;
+  const segments = decoration.voters.map((voter, index): VoteSegmentMark => ({
+    node: voter.node,
+    from: start + index * size + gap / 2,
+    to: start + (index + 1) * size - gap / 2,
+    vote: voter.vote,
+  }));
+  let have = 0;
+  for (const voter of decoration.voters) if (voter.vote === 'yes') have++;
+  return {
+    kind: 'voters',
+    segments,
+    need: decoration.notch,
+    have,
+    crowd: count > MAX_VOTE_SEGMENTS,
+    filled: TOP_ANGLE + Math.min(count, have) * size,
+    notch: TOP_ANGLE + Math.min(count, decoration.notch) * size,
+    named,
+    word: decoration.label ?? '',
+  };
+}
+
+function buildLeaseRing(lease: DecorationOfKind<'lease'>, { world, us }: NodeMarkContext): NodeRingMark | null {
+  const holder = lease.holder === null ? null : getRemainingUs(world, us, lease.holder);
+  const service = lease.service === null ? null : getRemainingUs(world, us, lease.service);
+  const held = holder === null || holder <= 0 ? null : getRemainingFraction(holder, lease.wholeUs);
+  const waits = service === null || service <= 0 ? null : getRemainingFraction(service, lease.wholeUs);
+  if (held === null && waits === null) return null;
+  const from = waits ?? 0;
+  const danger = held !== null && held - from > MIN_DANGER_FRACTION ? ([from, held] as const) : null;
+  return { kind: 'lease', holder: held, service: waits, danger, word: lease.label };
+}
+
+function buildWindowRing(window: DecorationOfKind<'window'>, node: NodeView, us: Micros): NodeRingMark | null {
+  const timer = findNodeTimer(node, window.timer, window.key);
+  if (timer === undefined) return null;
+  const share = getRemainingFraction(timer.dueUs - us, timer.dueUs - timer.setUs);
+  return { kind: 'window', share, word: window.label };
+}
+
+function buildArcRing(arc: DecorationOfKind<'arc'>, { world, us }: NodeMarkContext): NodeRingMark | null {
+  const remainingUs = getRemainingUs(world, us, arc.until);
+  if (remainingUs === null || remainingUs <= 0) return null;
+  const share = getRemainingFraction(remainingUs, arc.wholeUs);
+  return { kind: 'arc', share, danger: arc.danger === true, word: arc.label };
+}
+
+/** Returns the ring for a decoration, or null if it has nothing to show now. */
+function buildDecorationRing(
+  context: NodeMarkContext,
+  node: NodeView,
+  decoration: Decoration,
+  named: boolean,
+): NodeRingMark | null {
+  switch (decoration.kind) {
+    case 'voters':
+      return context.seated.has(node.id) ? null : buildVoteRing(decoration, named);
+    case 'lease':
+      return buildLeaseRing(decoration, context);
+    case 'window':
+      return buildWindowRing(decoration, node, context.us);
+    case 'arc':
+      return buildArcRing(decoration, context);
+    default:
+      return null;
+  }
+}
+
+/** Shows the remaining time on the node that is delaying a leadership takeover. */
+function buildTakeoverDelayRing(context: NodeMarkContext, node: NodeView): NodeRingMark | null {
+  if (context.held === null) return null;
+  const { until, wholeUs, label } = context.held;
+  const keeper = 'clock' in until ? until.clock : until.of;
+  return keeper === node.id ? buildArcRing({ kind: 'arc', until, wholeUs, label }, context) : null;
+}
+
+const RING_PRIORITY = ['voters', 'lease', 'window', 'arc'] as const;
+
+/** Returns the ring to draw around a node at the playhead, or null. */
+export function buildNodeRing(
+  context: NodeMarkContext,
+  node: NodeView,
+  decorations: readonly Decoration[],
+  named: boolean,
+): NodeRingMark | null {
+  if (!node.up) return null;
+  const held = buildTakeoverDelayRing(context, node);
+  if (held !== null) return held;
+  for (const kind of RING_PRIORITY) {
+    for (const one of decorations) {
+      if (one.kind !== kind) continue;
+      const ring = buildDecorationRing(context, node, one, named);
+      if (ring !== null) return ring;
+    }
+  }
+  const timer = context.countdowns.get(node.id);
+  if (timer === undefined) return null;
+  return {
+    kind: 'countdown',
+    share: getRemainingFraction(timer.dueUs - context.us, getCountdownScaleUs(context, timer)),
+    racing: context.racing,
+    first: context.first === node.id,
+    word: context.face.waits[timer.name]?.until ?? '',
+  };
+}

@@ -1,0 +1,143 @@
+/**
+ * A closer look at the stage. Zooming spreads the positions apart and leaves words at their size, so that a
+ * crowd gets room instead of large print; a pan only shifts. Positions grow by the scale exactly, so
+ * that what lies under the pointer stays there. Not here: gestures and easing (ui/state/actions/zoomGestures.ts).
+ */
+import { LABEL_SIZE_BY_DETAIL, NARROW_STAGE_WIDTH_PX, getDetailLevel } from './labelSizes';
+import { getNodeClearance } from './circleLayout';
+import type { NodeLayout } from './nodeLayout';
+import { MIN_RADIUS_FOR_MESSAGE_LABELS_PX } from './nodeLayout';
+import type { Point, SceneViewOptions, StageZoom } from './types';
+
+export const MAX_STAGE_ZOOM = 6;
+/** Labels are placed again only at these scales, so that they do not jump around during a zoom. */
+const ZOOM_STEPS = [1, 1.2, 1.45, 1.75, 2.1, 2.5, 3, 3.6, 4.3, 5.1, MAX_STAGE_ZOOM, MAX_STAGE_ZOOM] as const;
+
+/**
+ * A node needs this radius (px) for its glyph to be readable. Larger nodes grow more slowly than
+ * the zoom.
+ */
+const READABLE_RADIUS = 28;
+
+type StageSize = Pick<SceneViewOptions, 'width' | 'height' | 'reserveRight'>;
+
+/** Converts a stage point to its coordinates in the unzoomed scene. */
+export function toUnzoomedPoint(point: Point, zoom: StageZoom | null): Point {
+  if (zoom === null) return point;
+  return { x: (point.x + zoom.x) / zoom.scale, y: (point.y + zoom.y) / zoom.scale };
+}
+
+/** Returns the index of the zoom step for a scale. Step 0 is the unzoomed scene. */
+export function getZoomStep(scale: number): number {
+  let step = 0;
+  while (step < ZOOM_STEPS.length - 2 && scale >= (ZOOM_STEPS[step + 1] as number)) step++;
+  return step;
+}
+
+function scaleNodeRadius(radius: number, scale: number): number {
+  const max = Math.max(READABLE_RADIUS, radius) * Math.sqrt(scale);
+  return Math.min(radius * scale, max);
+}
+
+function scalePoint(point: Point, scale: number): Point {
+  return { x: point.x * scale, y: point.y * scale };
+}
+
+/** Scales a layout's positions. `nodeScale` sets a different scale for the size of the nodes. */
+function scaleLayout(plan: NodeLayout, stage: StageSize, scale: number, nodeScale = scale): NodeLayout {
+  const nodeRadius = scaleNodeRadius(plan.nodeRadius, nodeScale);
+  const width = Math.max(1, stage.width - stage.reserveRight);
+  const count = plan.positions.size;
+  // Zooming never raises a large cluster to full detail, because drawing every link would be
+  // unreadable at any scale.
+  const step = ZOOM_STEPS[getZoomStep(scale)] as number;
+  const zoomedDetail = getDetailLevel(Math.ceil(count / step));
+  const detail = plan.detail === 'words' || zoomedDetail === 'dots' ? plan.detail : 'initials';
+  const hasSpaceForLabels = plan.detail !== detail || (detail !== 'dots' && width * step >= NARROW_STAGE_WIDTH_PX);
+  return {
+    ...plan,
+    detail,
+    centre: scalePoint(plan.centre, scale),
+    radius: plan.radius * scale,
+    nodeRadius,
+    clearance: getNodeClearance(nodeRadius),
+    narrow: plan.narrow && !hasSpaceForLabels,
+    crowded: width * scale < NARROW_STAGE_WIDTH_PX || plan.radius * scale < MIN_RADIUS_FOR_MESSAGE_LABELS_PX,
+    label: hasSpaceForLabels ? LABEL_SIZE_BY_DETAIL[detail] : plan.label,
+    table: { ...plan.table, ...scalePoint(plan.table, scale), radius: plan.table.radius * scale },
+    positions: new Map([...plan.positions].map(([id, at]) => [id, scalePoint(at, scale)])),
+    tear: plan.tear && {
+      lines: plan.tear.lines.map(([a, b]) => [scalePoint(a, scale), scalePoint(b, scale)] as const),
+      centre: plan.tear.centre && scalePoint(plan.tear.centre, scale),
+      width: plan.tear.width * Math.sqrt(scale),
+    },
+  };
+}
+
+/**
+ * Returns the layout used to place labels at a zoom step. It has the least free space of any scale
+ * within the step.
+ */
+export function getLabelLayoutForZoomStep(plan: NodeLayout, stage: StageSize, step: number): NodeLayout {
+  return scaleLayout(plan, stage, ZOOM_STEPS[step] as number, ZOOM_STEPS[step + 1] as number);
+}
+
+/** Returns the size of the enlarged scene that is available to labels at a zoom step. */
+export function getLabelAreaForZoomStep(stage: StageSize, step: number): { readonly w: number; readonly h: number } {
+  const scale = ZOOM_STEPS[step] as number;
+  return { w: (stage.width - stage.reserveRight) * scale, h: stage.height * scale };
+}
+
+/** Returns the zoomed and panned layout, in stage px. */
+export function applyZoomToLayout(plan: NodeLayout, stage: StageSize, zoom: StageZoom): NodeLayout {
+  const near = scaleLayout(plan, stage, zoom.scale);
+  const translate = ({ x, y }: Point): Point => ({ x: x - zoom.x, y: y - zoom.y });
+  return {
+    ...near,
+    centre: translate(near.centre),
+    table: { ...near.table, ...translate(near.table) },
+    positions: new Map([...near.positions].map(([id, at]) => [id, translate(at)])),
+    tear: near.tear && {
+      ...near.tear,
+      lines: near.tear.lines.map(([a, b]) => [translate(a), translate(b)] as const),
+      centre: near.tear.centre && translate(near.tear.centre),
+    },
+  };
+}
+
+/**
+ * Clamps a zoom so that the stage shows nothing outside the scene. Returns null when fully zoomed
+ * out.
+ */
+export function clampZoom({ scale, x, y }: StageZoom, stage: StageSize): StageZoom | null {
+  if (!(scale > 1.01)) return null;
+  const near = Math.min(MAX_STAGE_ZOOM, scale);
+  const width = Math.max(1, stage.width - stage.reserveRight);
+  const clamp = (value: number, max: number): number => Math.max(0, Math.min(max, value));
+  return {
+    scale: near,
+    x: clamp(x, width * (near - 1)),
+    y: clamp(y, stage.height * (near - 1)),
+  };
+}
+
+/** Zooms by a factor, keeping the content under `point` in place as far as the bounds allow. */
+export function zoomAroundPoint(
+  zoom: StageZoom | null,
+  factor: number,
+  point: Point,
+  stage: StageSize,
+): StageZoom | null {
+  const scale = Math.max(1, Math.min(MAX_STAGE_ZOOM, (zoom?.scale ?? 1) * factor));
+  return createAnchoredZoom(toUnzoomedPoint(point, zoom), scale, point, stage);
+}
+
+/** Returns the zoom at a given scale that shows `unzoomedPoint` at the stage point `at`. */
+export function createAnchoredZoom(unzoomedPoint: Point, scale: number, at: Point, stage: StageSize): StageZoom | null {
+  return clampZoom({ scale, x: unzoomedPoint.x * scale - at.x, y: unzoomedPoint.y * scale - at.y }, stage);
+}
+
+/** Pans the zoomed stage by a drag distance in px. */
+export function panStage(zoom: StageZoom, dx: number, dy: number, stage: StageSize): StageZoom | null {
+  return clampZoom({ ...zoom, x: zoom.x - dx, y: zoom.y - dy }, stage);
+}

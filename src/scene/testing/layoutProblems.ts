@@ -1,0 +1,38 @@
+/** A test helper that finds layout problems in a scene. */
+import { distanceToBox, isBoxWithinBounds, doBoxesOverlap } from '../geometry';
+import { getSceneBoundingBoxes } from '../boundingBoxes';
+import { buildJaggedLine } from '../partitionGap';
+import type { Scene } from '../types';
+
+/**
+ * Describes every clipped, overlapping or undersized label, and every node that is hard to click.
+ */
+export function findLayoutProblems(scene: Scene, width: number): readonly string[] {
+  const { boxes, hits } = getSceneBoundingBoxes(scene);
+  const problems: string[] = [];
+  const textBoxes = boxes.filter((box) => box.what !== 'node' && box.what !== 'pill');
+  for (const box of textBoxes) {
+    if (!isBoxWithinBounds(box, width, scene.height)) problems.push(`${box.what} of ${box.of} is clipped`);
+    for (const node of scene.nodes) {
+      if (distanceToBox(node, box) < node.radius)
+        problems.push(`${box.what} of ${box.of} on ${node.id}`);
+    }
+    for (const other of textBoxes) {
+      if (other.of < box.of && doBoxesOverlap(box, other)) {
+        problems.push(`${box.what} of ${box.of} on ${other.what} of ${other.of}`);
+      }
+    }
+    for (const [a, b] of scene.tear?.lines ?? []) {
+      const through = buildJaggedLine(a, b, 6, 22).some((point) => distanceToBox(point, box) < 4);
+      if (through) problems.push(`the tear runs through ${box.what} of ${box.of}`);
+    }
+  }
+  for (const box of boxes) {
+    if (box.what !== 'node' && box.fontPx < 13) problems.push(`${box.what} of ${box.of} is too small`);
+    const form = scene.nodes.find((node) => node.id === box.of)?.label?.form;
+    const minFontPx = form === 'small' ? 13 : 18;
+    if (box.what === 'name' && box.fontPx < minFontPx) problems.push(`the name of ${box.of} is too small`);
+  }
+  for (const hit of hits) if (hit.diameter < 24) problems.push(`${hit.node} is hard to hit`);
+  return problems;
+}

@@ -1,0 +1,268 @@
+/**
+ * Tests that the timeline matches the trace and shows nothing beyond the simulated time. Also
+ * covers label overlaps, markers, highlighting and hit testing.
+ */
+import { describe, expect, it } from 'vitest';
+import type { Scenario } from '../../scenario/types';
+import type { Session } from '../../session/types';
+import { estimateTextWidth } from '../fontMetrics';
+import { MessageHistogram } from './messageHistogram';
+import { CausalCone } from './causalCone';
+import { hitTestTimeline, MOUSE_HIT_TOLERANCE, findNearestEventOnLane, findAdjacentEventOnLane } from './timelineHitTest';
+import { TimelineMessageIndex } from './messageIndex';
+import { MessageKindRegistry } from './messageKinds';
+import type { TimelineSources } from './buildTimelineScene';
+import { buildTimelineScene, MAX_TIMELINE_LINES, timeToX, laneToY } from './buildTimelineScene';
+import { NodeStatusHistory } from './nodeStatusHistory';
+import type { TimelineView, MessageLineEnd } from './types';
+import { isSymbolAlwaysShown } from '../../narration/keyEvent';
+import { getKeyEvents } from '../../narration/keyEventList';
+import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
+
+function createSources(run: Session, event: number | null = null): TimelineSources {
+  const index = new TimelineMessageIndex(run, run.revision);
+  index.extend(Infinity);
+  const kinds = new MessageKindRegistry(run);
+  for (let sent = 0; sent < Math.min(2000, index.sends); sent++) kinds.resolve(sent);
+  const spans = new NodeStatusHistory(run);
+  spans.extend();
+  const cone = event === null ? null : new CausalCone(index, event);
+  return { run, index, kinds, spans, bins: new MessageHistogram(index), cone };
+}
+
+function createView(fromUs: number, spanUs: number, more: Partial<TimelineView> = {}): TimelineView {
+  return {
+    window: { fromUs, spanUs },
+    width: 1200,
+    height: 400,
+    message: null,
+    cursor: null,
+    selectedNode: null,
+    hiddenKey: '',
+    axis: (us) => `${us / 1000} ms`,
+    attempt: (attempt) => `term ${attempt}`,
+    initials: false,
+    loop: { fromUs: null, toUs: null },
+    ...more,
+  };
+}
+
+const LINE_ENDS_BY_FATE: { readonly [fate: string]: readonly MessageLineEnd[] } = {
+  delivered: ['delivered'],
+  lost: ['lost'],
+  cut: ['tear', 'down'],
+  crashed: ['down'],
+  blocked: ['blocked'],
+  byHand: ['byHand'],
+  waiting: ['waiting'],
+  flying: ['flying'],
+};
+
+/** Creates a run that contains every possible message outcome. */
+async function createRunWithEveryFate(): Promise<Session> {
+  const session = await createTestSession({
+    ...CRASH_AND_PARTITION_SCENARIO,
+    commands: [
+      ...(CRASH_AND_PARTITION_SCENARIO.commands ?? []),
+      { atMs: 3200, do: 'pause', node: 'follower', forMs: 400 },
+      { atMs: 3700, do: 'block', types: ['AppendEntriesReply'] },
+      { atMs: 3800, do: 'unblock', types: ['AppendEntriesReply'] },
+      { atMs: 4500, do: 'pause', node: 'follower' },
+    ],
+  });
+  session.seekUs(4_200_000);
+  while (session.flights().length === 0) session.stepForward();
+  session.act({ do: 'drop', message: session.flights()[0]?.name ?? '' });
+  session.seekUs(4_700_000);
+  while (!session.flights().some(({ waiting }) => waiting)) session.stepForward();
+  while (!session.flights().some(({ waiting }) => !waiting)) session.stepForward();
+  return session;
+}
+
+describe("message lines", () => {
+  it("run from send to end, with the icon for their outcome", async () => {
+    const run = await createRunWithEveryFate();
+    const sources = createSources(run);
+    const seen = new Set<string>();
+    for (let fromUs = 0; fromUs < run.frontier.us; fromUs += 250_000) {
+      const scene = buildTimelineScene(sources, createView(fromUs, 400_000));
+      const { plot } = scene;
+      for (const line of scene.lines) {
+        const { from, to, sentUs, fate, endedUs } = run.trace.sent(line.sent);
+        seen.add(fate);
+        const [a, b] = [from, to].map((id) => laneToY(plot, run.world.ids.indexOf(id)));
+        expect(line.x1).toBeCloseTo(timeToX(plot, sentUs), 3);
+        expect(line.y1).toBeCloseTo(a ?? NaN, 3);
+        expect(LINE_ENDS_BY_FATE[fate], fate).toContain(line.end);
+        const arrives = line.end === 'delivered' || line.end === 'waiting';
+        if (arrives) expect(line.y2).toBeCloseTo(b ?? NaN, 3);
+        else expect(Math.abs(line.y2 - (b ?? NaN))).toBeGreaterThan(1);
+        const overUs = endedUs < 0 ? run.frontier.us : endedUs;
+        expect(line.waitsX).toBeCloseTo(timeToX(plot, overUs), 3);
+        expect(line.x2).toBeLessThanOrEqual(line.waitsX + 0.001);
+        if (sources.index.arrived[line.sent] === -1) expect(line.x2).toBeCloseTo(line.waitsX, 3);
+      }
+    }
+    for (const fate of Object.keys(LINE_ENDS_BY_FATE)) expect(seen, fate).toContain(fate);
+  });
+
+  it("include every message in the window", async () => {
+    const run = await createRunWithEveryFate();
+    const sources = createSources(run);
+    const scene = buildTimelineScene(sources, createView(900_000, 500_000));
+    const expected: number[] = [];
+    for (let sent = 0; sent < run.trace.sends; sent++) {
+      const { sentUs, endedUs } = run.trace.sent(sent);
+      if (sentUs <= 1_400_000 && (endedUs < 0 || endedUs >= 900_000)) expected.push(sent);
+    }
+    expect(scene.lines.map(({ sent }) => sent)).toEqual(expected);
+  });
+
+  it("never extend beyond the simulated time", async () => {
+    const run = await createTestSession({ seed: '5' });
+    run.seekUs(400_000);
+    while (run.flights().length < 2) run.stepForward();
+    const scene = buildTimelineScene(createSources(run), createView(200_000, 400_000));
+    const edge = timeToX(scene.plot, run.frontier.us) + 0.001;
+    expect(scene.lines.some(({ end }) => end === 'flying')).toBe(true);
+    for (const { x2, waitsX } of scene.lines) expect(Math.max(x2, waitsX)).toBeLessThan(edge);
+    for (const { x1, x2 } of scene.spans) expect(Math.max(x1, x2)).toBeLessThan(edge);
+    for (const { x } of scene.dots) expect(x).toBeLessThan(edge);
+  });
+
+  it("are not drawn for hidden message kinds", async () => {
+    const run = await createTestSession({ seed: '5' });
+    run.seekUs(600_000);
+    const sources = createSources(run);
+    const key = sources.kinds.all.find(({ type }) => type === 'AppendEntries')?.key ?? '';
+    const before = buildTimelineScene(sources, createView(0, 600_000)).lines;
+    sources.kinds.hide(new Set([key]));
+    const after = buildTimelineScene(sources, createView(0, 600_000, { hiddenKey: key })).lines;
+    expect(after.length).toBeLessThan(before.length);
+    expect(after).toEqual(before.filter(({ kind }) => kind?.key !== key));
+  });
+
+  it("become histograms when there are too many, while key event markers remain", async () => {
+    const busy: Partial<Scenario> = {
+      nodes: 9,
+      params: { heartbeatMs: 5, electionTimeoutMs: [150, 300] },
+      commands: [{ atMs: 1500, do: 'crash', node: 'leader' }],
+    };
+    const run = await createTestSession(busy);
+    run.seekUs(3_000_000);
+    const sources = createSources(run);
+    const scene = buildTimelineScene(sources, createView(0, 3_000_000));
+    expect(run.trace.sends).toBeGreaterThan(MAX_TIMELINE_LINES);
+    expect(scene.lines).toEqual([]);
+    expect(scene.bands).toHaveLength(9);
+    const always = getKeyEvents(run).all.filter(isSymbolAlwaysShown);
+    const drawn = scene.marks.map(({ event }) => event);
+    expect(always.length).toBeGreaterThan(2);
+    for (const { event } of always) expect(drawn).toContain(event);
+    const near = buildTimelineScene(sources, createView(1_490_000, 60_000));
+    expect(near.bands).toEqual([]);
+    expect(near.lines.length).toBeGreaterThan(20);
+  });
+});
+
+describe("timeline labels", () => {
+  it("never overlap", async () => {
+    const run = await createRunWithEveryFate();
+    const sources = createSources(run);
+    let seen = 0;
+    for (let fromUs = 0; fromUs < 4_500_000; fromUs += 90_000) {
+      const view = createView(fromUs, 250_000);
+      const { words, names, ticks } = buildTimelineScene(sources, view);
+      const boxes = words.map(({ text, x, y, align }) => {
+        const width = estimateTextWidth(text, 13);
+        const left = align === 'center' ? x - width / 2 : x;
+        return { text, left, right: left + width, top: y - 8, bottom: y + 8 };
+      });
+      seen += boxes.length;
+      boxes.forEach((a, at) => {
+        for (const b of boxes.slice(at + 1)) {
+          const apart =
+            a.right <= b.left || b.right <= a.left || a.bottom <= b.top || b.bottom <= a.top;
+          expect(apart, `${a.text} and ${b.text} at ${fromUs}`).toBe(true);
+        }
+      });
+      names.forEach((a, at) => {
+        for (const b of names.slice(at + 1)) expect(Math.abs(a.y - b.y)).toBeGreaterThan(14);
+      });
+      ticks.forEach(({ x, text }, at) => {
+        const next = ticks[at + 1];
+        if (next === undefined) return;
+        const room = (estimateTextWidth(text, 13) + estimateTextWidth(next.text, 13)) / 2;
+        expect(next.x - x).toBeGreaterThan(room);
+      });
+    }
+    expect(seen).toBeGreaterThan(75);
+  });
+});
+
+describe("highlighting", () => {
+  it("highlights the causal cone and dims everything else", async () => {
+    const run = await createRunWithEveryFate();
+    const plain = createSources(run);
+    const event = run.trace.countAt(1_250_000);
+    const sources = createSources(run, event);
+    const fullCone = new CausalCone(plain.index, event);
+    fullCone.extendTo(0, run.trace.length);
+    const scene = buildTimelineScene(sources, createView(1_000_000, 500_000));
+    expect(scene.dims).toBe(true);
+    const lights = new Set(scene.lines.map(({ light }) => light));
+    expect([...lights].sort((a, b) => a - b)).toEqual([0, 2]);
+    for (const { sent, light } of scene.lines) {
+      expect(light).toBe(fullCone.getMessageRelation(sent) === 'none' ? 0 : 2);
+    }
+    for (const dot of scene.dots) expect(dot.light).toBe(fullCone.of(dot.event) === 'none' ? 0 : 2);
+  });
+});
+
+describe("hit testing and navigation", () => {
+  it("finds every event dot, and message lines between the lanes", async () => {
+    const run = await createRunWithEveryFate();
+    const sources = createSources(run);
+    const scene = buildTimelineScene(sources, createView(940_000, 80_000));
+    expect(scene.dots.length).toBeGreaterThan(4);
+    for (const { x, y } of scene.dots) {
+      const hit = hitTestTimeline(scene, sources, x, y, MOUSE_HIT_TOLERANCE);
+      expect(hit?.on).toBe('event');
+      if (hit?.on !== 'event') continue;
+      expect(timeToX(scene.plot, run.trace.timeUs(hit.event))).toBeCloseTo(x, 3);
+    }
+    let found = 0;
+    for (const { sent, x1, y1, x2, y2 } of scene.lines) {
+      const hit = hitTestTimeline(scene, sources, (x1 + x2) / 2, (y1 + y2) / 2, MOUSE_HIT_TOLERANCE);
+      if (hit?.on === 'message' && hit.sent === sent) found++;
+    }
+    expect(found).toBeGreaterThan(5);
+    expect(hitTestTimeline(scene, sources, 2, 200, MOUSE_HIT_TOLERANCE)).toBeNull();
+    const [mark] = scene.marks;
+    const onMark = hitTestTimeline(scene, sources, mark?.signX ?? 0, 12, MOUSE_HIT_TOLERANCE);
+    expect(onMark).toMatchObject({ on: 'mark', event: mark?.event });
+  });
+
+  it("finds adjacent and nearest events only on the given node's lane", async () => {
+    const run = await createRunWithEveryFate();
+    const sources = createSources(run);
+    const { trace } = run;
+    for (let lane = 0; lane < 5; lane++) {
+      const forward: number[] = [];
+      let at: number | null = -1;
+      while ((at = findAdjacentEventOnLane(sources, at, lane, 1)) !== null) forward.push(at);
+      const backward: number[] = [];
+      at = trace.length;
+      while ((at = findAdjacentEventOnLane(sources, at, lane, -1)) !== null) backward.unshift(at);
+      expect(forward).toEqual(backward);
+      expect(forward.length).toBeGreaterThan(50);
+      for (const event of forward) {
+        const own = trace.actorOf(event) === lane;
+        expect(own || sources.index.targetsOf(event).includes(lane)).toBe(true);
+      }
+      const near = findNearestEventOnLane(sources, 1_000_000, lane);
+      const minDistance = Math.min(...forward.map((one) => Math.abs(trace.timeUs(one) - 1_000_000)));
+      expect(Math.abs(trace.timeUs(near ?? -1) - 1_000_000)).toBe(minDistance);
+    }
+  });
+});

@@ -1,0 +1,304 @@
+/**
+ * Builds the timeline's display list for a time window: message lines, spans, markers and labels.
+ * The result is a pure function of the indexed run and the view settings.
+ */
+import { ticks } from 'd3';
+import type { RunView } from '../../session/types';
+import { KEY_EVENT_KINDS, EVENT_SYMBOL_STYLES, isSymbolAlwaysShown } from '../../narration/keyEvent';
+import { getKeyEvents } from '../../narration/keyEventList';
+import type { MessageHistogram } from './messageHistogram';
+import { getHistogramBinLevel, BINS_PER_TILE } from './messageHistogram';
+import type { CausalCone } from './causalCone';
+import { estimateTextWidth } from '../fontMetrics';
+import type { TimelineMessageIndex } from './messageIndex';
+import type { MessageKindRegistry } from './messageKinds';
+import { buildMessageLine } from './messageLine';
+import type { NodeStatusHistory } from './nodeStatusHistory';
+import type {
+  LaneHistogram,
+  TimelineKeyEventMark,
+  TimelineEventDot,
+  EventDotKind,
+  TimelineScene,
+  TimelineView,
+  EmphasisLevel,
+  TimelineMessageLine,
+  PlaybackLoopMark,
+  TimelinePlotArea,
+  NodeStatusSpanMark,
+} from './types';
+import { placeMessageLabels } from './messageLabels';
+import { placeLaneNames, placeAttemptLabels } from './laneLabels';
+import { getCutLinksChanges } from '../messageProgress';
+
+/** With more lines than this, histograms are drawn instead. */
+export const MAX_TIMELINE_LINES = 4000;
+/**
+ * With more messages than this in the window, histograms are drawn without first checking how many
+ * are hidden.
+ */
+const MAX_MESSAGES_TO_FILTER = 40_000;
+const MAX_EVENT_DOTS = 6000;
+const MIN_SPAN_PX = 3;
+const MIN_MARKER_GAP_PX = 10;
+/** Width of a key event marker, and how far it may be shifted from its time to avoid a neighbor. */
+const MARKER_WIDTH_PX = 13;
+const MAX_MARKER_SHIFT_PX = 40;
+/** Margins for node names, key event markers and the time axis. */
+const LEFT_PX = 72;
+const LEFT_NARROW_PX = 52;
+const NARROW_PX = 640;
+const RIGHT_PX = 12;
+const TOP_PX = 26;
+const BOTTOM_PX = 24;
+const TICK_SPACING_PX = 96;
+
+/** The run and its indexes, from which the timeline is built. */
+export interface TimelineSources {
+  readonly run: RunView;
+  readonly index: TimelineMessageIndex;
+  readonly kinds: MessageKindRegistry;
+  readonly spans: NodeStatusHistory;
+  readonly bins: MessageHistogram;
+  readonly cone: CausalCone | null;
+}
+
+export function computePlotArea({ width, height, window }: TimelineView, lanes: number): TimelinePlotArea {
+  const bottom = Math.max(TOP_PX + 20, height - BOTTOM_PX);
+  const left = width < NARROW_PX ? LEFT_NARROW_PX : LEFT_PX;
+  const right = Math.max(left + 20, width - RIGHT_PX);
+  const rowPx = (bottom - TOP_PX) / Math.max(1, lanes);
+  return { width, height, left, top: TOP_PX, right, bottom, rowPx, window };
+}
+
+export function timeToX({ left, right, window }: TimelinePlotArea, us: number): number {
+  return left + ((us - window.fromUs) / window.spanUs) * (right - left);
+}
+
+export function xToTime({ left, right, window }: TimelinePlotArea, x: number): number {
+  return window.fromUs + ((x - left) / (right - left)) * window.spanUs;
+}
+
+export function laneToY({ top, rowPx }: TimelinePlotArea, lane: number): number {
+  return top + (lane + 0.5) * rowPx;
+}
+
+export function buildTimelineScene(sources: TimelineSources, view: TimelineView): TimelineScene {
+  const { run, index, kinds, cone } = sources;
+  const { ids } = run.world;
+  const plot = computePlotArea(view, ids.length);
+  const { fromUs, spanUs } = view.window;
+  const toUs = fromUs + spanUs;
+  if (cone !== null) {
+    const slack = plot.window.spanUs * 0.02;
+    cone.extendTo(run.trace.countAt(fromUs - slack), run.trace.countAt(toUs + slack));
+  }
+  const shown = getVisibleMessages(sources, plot);
+  const isDense = shown === null;
+  const lines = isDense ? [] : buildLines(sources, plot, shown, view);
+  const spans = buildStatusSpans(sources, plot);
+  const dots = isDense ? [] : buildEventDots(sources, plot);
+  const { words: messageLabels, room } = placeMessageLabels(lines, plot, view, (sent) => kinds.label(sent));
+  const words = [...messageLabels, ...placeAttemptLabels(sources.spans, run, plot, view, room)];
+  const unknown: number[] = [];
+  for (const sent of shown ?? []) if (kinds.getKindId(sent) === 0) unknown.push(sent);
+  const rows = ids.map((_, lane) => laneToY(plot, lane));
+  return {
+    plot,
+    rows,
+    lines,
+    bands: isDense ? buildHistograms(sources, plot, view) : [],
+    dots,
+    spans,
+    marks: buildKeyEventMarks(sources, plot),
+    words,
+    names: placeLaneNames(sources.spans, run, rows, plot, view),
+    ticks: buildAxisTicks(plot, view),
+    playheadX: timeToX(plot, run.playhead.us),
+    loop: buildLoopMarks(plot, view),
+    knownX: timeToX(plot, Math.min(run.frontier.us, index.events < run.trace.length ? 0 : Infinity)),
+    dims: cone !== null,
+    us: run.playhead.us,
+    cursor: getCursorPosition(run, plot, view),
+    unknown,
+  };
+}
+
+/** Returns the messages to draw as lines, in send order, or null if there are too many. */
+function getVisibleMessages({ index, kinds }: TimelineSources, plot: TimelinePlotArea): readonly number[] | null {
+  const { fromUs, spanUs } = plot.window;
+  const count = index.countSendsUntil(fromUs + spanUs) - index.countSendsUntil(fromUs - 1);
+  if (count > MAX_MESSAGES_TO_FILTER) return null;
+  const found: number[] = [];
+  index.forEachInFlight(fromUs, fromUs + spanUs, (sent) => {
+    if (found.length > MAX_TIMELINE_LINES || index.from[sent] === index.to[sent]) return;
+    if (kinds.isVisible(sent, index.types[index.type[sent] as number] as string)) found.push(sent);
+  });
+  return found.length > MAX_TIMELINE_LINES ? null : found;
+}
+
+function light(cone: CausalCone | null, lit: ReturnType<CausalCone['of']>): EmphasisLevel {
+  if (cone === null) return 1;
+  return lit === 'none' ? 0 : 2;
+}
+
+function buildLines(
+  sources: TimelineSources,
+  plot: TimelinePlotArea,
+  shown: readonly number[],
+  { message }: TimelineView,
+): readonly TimelineMessageLine[] {
+  const { cone, run } = sources;
+  const changes = getCutLinksChanges(run, run.frontier.event);
+  return shown.map((sent) => ({
+    ...buildMessageLine(sources, plot, sent, changes),
+    light: light(cone, cone?.getMessageRelation(sent) ?? 'none'),
+    picked: sent === message,
+  }));
+}
+
+const DOT_KIND_BY_EVENT: { readonly [kind: string]: EventDotKind } = {
+  timer: 'timer',
+  written: 'written',
+  start: 'start',
+  restart: 'start',
+  deliver: 'handled',
+  request: 'asked',
+  act: 'asked',
+};
+
+function buildEventDots({ run, cone, index, kinds }: TimelineSources, plot: TimelinePlotArea): readonly TimelineEventDot[] {
+  const { trace } = run;
+  const first = trace.countAt(plot.window.fromUs - 1);
+  const last = Math.min(index.events, trace.countAt(plot.window.fromUs + plot.window.spanUs));
+  if (last - first > MAX_EVENT_DOTS) return [];
+  const dots: TimelineEventDot[] = [];
+  for (let event = first; event < last; event++) {
+    const kind = DOT_KIND_BY_EVENT[trace.kind(event)];
+    if (kind === undefined) continue;
+    if (kind === 'handled') {
+      const sent = trace.messageOf(event);
+      const type = sent < 0 ? '' : (index.types[index.type[sent] as number] as string);
+      if (sent >= 0 && !kinds.isVisible(sent, type)) continue;
+    }
+    const y = laneToY(plot, trace.actorOf(event));
+    const lit = light(cone, cone?.of(event) ?? 'none');
+    dots.push({ event, x: timeToX(plot, trace.timeUs(event)), y, kind, light: lit });
+  }
+  return dots;
+}
+
+function buildStatusSpans({ run, spans }: TimelineSources, plot: TimelinePlotArea): readonly NodeStatusSpanMark[] {
+  const { fromUs, spanUs } = plot.window;
+  const marks: NodeStatusSpanMark[] = [];
+  run.world.ids.forEach((id, lane) => {
+    const y = laneToY(plot, lane);
+    spans.visit(
+      id,
+      fromUs,
+      fromUs + spanUs,
+      run.frontier.us,
+      ({ fromUs: at, look, paused }, to) => {
+        const x1 = Math.max(plot.left - 4, timeToX(plot, at));
+        const least = look === 'leads' || look === 'claims' ? MIN_SPAN_PX : 0;
+        const x2 = Math.min(plot.right + RIGHT_PX, Math.max(x1 + least, timeToX(plot, to)));
+        if (x2 > x1) marks.push({ x1, x2, y, look, paused });
+      },
+    );
+  });
+  return marks;
+}
+
+/**
+ * Builds the key event markers. Faults, elections and violations always get one. Minor events are
+ * skipped if they are too close to the previous marker.
+ */
+function buildKeyEventMarks({ run, cone, index }: TimelineSources, plot: TimelinePlotArea): readonly TimelineKeyEventMark[] {
+  const found: TimelineKeyEventMark[] = [];
+  let lastX = -Infinity;
+  let freeFrom = -Infinity;
+  for (const keyEvent of getKeyEvents(run).all) {
+    const { us, event, until, kind, nodes } = keyEvent;
+    if (us < plot.window.fromUs || us > plot.window.fromUs + plot.window.spanUs) continue;
+    const x = timeToX(plot, us);
+    if (!isSymbolAlwaysShown(keyEvent) && x - lastX < MIN_MARKER_GAP_PX) continue;
+    lastX = x;
+    const signX = freeFrom - x > MAX_MARKER_SHIFT_PX ? x : Math.max(x, freeFrom);
+    freeFrom = signX + MARKER_WIDTH_PX;
+    const ys = nodes
+      .map((id) => index.lane(id))
+      .filter((lane) => lane >= 0)
+      .map((lane) => laneToY(plot, lane));
+    const lit = event < run.trace.length ? (cone?.of(event) ?? 'none') : 'none';
+    const { sign } = KEY_EVENT_KINDS[kind];
+    const look = EVENT_SYMBOL_STYLES[sign];
+    found.push({ event, until, x, signX, sign, look, ys, light: light(cone, lit) });
+  }
+  return found;
+}
+
+function buildHistograms(
+  { run, index, kinds, bins }: TimelineSources,
+  plot: TimelinePlotArea,
+  view: TimelineView,
+): LaneHistogram[] {
+  const { fromUs, spanUs } = plot.window;
+  const lanes = run.world.ids.length;
+  const minBinPx = lanes > 15 ? 4 : 2;
+  const level = getHistogramBinLevel(spanUs, plot.right - plot.left, minBinPx);
+  bins.setFilterKey(view.hiddenKey);
+  const shows = (sent: number): boolean =>
+    kinds.isVisible(sent, index.types[index.type[sent] as number] as string);
+  const tiles = bins.getTiles(level, fromUs, fromUs + spanUs, shows);
+  const [first] = tiles;
+  if (first === undefined) return [];
+  const counts = tiles.length * BINS_PER_TILE;
+  let maxCount = 1;
+  for (const tile of tiles) for (const count of tile.counts) if (count > maxCount) maxCount = count;
+  const binPx = timeToX(plot, first.fromUs + first.binUs) - timeToX(plot, first.fromUs);
+  return run.world.ids.map((_, lane) => {
+    const heights = new Float32Array(counts);
+    tiles.forEach((tile, at) => {
+      for (let bin = 0; bin < BINS_PER_TILE; bin++) {
+        const count = tile.counts[lane * BINS_PER_TILE + bin] as number;
+        heights[at * BINS_PER_TILE + bin] = count === 0 ? 0 : Math.sqrt(count / maxCount);
+      }
+    });
+    return { y: laneToY(plot, lane), binPx, x: timeToX(plot, first.fromUs), heights };
+  });
+}
+
+/** Returns round tick times, spaced so that their labels never overlap. */
+function buildAxisTicks(plot: TimelinePlotArea, view: TimelineView): TimelineScene['ticks'] {
+  const { fromUs, spanUs } = plot.window;
+  const wanted = Math.max(2, Math.floor((plot.right - plot.left) / TICK_SPACING_PX));
+  const at = ticks(fromUs / 1000, (fromUs + spanUs) / 1000, wanted);
+  const stepUs = at.length > 1 ? ((at[1] as number) - (at[0] as number)) * 1000 : spanUs;
+  let freeFrom = plot.left - 12;
+  return at.flatMap((ms) => {
+    const us = Math.round(ms * 1000);
+    const text = view.axis(us, stepUs);
+    const x = timeToX(plot, us);
+    const half = estimateTextWidth(text, 13) / 2;
+    if (x - half < freeFrom || x + half > plot.width - 2) return [];
+    freeFrom = x + half + 8;
+    return [{ x, text }];
+  });
+}
+
+/** Returns the ends of the playback loop that lie within the window. */
+function buildLoopMarks(plot: TimelinePlotArea, { loop }: TimelineView): readonly PlaybackLoopMark[] {
+  const { fromUs, spanUs } = plot.window;
+  const mark = (name: 'A' | 'B', us: number | null, inward: 1 | -1): readonly PlaybackLoopMark[] =>
+    us === null || us < fromUs || us > fromUs + spanUs ? [] : [{ name, x: timeToX(plot, us), inward }];
+  return [...mark('A', loop.fromUs, 1), ...mark('B', loop.toUs, -1)];
+}
+
+function getCursorPosition(
+  run: RunView,
+  plot: TimelinePlotArea,
+  { cursor }: TimelineView,
+): { readonly x: number; readonly y: number } | null {
+  if (cursor === null || cursor.event >= run.trace.length) return null;
+  return { x: timeToX(plot, run.trace.timeUs(cursor.event)), y: laneToY(plot, cursor.lane) };
+}

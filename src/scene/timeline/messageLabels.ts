@@ -1,0 +1,284 @@
+/**
+ * Places message labels on the timeline. A label goes on its line between two lanes, clear of other
+ * labels and line ends and crossing as few lines as possible, or else beside the line with a
+ * callout. Simultaneous messages of one kind that do not fit share a label such as "3 × OK". A
+ * label that fits nowhere is omitted, never shrunk.
+ */
+import { estimateTextWidth } from '../fontMetrics';
+import type { EdgeBox } from './obstacleMap';
+import { createCenteredBox, LabelObstacleMap } from './obstacleMap';
+import type { TimelineView, TimelineMessageLine, TimelinePlotArea, TimelineLabel } from './types';
+
+export const TIMELINE_FONT_PX = 13;
+export const LABEL_LINE_HEIGHT_PX = 17;
+/** Shorter rows have no space for labels between the lanes. */
+const MIN_ROW_HEIGHT_PX = 30;
+/** With more labeled lines than this, no labels are shown, because they would hide the diagram. */
+const MAX_LABELED_LINES = 140;
+/** With more lines than this, labels avoid only the lines that are themselves labeled. */
+const MAX_OBSTACLE_LINES = 400;
+/** Half the height reserved around a lane for a leadership span. */
+const LANE_HALF_PX = 7;
+/** Distance from a lane's center to the center of a label beside it. */
+export const LANE_LABEL_OFFSET_PX = LANE_HALF_PX + LABEL_LINE_HEIGHT_PX / 2;
+/** Size reserved for the arrowhead or drop icon at the end of a line. */
+const END_ICON_PX = 12;
+/** Size reserved for the message shape near the start of a non-routine line. */
+const SHAPE_PX = 15;
+const SHAPE_OFFSET_PX = 16;
+/** Distance between a callout label and its line. */
+const CALLOUT_LENGTH_PX = 12;
+/** Extra cost of placing a label beside its line instead of on it. */
+const CALLOUT_COST = 0.5;
+/** A label is omitted if its best position costs at least this much. */
+const MAX_PLACEMENT_COST = 1.1;
+const ROUTINE_LINE_WEIGHT = 0.25;
+/** Messages that arrive within this distance of each other can share a label. */
+const GROUPING_DISTANCE_PX = 56;
+/** Maximum number of lanes between a shared label and the point where its lines meet. */
+const MAX_GROUP_LABEL_LANES = 3;
+
+/** A label to be placed, with the lines that it describes. */
+interface LabelRequest {
+  readonly text: string;
+  readonly lines: readonly TimelineMessageLine[];
+  readonly strong: boolean;
+}
+
+interface LabelCandidate {
+  readonly x: number;
+  readonly y: number;
+  readonly tie: { readonly x: number; readonly y: number } | null;
+  readonly cost: number;
+}
+
+/** Returns the placed labels, and the obstacle map including them. */
+export function placeMessageLabels(
+  lines: readonly TimelineMessageLine[],
+  plot: TimelinePlotArea,
+  view: TimelineView,
+  labelOf: (sent: number) => string,
+): { readonly words: readonly TimelineLabel[]; readonly room: LabelObstacleMap } {
+  const labeled = lines.filter(
+    ({ kind, light, picked }) => kind !== null && light > 0 && (picked || !kind.routine),
+  );
+  const showsLabels = plot.rowPx >= MIN_ROW_HEIGHT_PX && labeled.length <= MAX_LABELED_LINES;
+  const createObstacles = (): LabelObstacleMap => buildObstacleMap(lines.length > MAX_OBSTACLE_LINES ? labeled : lines, plot);
+  if (!showsLabels) return { words: [], room: createObstacles() };
+  const singles = sortByPriority(labeled).map((line) => createLabelRequest([line], view, labelOf));
+  const first = placeLabels(singles, plot, createObstacles(), false);
+  if (first.failed.length === 0) return first;
+  const groups = groupSimultaneousLines(labeled, new Set(first.failed.flatMap((request) => request.lines)));
+  const grouped = new Set(groups.flat());
+  const requests = [
+    ...groups.map((group) => createLabelRequest(group, view, labelOf)),
+    ...singles.filter(({ lines: [line] }) => line !== undefined && !grouped.has(line)),
+  ];
+  return placeLabels(requests, plot, createObstacles(), true);
+}
+
+/**
+ * Sorts selected and highlighted lines first, then by send order, so that later messages never move
+ * earlier labels.
+ */
+function sortByPriority(lines: readonly TimelineMessageLine[]): readonly TimelineMessageLine[] {
+  const rank = ({ picked, light }: TimelineMessageLine): number => (picked ? 2 : 0) + (light === 2 ? 1 : 0);
+  return [...lines].sort((a, b) => rank(b) - rank(a) || a.sent - b.sent);
+}
+
+function createLabelRequest(
+  lines: readonly TimelineMessageLine[],
+  view: TimelineView,
+  labelOf: (sent: number) => string,
+): LabelRequest {
+  const { kind, picked, sent } = lines[0] as TimelineMessageLine;
+  // Messages that are counted together may differ in their key field.
+  const name = lines.every((line) => labelOf(line.sent) === labelOf(sent))
+    ? labelOf(sent)
+    : (kind?.type ?? '');
+  const word = view.initials && !picked ? (kind?.face.initial ?? '') : name;
+  const text = lines.length === 1 ? word : `${lines.length} × ${word}`;
+  return { text, lines, strong: picked };
+}
+
+/** Builds the map of everything on the timeline that a label should avoid. */
+function buildObstacleMap(lines: readonly TimelineMessageLine[], plot: TimelinePlotArea): LabelObstacleMap {
+  const room = new LabelObstacleMap();
+  for (const { sent, kind, light, x1, y1, kneeX, x2, y2 } of lines) {
+    const isSignificant = light > 0 && kind !== null && !kind.routine;
+    const weight = isSignificant ? 1 : ROUTINE_LINE_WEIGHT;
+    room.addLine({ owner: sent, x1, y1, x2: kneeX, y2, weight });
+    room.addBox(createCenteredBox(x2, y2, END_ICON_PX, END_ICON_PX));
+    const length = Math.hypot(kneeX - x1, y2 - y1);
+    if (!isSignificant || length < 40) continue;
+    const share = SHAPE_OFFSET_PX / length;
+    const at = { x: x1 + (kneeX - x1) * share, y: y1 + (y2 - y1) * share };
+    room.addBox(createCenteredBox(at.x, at.y, SHAPE_PX, SHAPE_PX));
+  }
+  // Keeps labels out of the marker row above the plot and the axis below it.
+  room.addBox({ left: -Infinity, right: Infinity, top: -Infinity, bottom: plot.top - 6 });
+  room.addBox({ left: -Infinity, right: Infinity, top: plot.bottom + 4, bottom: Infinity });
+  return room;
+}
+
+function placeLabels(
+  requests: readonly LabelRequest[],
+  plot: TimelinePlotArea,
+  room: LabelObstacleMap,
+  allowCallouts: boolean,
+): { readonly words: readonly TimelineLabel[]; readonly room: LabelObstacleMap; readonly failed: readonly LabelRequest[] } {
+  const words: TimelineLabel[] = [];
+  const failed: LabelRequest[] = [];
+  for (const request of requests) {
+    const width = estimateTextWidth(request.text, TIMELINE_FONT_PX) + 4;
+    const candidates =
+      request.lines.length === 1
+        ? getSingleLabelCandidates(request.lines[0] as TimelineMessageLine, plot, width, allowCallouts)
+        : getGroupLabelCandidates(request, plot, width);
+    const owners = request.lines.map(({ sent }) => sent);
+    // A label that the edge cuts off can lose its count, or read as another name.
+    const uncut = candidates.filter(({ x }) =>
+      [plot.left, plot.right].every((edge) => Math.abs(x - edge) >= width / 2),
+    );
+    const best = findBestCandidate(uncut, room, width, owners);
+    if (best === null) {
+      failed.push(request);
+      continue;
+    }
+    const { x, y, tie } = best;
+    room.addBox(createCenteredBox(x, y, width, LABEL_LINE_HEIGHT_PX));
+    words.push({
+      text: request.text,
+      x,
+      y,
+      align: 'center',
+      strong: request.strong,
+      muted: false,
+      sinceX: Math.min(...request.lines.map(({ x1 }) => x1)),
+      ...(tie !== null && { tie }),
+    });
+  }
+  return { words, room, failed };
+}
+
+function findBestCandidate(
+  candidates: readonly LabelCandidate[],
+  room: LabelObstacleMap,
+  width: number,
+  owners: readonly number[],
+): LabelCandidate | null {
+  let best: LabelCandidate | null = null;
+  let minCost = MAX_PLACEMENT_COST;
+  for (const candidate of candidates) {
+    if (candidate.cost >= minCost) continue;
+    const box: EdgeBox = createCenteredBox(candidate.x, candidate.y, width, LABEL_LINE_HEIGHT_PX);
+    if (!room.isFree(box)) continue;
+    const cost = candidate.cost + room.getCrossingCost(box, owners);
+    if (cost >= minCost) continue;
+    minCost = cost;
+    best = candidate;
+  }
+  return best;
+}
+
+/**
+ * Returns y coordinates in the gaps between lanes that a line crosses, nearest to the line's
+ * midpoint first.
+ */
+function getLaneGapYs({ y1, y2 }: TimelineMessageLine, { top, rowPx }: TimelinePlotArea): readonly number[] {
+  const [low, high] = y1 < y2 ? [y1, y2] : [y2, y1];
+  const found: number[] = [];
+  const first = Math.round((low - top) / rowPx - 0.5) + 1;
+  for (let edge = top + first * rowPx; edge < high; edge += rowPx) {
+    found.push(edge);
+    const room = rowPx / 2 - LANE_LABEL_OFFSET_PX;
+    if (room > 8) found.push(edge - room, edge + room);
+  }
+  const middle = (low + high) / 2;
+  return found
+    .filter((y) => y > low && y < high)
+    .sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle) || a - b);
+}
+
+/**
+ * Lists positions for one message's label: on the line in each lane gap, then beside the line with
+ * a callout.
+ */
+function getSingleLabelCandidates(line: TimelineMessageLine, plot: TimelinePlotArea, width: number, allowCallouts: boolean): readonly LabelCandidate[] {
+  const { x1, y1, kneeX, y2 } = line;
+  const at = getLaneGapYs(line, plot).map((y) => ({ y, x: x1 + ((kneeX - x1) * (y - y1)) / (y2 - y1) }));
+  const on = at.map(({ x, y }, index) => ({ x, y, tie: null, cost: index * 0.01 }));
+  if (!allowCallouts) return on;
+  const aside = width / 2 + CALLOUT_LENGTH_PX;
+  return [
+    ...on,
+    ...at.flatMap(({ x, y }, index) =>
+      [aside, -aside].map((by) => ({ x: x + by, y, tie: { x, y }, cost: CALLOUT_COST + index * 0.01 })),
+    ),
+  ];
+}
+
+/** Lists positions for a shared label, near the point where its lines start or end. */
+function getGroupLabelCandidates({ lines }: LabelRequest, { rowPx }: TimelinePlotArea, width: number): readonly LabelCandidate[] {
+  const [first] = lines as readonly [TimelineMessageLine, ...TimelineMessageLine[]];
+  const isOut = lines.every(({ x1, y1 }) => x1 === first.x1 && y1 === first.y1);
+  const hub = isOut
+    ? { x: first.x1, y: first.y1 }
+    : { x: Math.max(...lines.map(({ x2 }) => x2)), y: first.y2 };
+  // Lines leave to the right and arrive from the left, so the opposite side is tried first.
+  const sides = isOut ? [-1, 1] : [1, -1];
+  const candidates: LabelCandidate[] = [];
+  for (let lane = 0; lane < MAX_GROUP_LABEL_LANES; lane++) {
+    for (const up of [-1, 1]) {
+      const y = hub.y + up * (LANE_LABEL_OFFSET_PX + lane * rowPx);
+      for (const [rank, side] of sides.entries()) {
+        const x = hub.x + side * (width / 2 + CALLOUT_LENGTH_PX);
+        candidates.push({ x, y, tie: hub, cost: 0.05 * (lane + rank) });
+      }
+    }
+  }
+  return candidates;
+}
+
+/**
+ * Groups lines of one kind that were sent together, or else arrive together, if any of their labels
+ * did not fit.
+ */
+function groupSimultaneousLines(lines: readonly TimelineMessageLine[], failed: ReadonlySet<TimelineMessageLine>): readonly (readonly TimelineMessageLine[])[] {
+  const free = lines.filter(({ picked }) => !picked);
+  const groups: TimelineMessageLine[][] = [];
+  const taken = new Set<TimelineMessageLine>();
+  const settle = (group: TimelineMessageLine[]): void => {
+    if (group.length < 2 || !group.some((line) => failed.has(line))) return;
+    groups.push(group);
+    for (const line of group) taken.add(line);
+  };
+  for (const group of by(free, ({ kind, light, x1, y1 }) => `${kind?.key} ${light} ${x1} ${y1}`)) {
+    settle(group);
+  }
+  const rest = free.filter((line) => !taken.has(line) && line.end === 'delivered');
+  for (const row of by(rest, ({ kind, light, y2 }) => `${kind?.key} ${light} ${y2}`)) {
+    let group: TimelineMessageLine[] = [];
+    for (const line of row.sort((a, b) => a.x2 - b.x2 || a.sent - b.sent)) {
+      const last = group.at(-1);
+      if (last !== undefined && line.x2 - last.x2 > GROUPING_DISTANCE_PX) {
+        settle(group);
+        group = [];
+      }
+      group.push(line);
+    }
+    settle(group);
+  }
+  return groups;
+}
+
+function by(lines: readonly TimelineMessageLine[], keyOf: (line: TimelineMessageLine) => string): readonly TimelineMessageLine[][] {
+  const groups = new Map<string, TimelineMessageLine[]>();
+  for (const line of lines) {
+    const key = keyOf(line);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [line]);
+    else group.push(line);
+  }
+  return [...groups.values()];
+}

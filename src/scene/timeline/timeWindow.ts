@@ -1,0 +1,116 @@
+/** The timeline's visible time window: presets, zooming, panning and following the playhead. */
+import type { Micros } from '../../engine/protocol';
+import { getKeyEvents } from '../../narration/keyEventList';
+import { KEY_EVENT_KINDS } from '../../narration/keyEvent';
+import type { EventSymbol } from '../../narration/keyEvent';
+import type { RunView } from '../../session/types';
+
+export interface TimeWindow {
+  readonly fromUs: Micros;
+  readonly spanUs: Micros;
+}
+
+export type TimeWindowPreset = 'flight' | 'election' | 'run';
+
+/** The window's span ranges from 10 ms to one hour. */
+export const MIN_WINDOW_SPAN_US = 10_000;
+export const MAX_WINDOW_SPAN_US = 3_600_000_000;
+
+/** The playhead's position during playback, as a fraction of the window's width. */
+export const PLAYHEAD_ANCHOR_FRACTION = 0.75;
+/** Time constant for easing a playhead that starts further right back to its anchor position. */
+const EASE_MS = 150;
+const DELAYS_PER_FLIGHT_WINDOW = 40;
+const MARGIN_FRACTION = 0.04;
+
+export function clampWindowSpan(spanUs: Micros): Micros {
+  return Math.min(MAX_WINDOW_SPAN_US, Math.max(MIN_WINDOW_SPAN_US, spanUs));
+}
+
+function createWindow(fromUs: Micros, spanUs: Micros): TimeWindow {
+  return { fromUs: Math.max(0, fromUs), spanUs: clampWindowSpan(spanUs) };
+}
+
+/**
+ * Scales the span by `factor` (2 shows twice as much time), keeping `aroundUs` at the same
+ * position.
+ */
+export function zoomTimeWindow({ fromUs, spanUs }: TimeWindow, factor: number, aroundUs: Micros): TimeWindow {
+  const span = clampWindowSpan(spanUs * factor);
+  const fraction = (aroundUs - fromUs) / spanUs;
+  return createWindow(aroundUs - fraction * span, span);
+}
+
+/** Shifts the window by a fraction of its span. A value of 1 moves it one full window later. */
+export function panTimeWindow({ fromUs, spanUs }: TimeWindow, fraction: number): TimeWindow {
+  return createWindow(fromUs + fraction * spanUs, spanUs);
+}
+
+/** Returns a window that spans 40 mean network delays, with the playhead at its anchor position. */
+function getFlightWindow(run: RunView): TimeWindow {
+  const spanUs = clampWindowSpan(DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean);
+  return createWindow(run.playhead.us - PLAYHEAD_ANCHOR_FRACTION * spanUs, spanUs);
+}
+
+const FAULT_KINDS: readonly EventSymbol[] = ['crash', 'tear', 'fault'];
+
+/**
+ * Returns a window from the last fault before an election to two heartbeat periods after the
+ * election ends.
+ */
+function getElectionWindow(run: RunView): TimeWindow {
+  const { us } = run.playhead;
+  const { routineUs } = run.algorithm.presentation.periods(run.params);
+  const election = run.elections.findLast(({ startUs }) => startUs <= us);
+  const startUs = election?.startUs ?? 0;
+  const since = run.elections.findLast((one) => one.endUs !== null && one.endUs <= startUs);
+  const fault = getKeyEvents(run).all.findLast(
+    (keyEvent) =>
+      keyEvent.us <= startUs &&
+      keyEvent.us >= (since?.endUs ?? 0) &&
+      FAULT_KINDS.includes(KEY_EVENT_KINDS[keyEvent.kind].sign),
+  );
+  const fromUs = Math.min(startUs, fault?.us ?? startUs);
+  const endUs = election?.endUs ?? null;
+  // For an election still in progress, the span is chosen to put the playhead at its anchor
+  // position.
+  const soFarUs = Math.max((us - fromUs) / (PLAYHEAD_ANCHOR_FRACTION - MARGIN_FRACTION), DELAYS_PER_FLIGHT_WINDOW * run.delayUs.mean);
+  const spanUs = endUs === null ? soFarUs : (endUs + 2 * routineUs - fromUs) / (1 - MARGIN_FRACTION);
+  return createWindow(fromUs - MARGIN_FRACTION * spanUs, spanUs);
+}
+
+/** Returns a preset's window for the run's current state. `runSpanUs` is the leader bar's span. */
+export function getPresetTimeWindow(preset: TimeWindowPreset, run: RunView, runSpanUs: Micros): TimeWindow {
+  if (preset === 'flight') return getFlightWindow(run);
+  if (preset === 'election') return getElectionWindow(run);
+  return createWindow(0, runSpanUs);
+}
+
+/**
+ * Eases the playhead's position in the window back to `PLAYHEAD_ANCHOR_FRACTION` within a few
+ * tenths of a second.
+ */
+export function easePlayheadAnchor(anchor: number, elapsedMs: number): number {
+  if (anchor <= PLAYHEAD_ANCHOR_FRACTION) return PLAYHEAD_ANCHOR_FRACTION;
+  return PLAYHEAD_ANCHOR_FRACTION + (anchor - PLAYHEAD_ANCHOR_FRACTION) * Math.max(0, 1 - elapsedMs / EASE_MS);
+}
+
+/** Returns a window of the same span with time `us` at the fraction `anchor` of its width. */
+export function alignWindowToPlayhead({ spanUs }: TimeWindow, us: Micros, anchor: number): TimeWindow {
+  return createWindow(us - anchor * spanUs, spanUs);
+}
+
+/**
+ * Returns a time's position as a fraction of the window. Times outside the window give values below
+ * 0 or above 1.
+ */
+export function getFractionOfWindow({ fromUs, spanUs }: TimeWindow, us: Micros): number {
+  return (us - fromUs) / spanUs;
+}
+
+/** Moves the window to include `us`, or returns it unchanged if that time is already visible. */
+export function scrollTimeIntoView(window: TimeWindow, us: Micros): TimeWindow {
+  const fraction = getFractionOfWindow(window, us);
+  if (fraction >= 0 && fraction <= 1) return window;
+  return alignWindowToPlayhead(window, us, fraction < 0 ? 1 - PLAYHEAD_ANCHOR_FRACTION : PLAYHEAD_ANCHOR_FRACTION);
+}

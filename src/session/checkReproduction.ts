@@ -1,0 +1,30 @@
+/**
+ * Checks that a share link reproduces its original run, with the same hash after the same number of
+ * events. Runs without the UI, property checks or a trace.
+ */
+import { Kernel } from '../engine/kernel';
+import type { Algorithm } from '../engine/protocol';
+import { buildRunSpec } from '../scenario/buildRunSpec';
+import type { LinkContent, Scenario } from '../scenario/types';
+
+/** `ended` means that the local run has fewer events than the link expects. */
+export type ReproductionResult = 'reproduced' | 'diverged' | 'ended';
+
+/**
+ * Runs a share link's scenario up to the event at which the link was copied. An error in a handler
+ * ends the run.
+ */
+export function checkReproduction(
+  scenario: Scenario,
+  algorithm: Algorithm,
+  at: NonNullable<LinkContent['at']>,
+): ReproductionResult {
+  const kernel = new Kernel(buildRunSpec(scenario, algorithm));
+  try {
+    while (kernel.events < at.event && kernel.step());
+  } catch {
+    return 'ended';
+  }
+  if (kernel.events < at.event) return 'ended';
+  return kernel.hash() === at.hash ? 'reproduced' : 'diverged';
+}

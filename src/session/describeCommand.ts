@@ -1,0 +1,176 @@
+/**
+ * Describes executed commands in plain English for the CLI summary. Each description covers the
+ * action and its targets, but not its consequences.
+ */
+import type { Fact, Json, NodeId } from '../engine/protocol';
+import type { Command, CommandAction, LinkRules, CommandTargets } from '../scenario/types';
+import { getPartitionSides } from '../lib/partitionSides';
+import type { CommandRecord, Session } from './types';
+
+type CommandOf<W extends CommandAction['do']> = Extract<CommandAction, { do: W }>;
+
+const formatList = (nodes: readonly NodeId[]): string => nodes.join(', ');
+const formatMs = (ms: number): string => `${ms} ms`;
+const formatRange = (value: number | readonly number[]): string =>
+  typeof value === 'number' ? String(value) : value.join(' to ');
+const formatPercent = (ratio: number): string => `${Math.round(ratio * 1e6) / 1e4}%`;
+const formatTargets = (targets: CommandTargets): string =>
+  typeof targets === 'string' ? targets : formatList(targets);
+
+/** Formats a message as in `n1>n2#14 (RequestVote)`. */
+function formatMessage(session: Session, message: string, sent: number | undefined): string {
+  return sent === undefined ? message : `${message} (${session.trace.sent(sent).type})`;
+}
+
+function formatLinkSettings({ delayMs, loss, duplicate, fifo }: LinkRules): string {
+  const parts: string[] = [];
+  if (delayMs !== undefined) {
+    const isDistribution = typeof delayMs === 'object' && 'dist' in delayMs;
+    if (isDistribution) {
+      const { dist, p50, p99, min } = delayMs;
+      parts.push(
+        `${dist === 'longTail' ? 'long-tailed' : dist} delay (median ${formatMs(p50)}, 99th percentile ${formatMs(p99)}, minimum ${formatMs(min)})`,
+      );
+    } else parts.push(`delay ${formatRange(delayMs)} ms`);
+  }
+  if (loss !== undefined) parts.push(`loss ${formatPercent(loss)}`);
+  if (duplicate !== undefined) parts.push(`duplication ${formatPercent(duplicate)}`);
+  if (fifo !== undefined) parts.push(fifo ? 'in-order delivery' : 'reordering allowed');
+  return parts.join(', ');
+}
+
+function describePause({ forMs, resumeFirst }: CommandOf<'pause'>, nodes: string): string {
+  const until = forMs === undefined ? 'until resumed' : `for ${formatMs(forMs)}`;
+  return `${nodes} paused ${until} (${resumeFirst ?? 'timers'} are handled first on resume)`;
+}
+
+function describeClock({ ppm, jumpMs }: CommandOf<'clock'>, nodes: string): string {
+  const parts: string[] = [];
+  if (ppm !== undefined) {
+    const rate =
+      ppm === 0 ? 'at the normal rate' : `${Math.abs(ppm)} ppm ${ppm > 0 ? 'fast' : 'slow'}`;
+    parts.push(`now runs ${rate}`);
+  }
+  if (jumpMs !== undefined) {
+    parts.push(`jumped ${formatMs(Math.abs(jumpMs))} ${jumpMs < 0 ? 'backward' : 'forward'}`);
+  }
+  return `clock of ${nodes} ${parts.join(' and ')}`;
+}
+
+function formatLinks({ from, to, oneWay }: CommandOf<'cut' | 'join'>): string {
+  return `${formatTargets(from)} to ${formatTargets(to)}${oneWay === true ? ' (one way)' : ''}`;
+}
+
+function describeSet(deed: CommandOf<'set'>): string {
+  if ('network' in deed) return `settings changed on all links: ${formatLinkSettings(deed.network)}`;
+  if ('link' in deed) {
+    const { link } = deed;
+    const direction = link.oneWay === true ? ' (one way)' : '';
+    const ends = `${formatTargets(link.from)} to ${formatTargets(link.to)}${direction}`;
+    return `settings changed on links from ${ends}: ${formatLinkSettings(link)}`;
+  }
+  if ('disk' in deed) {
+    const { node, writeMs, stuck } = deed.disk;
+    const parts: string[] = [];
+    if (stuck !== undefined) parts.push(stuck ? 'stalled' : 'no longer stalled');
+    if (writeMs !== undefined) parts.push(`writes take ${formatRange(writeMs)} ms`);
+    return `disk of ${formatTargets(node)}: ${parts.join(', ')}`;
+  }
+  const values = Object.entries(deed.params).map(
+    ([name, value]) => `${name} ${Array.isArray(value) ? value.join(' to ') : String(value)}`,
+  );
+  return `parameters changed: ${values.join(', ')}`;
+}
+
+function describeBlock({ do: word, types, from, to }: CommandOf<'block' | 'unblock'>): string {
+  const sender = from === undefined ? '' : ` from ${formatTargets(from)}`;
+  const receiver = to === undefined ? '' : ` to ${formatTargets(to)}`;
+  const describeEffect = word === 'block' ? 'blocked' : 'unblocked';
+  return `${types.join(', ')}${sender}${receiver} ${describeEffect}`;
+}
+
+function describeRelease(deed: CommandOf<'choose'>, nodes: string, message: string): string {
+  if ('message' in deed) return `${message} released`;
+  if ('write' in deed) return `disk write on ${nodes} released`;
+  return `${deed.timer} timer on ${nodes} released`;
+}
+
+/** Formats the groups into which the command at this event partitioned the network. */
+function formatPartition(session: Session, event: number): string {
+  const fact = session.facts.find(
+    (one): one is Fact & { readonly fact: 'links' } => one.fact === 'links' && one.event === event,
+  );
+  const { sides, between } = getPartitionSides(fact?.groups ?? []);
+  const groups = sides.map(formatList).join(' | ');
+  return between.length === 0 ? groups : `${groups} (every side can still reach ${formatList(between)})`;
+}
+
+/** Formats an action's arguments if they are a string or a list of strings. */
+function formatActionArgs(args: Json = null): string {
+  const words = [args].flat().filter((one) => typeof one === 'string');
+  return words.length === 0 ? '' : ` ${words.join(', ')}`;
+}
+
+function describeEffect(
+  session: Session,
+  deed: Command,
+  { event, targets, message: sent }: NonNullable<CommandRecord['outcome']>,
+): string {
+  const nodes = formatList(targets);
+  const message = 'message' in deed ? formatMessage(session, deed.message, sent) : '';
+  switch (deed.do) {
+    case 'crash':
+      return deed.how === 'power' ? `${nodes} lost power` : `${nodes} crashed`;
+    case 'restart':
+      return `${nodes} restarted`;
+    case 'wipe':
+      return `${nodes} down with disk wiped${deed.keep === undefined ? '' : ` (except ${formatList(deed.keep)})`}`;
+    case 'pause':
+      return describePause(deed, nodes);
+    case 'resume':
+      return `${nodes} resumed`;
+    case 'clock':
+      return describeClock(deed, nodes);
+    case 'partition':
+      return `network partitioned: ${formatPartition(session, event)}`;
+    case 'heal':
+      return 'network healed';
+    case 'cut':
+      return `links cut: ${formatLinks(deed)}`;
+    case 'join':
+      return `links restored: ${formatLinks(deed)}`;
+    case 'block':
+    case 'unblock':
+      return describeBlock(deed);
+    case 'timeout':
+      return `${deed.timer ?? 'failure detection'} timer on ${nodes} fired manually`;
+    case 'request':
+      return `${nodes} asked to ${'put' in deed.op ? `put ${deed.op.put.join(' = ')}` : `get ${deed.op.get}`}`;
+    case 'act':
+      return `action requested on ${nodes}: ${deed.action}${formatActionArgs(deed.args)}`;
+    case 'drop':
+      return `${message} dropped`;
+    case 'duplicate':
+      return `${message} duplicated`;
+    case 'deliver':
+      return `${message} delivered immediately`;
+    case 'delay':
+      return `${message} delayed by ${formatMs(deed.byMs)}`;
+    case 'set':
+      return describeSet(deed);
+    case 'hold': {
+      const kinds = (deed.kinds ?? ['messages', 'timers', 'writes']).join(', ');
+      return `${kinds} put on hold ${deed.nodes === undefined ? 'on all nodes' : `on ${nodes}`}`;
+    }
+    case 'choose':
+      return describeRelease(deed, nodes, message);
+    case 'unhold':
+      return 'all held events released';
+  }
+}
+
+/** Describes what a command did. Returns an empty string if it was skipped or has not run yet. */
+export function describeCommandOutcome(session: Session, { command, outcome }: CommandRecord): string {
+  if (outcome === null || outcome.effect === 'missed') return '';
+  return describeEffect(session, command, outcome);
+}

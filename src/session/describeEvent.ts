@@ -1,0 +1,27 @@
+/**
+ * Describes an event for CLI output using the wording of event conditions, such as `n5 becomes the
+ * leader`.
+ */
+import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from './eventConditionKinds';
+import type { ConditionSource } from './eventConditionKinds';
+
+/** Lists every condition that the event matches, or else gives its kind and node. */
+export function describeEventAt(run: ConditionSource, event: number): string {
+  const { trace, world } = run;
+  const descriptions: string[] = [];
+  for (const name of EVENT_CONDITION_NAMES) {
+    const { does, find, typed } = EVENT_CONDITIONS[name];
+    // Skip `acts`, which matches nearly everything, and conditions that need a message type.
+    if (does === undefined || name === 'acts' || typed) continue;
+    for (const node of world.ids) {
+      const filter = { nodes: [node], type: '', rule: '' };
+      if (find(run, filter, event, event + 1) === event) descriptions.push(`${node} ${does}`);
+    }
+  }
+  if (descriptions.length > 0) return descriptions.join(', ');
+  const sent = trace.messageOf(event);
+  const { actor, timer } = trace.event(event);
+  if (sent >= 0) return `${trace.sent(sent).to} receives ${trace.sent(sent).type}`;
+  if (actor === null) return 'a command is executed';
+  return timer === null ? `${actor} takes a step` : `the ${timer.name} timer fires on ${actor}`;
+}

@@ -1,0 +1,151 @@
+/**
+ * Named metrics of a run at any playhead position, both built-in and workload-specific. Over a time
+ * range, a counter reports its increase and a gauge reports its final value.
+ */
+import type { Micros } from '../engine/protocol';
+import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
+import { computeSplitAuthorityUs, computeSplitBrainUs } from './summary';
+import type { Playhead, RunView, TraceView } from './types';
+
+/** The run data needed to compute metrics. */
+export type MetricSource = Pick<
+  RunView,
+  | 'algorithm'
+  | 'facts'
+  | 'reigns'
+  | 'elections'
+  | 'selfBeliefs'
+  | 'trace'
+  | 'world'
+  | 'step'
+  | 'revision'
+>;
+
+interface RunMetric {
+  /** A user-facing description of the metric. */
+  readonly words: string;
+  /** The text that follows a value, as in `20 messages` or `500 ms without a leader`. */
+  readonly amount: string;
+  /** Computes the metric from the start of the run to the given position. */
+  readonly at: (run: MetricSource, position: Playhead) => number;
+}
+
+/** Returns the records that start before `us`, with their ends clamped to `us`. */
+function clipRecordsTo<R extends { readonly fromUs: Micros; readonly toUs: Micros | null }>(
+  records: readonly R[],
+  us: Micros,
+): readonly R[] {
+  return records
+    .filter(({ fromUs }) => fromUs < us)
+    .map((record) => ({ ...record, toUs: Math.min(record.toUs ?? us, us) }));
+}
+
+function createFactCounter(kind: 'crashed' | 'seated'): RunMetric['at'] {
+  return ({ facts }, { event }) =>
+    facts.reduce((count, one) => count + (one.fact === kind && one.event < event ? 1 : 0), 0);
+}
+
+/** Indices of the sends that are network duplicates, among the first `seen` sends. */
+interface DuplicateIndex {
+  readonly revision: number;
+  readonly sent: number[];
+  seen: number;
+}
+
+const duplicateCache = new WeakMap<TraceView, DuplicateIndex>();
+
+function countDuplicatesBefore({ trace, revision }: MetricSource, end: number): number {
+  let cached = duplicateCache.get(trace);
+  if (cached?.revision !== revision) duplicateCache.set(trace, (cached = { revision, sent: [], seen: 0 }));
+  for (; cached.seen < end; cached.seen++) {
+    if (trace.sent(cached.seen).name.endsWith('b')) cached.sent.push(cached.seen);
+  }
+  const later = cached.sent.findIndex((sent) => sent >= end);
+  return later < 0 ? cached.sent.length : later;
+}
+
+/** Counts the messages that nodes sent, excluding duplicates made by the network. */
+function countSendsBefore(run: MetricSource, { event }: Playhead): number {
+  const end = event === 0 ? 0 : run.trace.event(event - 1).sends[1];
+  return end - countDuplicatesBefore(run, end);
+}
+
+/** The built-in metrics, available for every run. */
+export const RUN_METRICS = {
+  leaderlessMs: {
+    words: 'time without a leader',
+    amount: 'without a leader',
+    at: ({ reigns }, { us }) => sumSpansInRange(findLeaderlessSpans(clipRecordsTo(reigns, us), us), 0, us) / 1000,
+  },
+  splitBrainMs: {
+    words: 'time during which two or more nodes believed they were the leader',
+    amount: 'of split brain',
+    at: ({ selfBeliefs }, { us }) => computeSplitBrainUs(clipRecordsTo(selfBeliefs, us), us) / 1000,
+  },
+  splitAuthorityMs: {
+    words: 'time during which two or more leaders could both act',
+    amount: 'with two active leaders',
+    at: ({ reigns, algorithm }, { us }) =>
+      computeSplitAuthorityUs(clipRecordsTo(reigns, us), algorithm.leadershipRule, us) / 1000,
+  },
+  elections: {
+    words: 'elections started',
+    amount: 'elections',
+    at: ({ elections }, { event }) =>
+      elections.filter(({ startEvent }) => startEvent < event).length,
+  },
+  leaders: {
+    words: 'number of times a node became the leader',
+    amount: 'successful elections',
+    at: createFactCounter('seated'),
+  },
+  crashes: { words: 'crashes', amount: 'crashes', at: createFactCounter('crashed') },
+  messages: { words: 'messages sent', amount: 'messages', at: countSendsBefore },
+} as const satisfies Readonly<Record<string, RunMetric>>;
+
+export type RunMetricName = keyof typeof RUN_METRICS;
+
+const isRunMetric = (name: string): name is RunMetricName => Object.hasOwn(RUN_METRICS, name);
+
+/** Returns all workload metrics at a position, or an empty object if there is no workload. */
+function getWorkloadMetricsAt(run: MetricSource, { event, us }: Playhead): { readonly [name: string]: number } {
+  const { workload } = run.algorithm;
+  if (workload === undefined) return {};
+  const world = run.trace.length === 0 ? run.world : run.step(Math.max(0, event - 1)).world;
+  return workload.metrics(
+    world,
+    run.facts.filter((fact) => fact.event < event),
+    us,
+  );
+}
+
+/** Returns the names of all the run's metrics, built-in metrics first. */
+export function listMetricNames(run: MetricSource): readonly string[] {
+  return [...Object.keys(RUN_METRICS), ...Object.keys(getWorkloadMetricsAt(run, { event: 0, us: 0 }))];
+}
+
+/**
+ * Returns a metric's value from the start of the run to a position, or null for an unknown name.
+ */
+export function getMetricAt(run: MetricSource, name: string, position: Playhead): number | null {
+  if (isRunMetric(name)) return RUN_METRICS[name].at(run, position);
+  const metrics = getWorkloadMetricsAt(run, position);
+  return Object.hasOwn(metrics, name) ? (metrics[name] ?? null) : null;
+}
+
+/** True if the metric is a counter that only increases, rather than a gauge. */
+export function isCumulativeMetric(run: Pick<RunView, 'algorithm'>, name: string): boolean {
+  return run.algorithm.workload?.levels?.includes(name) !== true;
+}
+
+/** Returns a counter's increase over the range, or a gauge's value at its end. */
+export function getMetricOverRange(
+  run: MetricSource,
+  name: string,
+  from: Playhead,
+  to: Playhead,
+): number | null {
+  const end = getMetricAt(run, name, to);
+  if (end === null || !isCumulativeMetric(run, name)) return end;
+  return end - (from.event === 0 && from.us === 0 ? 0 : (getMetricAt(run, name, from) ?? 0));
+}

@@ -1,0 +1,75 @@
+/**
+ * The ranking in docs/experiments.md must not depend on the time of the crash, so it is checked
+ * with fewer seeds at several times. UPDATE_COMPARED=1 regenerates the table and the chart from
+ * 1,000 seeds.
+ */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { beforeAll, expect, it } from 'vitest';
+import type { Algorithm } from '../../../engine/protocol';
+import { loadAlgorithm } from '../../../algorithms/registry';
+import type { CompareJob, Comparison } from '../../../lab/clusterComparison';
+import { runComparisonBatch, runComparison, applySharedFaults } from '../../../lab/clusterComparison';
+import { COMPARED_CLUSTERS, COMPARED_FAULTS, createComparedScenarios } from './comparedScenarios';
+import type { ComparedFault } from './comparedScenarios';
+import { renderComparisonChart, formatComparisonTable } from './renderComparison';
+import { sampleTestCases } from '../../../lib/testing/testDepth';
+
+const PAGE = new URL('../../../../docs/experiments.md', import.meta.url);
+const CHART = new URL('../../../../docs/compared.svg', import.meta.url);
+const RUNS = 1000;
+const FEWER_RUNS = 100;
+const TABLE_HEAD = '| Fault |';
+
+const algorithms = await Promise.all(
+  COMPARED_CLUSTERS.map(async ({ id }): Promise<Algorithm> => {
+    const algorithm = await loadAlgorithm(id);
+    if (algorithm === null) throw new Error(`There is no algorithm ${id}`);
+    return algorithm;
+  }),
+);
+
+/** Equivalent to running `sim compare --vary` on these scenarios. */
+function runFaultComparison(fault: ComparedFault, atMs: number, runs: number): Promise<Comparison> {
+  const scenarios = applySharedFaults(createComparedScenarios(fault, atMs), algorithms, true);
+  return runComparison({ scenarios, firstSeed: 1, runs }, <T>(_: string, jobs: readonly object[]) =>
+    Promise.resolve(jobs.map((job) => runComparisonBatch(job as CompareJob, algorithms) as T)),
+  );
+}
+
+beforeAll(async () => {
+  if (process.env['UPDATE_COMPARED'] !== '1') return;
+  const all: Comparison[] = [];
+  for (const fault of COMPARED_FAULTS) all.push(await runFaultComparison(fault, 1000, RUNS));
+  const page = readFileSync(PAGE, 'utf8');
+  writeFileSync(
+    PAGE,
+    page.replace(/^\| Fault \|.*\n(\|.*\n)*/m, () => formatComparisonTable(all)),
+  );
+  writeFileSync(CHART, renderComparisonChart(all));
+}, 600_000);
+
+/** Returns the cluster IDs for a table row, lowest value first. */
+function readRanking(page: string, fault: string, metric: string): readonly string[] {
+  const lines = page.slice(page.indexOf(TABLE_HEAD)).split('\n');
+  const from = lines.findIndex((line) => line.startsWith(`| ${fault} `));
+  const cells =
+    lines
+      .slice(from)
+      .find((line) => line.includes(`| ${metric} |`))
+      ?.split('|') ?? [];
+  const values = cells.slice(3, 3 + COMPARED_CLUSTERS.length).map((cell) => parseInt(cell, 10));
+  expect(values).toHaveLength(COMPARED_CLUSTERS.length);
+  expect(values.every(Number.isFinite)).toBe(true);
+  const order = [...COMPARED_CLUSTERS.keys()].sort((a, b) => (values[a] ?? 0) - (values[b] ?? 0));
+  return order.map((index) => COMPARED_CLUSTERS[index]?.id ?? '');
+}
+
+it.each(sampleTestCases([1300, 1000, 1700]))("keeps the documented ranking with a crash at %i ms", async (atMs) => {
+  const [crash] = COMPARED_FAULTS as readonly [ComparedFault];
+  const few = formatComparisonTable([await runFaultComparison(crash, atMs, FEWER_RUNS)]);
+  const page = readFileSync(PAGE, 'utf8');
+  for (const metric of ['Election messages', 'Time without a leader']) {
+    const order = readRanking(page, crash.name, metric);
+    expect(readRanking(few, crash.name, metric)).toEqual(order);
+  }
+});

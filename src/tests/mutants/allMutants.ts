@@ -1,0 +1,52 @@
+/**
+ * Collects all algorithm and engine mutants, and formats the table of how often fuzzing detects
+ * each.
+ */
+import { findInFolder } from '../../lib/findInFolder';
+import { algorithmRegistry } from '../../algorithms/registry';
+import { engineMutants } from './engineMutants';
+import type { MutantSearchResult } from './mutantSearch';
+import type { Mutant } from '../../fuzz/mutation/types';
+
+/** The exports of an algorithm's mutants module. */
+interface MutantModule {
+  readonly mutants: readonly Mutant[];
+  /** Fuzzing must detect each of these mutants within this many seeds. */
+  readonly seeds?: number;
+}
+
+const files = import.meta.glob<MutantModule>('../../{algorithms,workloads}/*/fuzz/mutants.ts', {
+  eager: true,
+});
+
+const getMutantModule = (id: string): MutantModule | undefined => findInFolder(files, id);
+
+export const ALL_MUTANTS: readonly Mutant[] = [
+  ...algorithmRegistry.flatMap(({ id }) => getMutantModule(id)?.mutants ?? []),
+  ...engineMutants,
+];
+
+const DEFAULT_SEED_BUDGET = 200;
+
+/** Returns the number of seeds within which fuzzing must detect the mutant. */
+export function getSeedBudget({ of }: Mutant): number {
+  return getMutantModule(of)?.seeds ?? DEFAULT_SEED_BUDGET;
+}
+
+export const MUTANT_TABLE_HEADER = [
+  '<!-- prettier-ignore -->',
+  '| breaks | mutant | the mistake | must be noticed by | first found | found in |',
+  '| --- | --- | --- | --- | --- | --- |',
+].join('\n');
+
+/** Formats the table columns that do not depend on search results. */
+export function formatMutantColumns({ of, id, breaks, noticedBy }: Mutant): string {
+  return `| ${of} | ${id} | ${breaks} | ${noticedBy.join(', ')} |`;
+}
+
+/** Formats a mutant's search result as a Markdown table row. */
+export function formatMutantRow({ mutant, tried, found, firstSeed, firstBy, by }: MutantSearchResult): string {
+  const first = firstSeed === null ? 'never' : `seed ${firstSeed}, ${firstBy.join(', ')}`;
+  const counts = by.map(({ id, seeds }) => `${id} ${seeds}`).join(', ');
+  return `${formatMutantColumns(mutant)} ${first} | ${found} of ${tried}${counts && ` (${counts})`} |`;
+}

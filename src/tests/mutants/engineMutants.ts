@@ -1,0 +1,261 @@
+/**
+ * Engine mutants. Each patches one bug into an engine method for the duration of a run, breaking a
+ * guarantee that all algorithms and properties rely on.
+ */
+import type { Actor, MessageEnvelope, TimerSlot } from '../../engine/actor';
+import { CommandExecutor } from '../../engine/commands';
+import { DueItemFilter } from '../../engine/dueItemFilter';
+import { EffectExecutor } from '../../engine/handlerEffects';
+import { NetworkLinks } from '../../engine/links';
+import { EventStepper } from '../../engine/eventStepper';
+import { FATE } from '../../engine/trace';
+import { World } from '../../engine/world';
+import type { QueueItem } from '../../engine/world';
+import type { Mutant } from '../../fuzz/mutation/types';
+
+/** A buggy replacement that receives the object, the original method and its arguments. */
+type BuggyMethod<S, A extends unknown[], R> = (self: S, original: (...args: A) => R, ...args: A) => R;
+
+/** Replaces a method during a run, and restores the original even if the run throws. */
+function patchMethod<S extends object, A extends unknown[], R>(
+  prototype: S,
+  method: string,
+  buggy: BuggyMethod<S, A, R>,
+): Mutant['exhibit'] {
+  return (algorithm, play) => {
+    if (!(method in prototype)) throw new Error(`There is no method ${method} to break`);
+    const original = Reflect.get(prototype, method) as (this: S, ...args: A) => R;
+    function broken(this: S, ...args: A): R {
+      return buggy(this, (...given) => original.apply(this, given), ...args);
+    }
+    Reflect.set(prototype, method, broken);
+    try {
+      return play(algorithm);
+    } finally {
+      Reflect.set(prototype, method, original);
+    }
+  };
+}
+
+function createEngineMutant(
+  id: string,
+  breaks: string,
+  noticedBy: readonly string[],
+  exhibit: Mutant['exhibit'],
+): Mutant {
+  return { id, of: 'engine', breaks, noticedBy, exhibit };
+}
+
+/**
+ * Some bugs affect only one message in this many, because affecting all would be too easy to
+ * detect.
+ */
+const AFFECTED_MESSAGE_INTERVAL = 16;
+const isAffected = (flying: MessageEnvelope): boolean => flying.sent >= 0 && flying.number % AFFECTED_MESSAGE_INTERVAL === 0;
+
+const canceledTimerFires = patchMethod<EffectExecutor, [Actor, number, string, string], void>(
+  EffectExecutor.prototype,
+  'cancelTimer',
+  (self, original, actor, part, name, key) => {
+    const slot = actor.slots[self.slotOf(actor, part, name, key)] as TimerSlot;
+    const wasArmed = slot.armed;
+    original(actor, part, name, key);
+    slot.armed = wasArmed;
+  },
+);
+
+const fifoBroken = patchMethod<NetworkLinks, [number, number], number>(
+  NetworkLinks.prototype,
+  'inOrder',
+  (self, _original, link, us) => self.noteDue(link, us),
+);
+
+/** Delivers a message that should not be delivered now, whenever `shouldDeliver` is true. */
+function deliverWronglyWhen(
+  shouldDeliver: (stepper: EventStepper, actor: Actor, flying: MessageEnvelope) => boolean,
+): Mutant['exhibit'] {
+  return patchMethod<EventStepper, [Actor, MessageEnvelope], void>(
+    EventStepper.prototype,
+    'arrive',
+    (self, original, actor, flying) => {
+      const isIdle = actor.writing === null;
+      if (flying.plannedFate === 0 && isIdle && shouldDeliver(self, actor, flying)) {
+        self['deliver'](actor, flying);
+      } else original(actor, flying);
+    },
+  );
+}
+
+const deliversToCrashedNode = deliverWronglyWhen((_stepper, actor) => !actor.up);
+const cutIgnored = deliverWronglyWhen((stepper, actor, { from, to }) => {
+  return actor.up && !actor.paused && stepper['world'].links.isCut(from, to);
+});
+const deliversToPausedNode = deliverWronglyWhen((_stepper, actor) => actor.up && actor.paused);
+
+const deliversLostMessage = patchMethod<EventStepper, [Actor, MessageEnvelope], void>(
+  EventStepper.prototype,
+  'arrive',
+  (_self, original, actor, flying) => {
+    original(actor, flying.plannedFate === FATE.lost ? { ...flying, plannedFate: 0 } : flying);
+  },
+);
+
+const restartKeepsMemory = patchMethod<World, [Actor], void>(
+  World.prototype,
+  'forget',
+  () => undefined,
+);
+
+const writeLost = patchMethod<EffectExecutor, [Actor], void>(
+  EffectExecutor.prototype,
+  'release',
+  (_self, original, actor) => {
+    const before = actor.parts.map(({ durable }) => durable);
+    original(actor);
+    actor.parts.forEach((runtime, part) => {
+      runtime.durable = before[part] ?? runtime.durable;
+    });
+  },
+);
+
+const tornWrite = patchMethod<CommandExecutor, [Actor], unknown>(
+  CommandExecutor.prototype,
+  'crash',
+  (_self, original, actor) => {
+    const begun = actor.writing?.durables;
+    actor.parts.forEach((runtime, part) => {
+      runtime.durable = begun?.[part] ?? runtime.durable;
+    });
+    return original(actor);
+  },
+);
+
+const timerOutlivesCrash = patchMethod<CommandExecutor, [Actor], unknown>(
+  CommandExecutor.prototype,
+  'crash',
+  (_self, original, actor) => {
+    const armed = actor.slots.map((slot) => ({ ...slot }));
+    const missed = original(actor);
+    actor.slots.splice(0, actor.slots.length, ...armed);
+    return missed;
+  },
+);
+
+const deliveredTwice = patchMethod<EventStepper, [Actor, MessageEnvelope], void>(
+  EventStepper.prototype,
+  'deliver',
+  (_self, original, actor, flying) => {
+    original(actor, flying);
+    if (isAffected(flying) && actor.writing === null) original(actor, flying);
+  },
+);
+
+const LATE_US = 1_000_000;
+
+const deliveredLate = patchMethod<EffectExecutor, [MessageEnvelope], void>(
+  EffectExecutor.prototype,
+  'launch',
+  (_self, original, flying) => {
+    original(isAffected(flying) ? { ...flying, arrivesUs: flying.arrivesUs + LATE_US } : flying);
+  },
+);
+
+const messageVanishes = patchMethod<World, [number, Actor, MessageEnvelope], void>(
+  World.prototype,
+  'scheduleMessage',
+  (_self, original, time, actor, flying) => {
+    if (!isAffected(flying)) original(time, actor, flying);
+  },
+);
+
+const inboxLost = patchMethod<EventStepper, [Actor], void>(
+  EventStepper.prototype,
+  'resume',
+  (_self, original, actor) => {
+    actor.inbox = [];
+    original(actor);
+  },
+);
+
+const timerLostInPause = patchMethod<DueItemFilter, [Actor, QueueItem], boolean>(
+  DueItemFilter.prototype,
+  'timerIsLive',
+  (_self, original, actor, item) => {
+    const { length } = actor.inbox;
+    const isLive = original(actor, item);
+    if (actor.paused) actor.inbox.length = Math.min(actor.inbox.length, length);
+    return isLive;
+  },
+);
+
+/** Counts sends across all runs in the process. No correct run may depend on such state. */
+let globalSendCount = 0;
+
+const dependsOnEarlierRuns = patchMethod<EffectExecutor, [MessageEnvelope], void>(
+  EffectExecutor.prototype,
+  'launch',
+  (_self, original, flying) => {
+    globalSendCount += 1;
+    const lateUs = globalSendCount % 101 === 0 ? 1 : 0;
+    original({ ...flying, arrivesUs: flying.arrivesUs + lateUs });
+  },
+);
+
+export const engineMutants: readonly Mutant[] = [
+  createEngineMutant('cancelled-timer-rings', 'A cancelled timer rings.', ['E5'], canceledTimerFires),
+  createEngineMutant('fifo-broken', 'A link that keeps order lets messages overtake.', ['E6'], fifoBroken),
+  createEngineMutant(
+    'delivers-to-the-dead',
+    'A message is handled by a node that is down.',
+    ['E4'],
+    deliversToCrashedNode,
+  ),
+  createEngineMutant('cut-ignored', 'A message crosses a cut.', ['E4'], cutIgnored),
+  createEngineMutant('wakes-for-mail', 'A paused node handles messages.', ['E4', 'E11'], deliversToPausedNode),
+  createEngineMutant('loss-forgotten', 'A lost message arrives all the same, half-way.', ['E2'], deliversLostMessage),
+  createEngineMutant(
+    'restart-keeps-memory',
+    'A crashed node still knows what was only in its memory.',
+    ['E5'],
+    restartKeepsMemory,
+  ),
+  createEngineMutant(
+    'write-lost',
+    'A disk write that ended has written nothing.',
+    ['R1', 'R6', 'R9', 'R10'],
+    writeLost,
+  ),
+  createEngineMutant(
+    'torn-write',
+    'A write that a crash interrupts is on disk all the same.',
+    ['E5'],
+    tornWrite,
+  ),
+  createEngineMutant(
+    'timer-outlives-crash',
+    'A timer that was armed before a crash rings after it.',
+    ['E5'],
+    timerOutlivesCrash,
+  ),
+  createEngineMutant('delivered-twice', 'One message in 16 is handled twice.', ['E2'], deliveredTwice),
+  createEngineMutant(
+    'too-late',
+    'One message in 16 takes a second longer than its link allows.',
+    ['E2', 'E3'],
+    deliveredLate,
+  ),
+  createEngineMutant('message-vanishes', 'One message in 16 is never heard of again.', ['E3'], messageVanishes),
+  createEngineMutant('inbox-lost', 'What waited for a paused node is lost.', ['E3', 'E11'], inboxLost),
+  createEngineMutant(
+    'timer-lost-in-pause',
+    'A timer that falls due in a pause never rings.',
+    ['E11'],
+    timerLostInPause,
+  ),
+  createEngineMutant(
+    'luck-of-the-past',
+    'How long a message takes depends on what ran before.',
+    ['nondeterminism'],
+    dependsOnEarlierRuns,
+  ),
+];

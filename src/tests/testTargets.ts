@@ -1,0 +1,9 @@
+/** The IDs of all algorithms, followed by all workloads. Test data is collected in this order. */
+import { algorithmRegistry } from '../algorithms/registry';
+import { COMPLETE_ALGORITHMS } from '../algorithms/testing/completeAlgorithms';
+import { workloadKinds } from '../workloads/registry';
+
+export const ALGORITHM_AND_WORKLOAD_IDS: readonly string[] = [...algorithmRegistry.map(({ id }) => id), ...workloadKinds];
+
+/** Those that must have golden runs. */
+export const COMPLETE_SUBJECTS: readonly string[] = [...COMPLETE_ALGORITHMS, ...workloadKinds];

@@ -1,0 +1,207 @@
+/**
+ * Wires together the frame loop, player, controls, run I/O and URL synchronization. Does not use
+ * React.
+ */
+import { algorithmRegistry } from '../../algorithms/registry';
+import type { Session } from '../../session/types';
+import { pageStore } from '../state/stores/pageStore';
+import type { App, ModeHandlers } from '../state/context/app';
+import { isLessonUrl, launchLessons, launchLessonFromUrl } from '../features/lesson/lessonLauncher';
+import { runLessonEditorAction } from '../features/lesson-editor/openEditor';
+import { launchPresenterNotes, togglePresentation } from '../features/present/presentationLauncher';
+import { prefersReducedMotion } from '../state/persistence/theme';
+import { launchComparison } from '../features/compare/comparisonLauncher';
+import { watchDeviations } from '../features/notices/deviationNotices';
+import type { FrameLoop } from '../lib/frameLoop';
+import { createBrowserFrameScheduler, createFrameLoop } from '../lib/frameLoop';
+import { restoreOriginalEndTime, isLessonInUrl } from '../state/stores/lessonStore';
+import { loadAlgorithmWithProperties } from '../state/persistence/loadAlgorithm';
+import { generateSeed } from '../lib/randomSeed';
+import type { RunAccess } from '../state/context/runAccess';
+import { createRunAccess, seekToFirstLeader } from '../state/persistence/createRunAccess';
+import { createUrlSync } from '../state/player/urlSync';
+import type { Controls } from '../state/player/controls';
+import { notifyOfEdit } from '../state/player/editNotices';
+import { editScenario } from '../state/player/editScenario';
+import { createControls } from '../state/player/controls';
+import { createPlayer } from '../state/player/player';
+import { createGestureState } from '../state/context/gestureState';
+import { saveResumeFragment, takeResumeFragment } from '../lib/storage';
+import { createRunStores } from '../state/stores/stores';
+
+/** Wall-clock delay between the first animated frame and the first URL write. */
+const FIRST_URL_WRITE_DELAY_MS = 400;
+
+const MODES: ModeHandlers = {
+  resumeLesson: launchLessons,
+  openLessonEditor: runLessonEditorAction,
+  togglePresentation,
+  openSpeakerNotes: launchPresenterNotes,
+};
+
+/** Calls `callback` after `ms` of wall-clock time. Returns a function that cancels the call. */
+function schedule(ms: number, callback: () => void): () => void {
+  const timer = window.setTimeout(callback, ms);
+  return () => window.clearTimeout(timer);
+}
+
+/** Tracks the fragment last written or opened, so that the page does not reopen its own writes. */
+interface UrlState {
+  fragment: string;
+  /** Incremented for each requested write, so that a slow write cannot overwrite a later one. */
+  writeId: number;
+}
+
+export interface ComposedApp {
+  readonly app: App;
+  /** Opens the run in the URL, or starts the default one, and then listens for URL changes. */
+  start(): Promise<void>;
+}
+
+export function composeApp(session: Session): ComposedApp {
+  const stores = createRunStores();
+  const frames = createFrameLoop(createBrowserFrameScheduler());
+  const urlState: UrlState = { fragment: window.location.hash, writeId: 0 };
+  let isOpen = false;
+  const runAccess: RunAccess = createRunAccess({
+    session,
+    stores,
+    loadAlgorithm: loadAlgorithmWithProperties,
+    mayPlay: () => !prefersReducedMotion(),
+    compare: (runs, stays) => launchComparison(app, runs, stays),
+    isOpen: () => isOpen,
+    restoreAddress: () => {
+      writeFragment('replace', urlState.fragment);
+      // The latest edit may not have been written to the URL yet.
+      controls.changed('edited');
+    },
+    onOpened: (entry) => {
+      isOpen = true;
+      player.cancelSeek();
+      controls.changed(entry === 'push' ? 'opened' : 'entered');
+    },
+  });
+  const sync = createUrlSync({
+    now: () => performance.now(),
+    later: schedule,
+    // A paused run always includes its position, so that the history entry keeps it after
+    // navigation.
+    write: (how, withPosition) => {
+      if (isLessonInUrl(stores.lesson.getState())) return;
+      void writeRunToUrl(runAccess, urlState, how, withPosition || !stores.player.getState().playing);
+    },
+  });
+  savePositionOnPageHide(runAccess);
+  const player = createPlayer({
+    session,
+    stores,
+    frames,
+    onSettled: () => controls.changed('moved'),
+  });
+  const controls: Controls = createControls({
+    session,
+    stores,
+    frames,
+    player,
+    address: sync,
+    edit: async (change) => {
+      const before = restoreOriginalEndTime(stores.lesson, session.scenario);
+      const after = editScenario(before, change);
+      await runAccess.openScenario(after, 'firstReign');
+      notifyOfEdit(before, after);
+    },
+    drawSeed: generateSeed,
+  });
+  // The first write loads the link codec. It is deferred so that it does not delay the first
+  // animated frame.
+  const writeFirst = (): void => {
+    if (window.location.hash.length <= 1) sync.edited();
+  };
+  markFirstMovingFrame(frames, session, () => schedule(FIRST_URL_WRITE_DELAY_MS, writeFirst));
+  watchDeviations(frames, session, stores);
+  const algorithms = algorithmRegistry.map(({ id, name }) => ({ id, name }));
+  const gestures = createGestureState();
+  const app: App = { session, stores, gestures, frames, controls, runAccess, algorithms, modes: MODES };
+
+  const handleUrlChange = (): void => {
+    const { hash } = window.location;
+    if (hash === urlState.fragment) return;
+    sync.cancel();
+    if (isLessonUrl(window.location)) void launchLessonFromUrl(app).then(() => recordOpenedFragment(urlState, hash));
+    else if (hash.length > 1) void runAccess.openLink(hash, 'keep').then(() => recordOpenedFragment(urlState, hash));
+    else void runAccess.openStart();
+  };
+  const begin = async (): Promise<void> => {
+    seekToFirstLeader(session);
+    const { hash } = window.location;
+    if (isLessonUrl(window.location)) {
+      await launchLessonFromUrl(app);
+      isOpen = pageStore.getState().loadError === null;
+    } else if (hash.length > 1) {
+      const savedFragment = takeResumeFragment(hash);
+      await runAccess.openLink(savedFragment ?? hash, savedFragment === null ? 'keep' : 'again');
+      // After a failed link, the default scenario is loaded but does not count as the user's work.
+      isOpen = pageStore.getState().loadError === null;
+    } else {
+      isOpen = true;
+      stores.player.setState({ playing: !prefersReducedMotion() });
+      controls.changed('moved');
+    }
+    window.addEventListener('hashchange', handleUrlChange);
+    window.addEventListener('popstate', handleUrlChange);
+  };
+  return { app, start: begin };
+}
+
+/** Lets a reload during playback resume at the same position. */
+function savePositionOnPageHide(runAccess: RunAccess): void {
+  window.addEventListener('pagehide', () => {
+    const fragment = pageStore.getState().loadError === null ? runAccess.getUrlFragmentSync() : null;
+    if (fragment !== null) saveResumeFragment(window.location.hash, fragment);
+  });
+}
+
+/** Records the fragment as the current one, unless opening it failed. */
+function recordOpenedFragment(urlState: UrlState, hash: string): void {
+  if (pageStore.getState().loadError === null) urlState.fragment = hash;
+}
+
+/** The first call loads the link codec. */
+async function writeRunToUrl(
+  runAccess: RunAccess,
+  urlState: UrlState,
+  how: 'push' | 'replace',
+  withPosition: boolean,
+): Promise<void> {
+  const writeId = ++urlState.writeId;
+  const fragment = await runAccess.getUrlFragment(withPosition, how === 'push').catch(() => null);
+  if (fragment === null || writeId !== urlState.writeId || pageStore.getState().loadError !== null) return;
+  urlState.fragment = fragment;
+  writeFragment(how, fragment);
+}
+
+/** Browsers throw when the history is updated too often. A later write makes up for it. */
+function writeFragment(how: 'push' | 'replace', fragment: string): void {
+  try {
+    if (how === 'push') window.history.pushState(null, '', fragment);
+    else window.history.replaceState(null, '', fragment);
+  } catch {
+    // The run is still in memory, and the next edit writes the URL again.
+  }
+}
+
+/**
+ * Sets `data-moving` on the first frame in which the playhead moves. The size budget counts
+ * everything loaded up to that point.
+ */
+function markFirstMovingFrame(frames: FrameLoop, session: Session, onMoved: () => void): void {
+  const root = document.documentElement;
+  let firstUs: number | null = null;
+  const unsubscribe = frames.on('after', () => {
+    firstUs ??= session.playhead.us;
+    if (session.playhead.us === firstUs && !prefersReducedMotion()) return;
+    root.dataset['moving'] = 'true';
+    unsubscribe();
+    onMoved();
+  });
+}

@@ -1,0 +1,188 @@
+/** The embedded view: cluster, caption, leader bar, Play button and a link to the full app. */
+import { ExternalLink, Pause, Play, SkipBack, SkipForward } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { Problem } from '../../../scenario/types';
+import { AppContext, useApp, useSessionTick } from '../../state/context/app';
+import { Announcer } from '../../components/Announcer';
+import { useCaption, useHighlightCaptionNodes } from '../../features/caption/useCaption';
+import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
+import { Button } from '../../components/Button';
+import { Tooltips } from '../../components/Tooltips';
+import { formatTime } from '../../../i18n/format';
+import { GlossaryCardHost } from '../../features/glossary/GlossaryCardHost';
+import { GlossaryText } from '../../features/glossary/GlossaryText';
+import { StageTextAlternative } from '../../features/stage/StageTextAlternative';
+import { useCaptionHighlight } from '../../features/stage/useCaptionHighlight';
+import { useStage } from '../../features/stage/useStage';
+import { StageLegend } from '../../features/stage/StageLegend';
+import { LeaderBarScrubber } from '../../features/leader-bar/LeaderBar';
+import type { EmbeddedApp } from './embeddedApp';
+
+interface Props {
+  readonly embedded: EmbeddedApp;
+  /** Whether to show the leader bar and the step buttons. */
+  readonly controls: boolean;
+  /** Whether the link was created by a different version of Conclave. */
+  readonly isOtherVersion: boolean;
+}
+
+export function EmbedPage({ embedded, controls, isOtherVersion }: Props): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <AppContext value={embedded.app}>
+      <main className="frame">
+        <EmbedTitle />
+        <div className="frame__stage">
+          <SectionBoundary name="stage" fallbackContent={<StageTextAlternative visible />}>
+            <ReadOnlyStage />
+            <StageTextAlternative />
+          </SectionBoundary>
+        </div>
+        <SectionBoundary name="caption">
+          <EmbedCaption />
+        </SectionBoundary>
+        {controls && (
+          <SectionBoundary name="strip">
+            <LeaderBarScrubber />
+          </SectionBoundary>
+        )}
+        <section className="frame__bar" aria-label={t('app.time')}>
+          <SectionBoundary name="transport">
+            <PlaybackButtons steps={controls} />
+            <FullPageLink link={embedded.link} />
+          </SectionBoundary>
+        </section>
+        {isOtherVersion && <p className="frame__warning">{t('frame.otherVersion')}</p>}
+      </main>
+      <ErrorBoundary fallback={() => null}>
+        <Tooltips />
+      </ErrorBoundary>
+    </AppContext>
+  );
+}
+
+/** Gives the embedded page a title for screen readers. */
+function EmbedTitle(): ReactNode {
+  const { session, algorithms } = useApp();
+  const { name, algorithm } = session.scenario;
+  const title = name ?? algorithms.find(({ id }) => id === algorithm)?.name;
+  return (
+    <>
+      <title>{title}</title>
+      <h1 className="visually-hidden">{title}</h1>
+    </>
+  );
+}
+
+/** A non-interactive cluster view. Screen readers get the text alternative instead. */
+function ReadOnlyStage(): ReactNode {
+  const svg = useRef<SVGSVGElement>(null);
+  const stage = useStage(svg);
+  useCaptionHighlight(svg, stage);
+  return (
+    <div className="stage">
+      <div className="stage-frame">
+        <svg ref={svg} aria-hidden="true" />
+      </div>
+      <StageLegend told={stage.told} words={stage.words} />
+    </div>
+  );
+}
+
+function EmbedCaption(): ReactNode {
+  const { stores } = useApp();
+  const playing = useStore(stores.player, (state) => state.playing);
+  const caption = useCaption();
+  useHighlightCaptionNodes(caption);
+  const { text, when, aloud } = caption;
+  return (
+    <div className="caption frame__caption" tabIndex={-1} data-terms>
+      <p dir="auto" className="caption__text" data-caption>
+        {when !== '' && (
+          <span className="caption__when mono">
+            <bdi>{when}</bdi>
+          </span>
+        )}
+        <GlossaryText key={text} text={text} />
+      </p>
+      <Announcer text={aloud ? text : null} playing={playing} />
+      <GlossaryCardHost />
+    </div>
+  );
+}
+
+function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session, stores, controls } = useApp();
+  const playing = useStore(stores.player, (state) => state.playing);
+  useSessionTick();
+  return (
+    <>
+      <Button
+        className="button--strong button--play"
+        label={t(playing ? 'time.pause' : 'time.play')}
+        icon={playing ? Pause : Play}
+        onPress={controls.toggle}
+      />
+      {steps && (
+        <>
+          <Button label={t('frame.back')} icon={SkipBack} onPress={controls.beatBack} />
+          <Button label={t('frame.on')} icon={SkipForward} onPress={controls.beatForward} />
+          <span className="frame__clock mono">{formatTime(session.playhead.us, i18n.language)}</span>
+        </>
+      )}
+    </>
+  );
+}
+
+/** The full app is in the same folder. Naming `index.html` explicitly works on every host. */
+const getFullPageUrl = (link: string): string => new URL(`./index.html${link}`, location.href).href;
+
+/**
+ * Keeps `href` up to date at all times, so that the link can be copied when a sandboxed iframe
+ * cannot open it.
+ */
+function FullPageLink({ link }: Pick<EmbeddedApp, 'link'>): ReactNode {
+  const { t } = useTranslation();
+  const { controls } = useApp();
+  useSessionTick();
+  return (
+    <a
+      className="frame__whole"
+      href={getFullPageUrl(link())}
+      target="_blank"
+      rel="noopener"
+      data-tip={t('frame.wholeTip')}
+      onClick={(event) => {
+        controls.pause();
+        event.currentTarget.href = getFullPageUrl(link());
+      }}
+    >
+      {t('frame.whole')}
+      <ExternalLink size={16} aria-hidden />
+    </a>
+  );
+}
+
+/** Lists the problems with the embed URL and how to fix them. */
+export function EmbedErrorPage({ problems }: { readonly problems: readonly Problem[] }): ReactNode {
+  const { t } = useTranslation();
+  const title = t('frame.trouble');
+  return (
+    <main className="trouble" role="alert">
+      <title>{title}</title>
+      <h1 dir="auto">{title}</h1>
+      <ul className="trouble__list">
+        {problems.map(({ path, problem, hint }) => (
+          <li key={`${path} ${problem}`}>
+            <p className="trouble__what">{problem}</p>
+            {hint !== '' && <p>{hint}</p>}
+          </li>
+        ))}
+      </ul>
+    </main>
+  );
+}

@@ -1,0 +1,61 @@
+/**
+ * Components that load on first use and are prefetched once the page is idle. A failed load is
+ * retried on the next use and does not affect the run.
+ */
+import type { App } from '../state/context/app';
+import { loadLinkCodec } from '../state/persistence/createRunAccess';
+import { loadLessonEditor } from '../features/lesson-editor/openEditor';
+import { loadComparisonPage } from '../features/compare/comparisonLauncher';
+import { createLazyComponent } from '../components/lazyComponent';
+import { loadLessonPlayer } from '../features/lesson/lessonLauncher';
+import { loadPresentationMode } from '../features/present/presentationLauncher';
+import { prefetchChunks } from '../lib/staleChunks';
+import { loadPlaybackDialog } from '../features/playback/PlaybackBar';
+import { loadActMenu } from '../features/stage/Stage';
+
+const loaders = {
+  menu: loadActMenu,
+  panels: () => import('../features/inspector/InspectorPanels'),
+  timeline: () => import('../features/timeline/Timeline'),
+  dialogs: () => import('./Dialogs'),
+  time: loadPlaybackDialog,
+  link: loadLinkCodec,
+  present: loadPresentationMode,
+  lesson: loadLessonPlayer,
+  writing: loadLessonEditor,
+  compare: loadComparisonPage,
+  atRest: () => import('./idleSetup'),
+  export: () => import('../features/export/ExportDialog'),
+  charts: () => import('../features/export/exportCharts'),
+  answers: () => import('../features/grading/GradingDialog'),
+};
+
+/** The speaker notes window is a separate page. */
+export const loadSpeakerNotesPage = () => import('../features/present/PresenterNotesPage');
+
+export const Timeline = createLazyComponent(async () => (await loaders.timeline()).Timeline);
+export const Panels = createLazyComponent(async () => (await loaders.panels()).InspectorPanels);
+export const Dialogs = createLazyComponent(async () => (await loaders.dialogs()).Dialogs);
+export const PresentBar = createLazyComponent(async () => (await loaders.present()).PresentationToolbar);
+export const LessonDock = createLazyComponent(async () => (await loaders.lesson()).LessonDock);
+export const WritingDock = createLazyComponent(async () => (await loaders.writing()).LessonEditorDock);
+export const SideBySide = createLazyComponent(async () => (await loaders.compare()).ComparisonPage);
+export const GuaranteesDialog = createLazyComponent(async () => (await loaders.compare()).GuaranteesDialog);
+export const AnswersDialog = createLazyComponent(async () => (await loaders.answers()).GradingDialog);
+export const ExportDialog = createLazyComponent(async () => (await loaders.export()).ExportDialog);
+
+/** Prefetches all lazy modules when the browser is idle. */
+export function prefetchWhenIdle(app: App): void {
+  const fetchAll = async (): Promise<void> => {
+    await prefetchChunks(Object.values(loaders));
+    // If this fails, the next page load tries again.
+    const idleSetup = await loaders.atRest().catch(() => null);
+    await idleSetup?.setUpPrintingAndOffline(app);
+  };
+  const startPrefetch = (): void => void fetchAll();
+  const waitForIdle = (): void => {
+    if ('requestIdleCallback' in window) window.requestIdleCallback(startPrefetch, { timeout: 5000 });
+    else setTimeout(startPrefetch, 2000);
+  };
+  setTimeout(waitForIdle, 1500);
+}

@@ -1,0 +1,110 @@
+/** Titles, positions and links that release 0.1.0 stored. The links were created by that release: never regenerate them. */
+import { expect, it } from 'vitest';
+import { loadScenarioDocument, loadScenarioLink } from '../../scenario/loadScenario';
+import { findVersionWarning } from '../../scenario/versionWarning';
+import { withVersions } from '../../scenario/versions';
+import { createSession } from '../../session/createSession';
+import { findLessonByTitle, findTaskByTitle } from '../../lessons/formerTitles';
+import { startGrading, findAnsweredLessonTitle } from '../../lessons/grading';
+import { loadLessonCatalog } from '../../lessons/lessonCatalog';
+import { readSolutions } from '../../lessons/solutions';
+import { parseLessonProgress } from '../state/stores/lessonProgress';
+import { parseDraft } from '../features/lesson-editor/draft';
+
+const lessons = await loadLessonCatalog();
+
+/** Lesson ID, lesson title, scene index (as in stored progress) and task title. */
+const TASKS = [
+  ['course/1-start-here', 'Start here: one leader, and what can go wrong', 4, 'Crash the leader'],
+  ['course/1-start-here', 'Start here: one leader, and what can go wrong', 6, 'Who is missing?'],
+  ['course/1-start-here', 'Start here: one leader, and what can go wrong', 8, 'Tear it yourself'],
+  ['course/3-the-herd', 'The herd: one dies, and everybody wakes up', 3, 'A quiet end'],
+  [
+    'course/4-reads-from-an-old-leader',
+    'Reads from an old leader',
+    4,
+    'Make a user read an old value',
+  ],
+  ['course/5-what-a-leader-costs', 'What a leader costs', 3, 'Get rid of it'],
+  ['raft', 'Raft: whoever a majority votes for leads', 4, 'Make n4 the leader'],
+  ['bully', 'Bully: the highest number that answers leads', 3, 'Let n3 lead'],
+  ['ring', 'Ring: the number that comes all the way round leads', 3, 'Close the ring'],
+  ['paxos', 'Paxos: a majority promises, then a majority accepts', 4, 'End the duel'],
+  [
+    'zookeeper-fle',
+    'ZooKeeper FLE: the longest log wins, then the highest number',
+    4,
+    'Let n3 lead',
+  ],
+  ['zookeeper', 'ZooKeeper: whoever stands first in the queue leads', 3, 'A polite leader'],
+  ['chubby', 'Chubby: a majority lends the lead for a few seconds', 3, 'Two masters'],
+  ['consul', 'Consul: whoever holds the lock leads', 3, 'Give it back'],
+  ['kubernetes', 'Kubernetes Lease: whoever keeps its name in the record leads', 3, 'Two at once'],
+  ['etcd', 'etcd: whoever holds the oldest key leads', 3, 'Third in the queue'],
+] as const;
+
+/** An answer to "Tear it yourself" without any action. */
+const UNSOLVED_ANSWER =
+  '#s=VY7BbsMgDIZfBfmcQ0KbteG4-07bC5jEBDRqJKCNqijvPrOeysn68ff536HMxJhDArPDA4zuAOOacqj-BgYyugodcFqogBk7KESL5KOEgUMNGBsYCRfKkvMJjg7uXEP8EuCjlycB1rZFD2IZhv7ai8lj8UKcrZ711U5uoqE_XSbnhssZnSUahlH3U_PdxP4v4DWwTO8ldTvAZWsFdqhYfkX7Q5hVqOqZ7rlQdNI3UimJ5e-7Yq7KUyajEpN6te8U8qI2j1XNyGpNasuJVwHtU6DPZOE4_gA';
+const SOLVED_BULLY_ANSWER =
+  '#s=jZCxboQwDIZfBXnOAMdxFLZ2bp-g6mCwgaghSEm4E0K8e-1rO9x2mSLb3-_f_w6xZ4_BLtDucIX2ZADduASbphla6FbnNjDgF-IIbWUgMpM0Ci1yui3hW0lih9uHTBT5YcB6myw6bThG4iCAr0A6_TLP6EkGP3fApMQpzw3IwtF6GZukK9IkfqAPGKe_5f8KDxQOSbWLJ_kzHF8GVp-sU4lLLk88YVKjfGUvn7JujIgI18KlpvplqJGQKhqo6TkfhqbiE5XEeC70oFnOu-Ne9svvMb9C5X28qcsdEkYJC945Zb7MNBkx5zjGRZ2_adRtlibOJjtOHGVqnTsOUsKU_crEOxaF6zZhXgnhOH4A';
+/** In `bully/lowest-notices`, the new leader is crashed right after the timeout that elects it. */
+const CRASH_AFTER_TIMEOUT =
+  '#s=bVLBboMwDP2VyOeoKl2hwD_s1tu0g0lMiQbORgKoqvj3Oajtetglil6e_fyec4NgiHF0HuobzFAfNDAOBDWcO1K9XyhExT46Q6FWUbDFjwIZDAQasL_40cVukIJm6vurYOwtBahzDYHIykMmoGMXHfZJpSe0NArOOawajB8GZCsVHzfA-C6X436vwcpIYEYM3b3no-LByp-s6AbyU3zhZa-802FXVqUM28akm2mQmS-OhdiJspT9p3Ufc_0UH51rt1Yi-O0dx2Rj6Sh1CIRRXP5JH1MsSenpJOB1e1CppaTIvvH2qrDxMykXlQsKezfTTp07jCp6_6WyvfqZJHvnOWhVKOSw0ChEtupNTvYTGxqIY9jBKjHiNhTNgsgWKy3WxI1shbLKVm2LZVGUBZmywXZ_xNxUVBWnQ5lWMIjTrZolFbnJJ3hZbLauvw';
+
+it.each(TASKS)(
+  '%s: finds the lesson "%s" and its task at scene %i',
+  async (id, title, index, task) => {
+    const entry = findLessonByTitle(lessons, title);
+    expect(entry?.id).toBe(id);
+    const lesson = await entry!.load();
+    expect(lesson.scenes.indexOf(findTaskByTitle(lesson.scenes, task)!)).toBe(index);
+    const solutions = readSolutions({ [task]: [] }, lesson);
+    expect(solutions.ok && [...solutions.value.keys()]).toEqual([
+      lesson.scenes[index]?.scene.title,
+    ]);
+  },
+);
+
+it.each([
+  { link: UNSOLVED_ANSWER, index: 8, solved: false },
+  { link: SOLVED_BULLY_ANSWER, index: 3, solved: true },
+])('grades an answer to a renamed task (solved: $solved)', async ({ link, index, solved }) => {
+  const lesson = await findLessonByTitle(lessons, findAnsweredLessonTitle(link))!.load();
+  const grading = startGrading(lesson, link);
+  while (!grading.advance());
+  expect(grading.answers).toMatchObject([{ task: lesson.scenes[index]?.scene.title, solved }]);
+});
+
+it('keeps an action behind the Bully timeout that it followed', async () => {
+  const loaded = await loadScenarioLink(CRASH_AFTER_TIMEOUT);
+  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+  const { scenario, algorithm, at, made, saved } = loaded.value;
+  const session = createSession(scenario, algorithm, at?.event, () => []);
+  expect(session.commands.at(-1)?.outcome).toMatchObject({
+    effect: 'done',
+    targets: ['n4'],
+    event: session.playhead.event - 1,
+  });
+  expect(session.reigns).toHaveLength(2);
+  expect(findVersionWarning(loaded.value)?.problem).toContain('older version');
+
+  const file = await loadScenarioDocument(withVersions(saved!.scenario, made!), 'file');
+  expect(file.ok && file.value.scenario).toEqual(scenario);
+});
+
+it('reads stored progress and a stored draft', () => {
+  const [place] = parseLessonProgress('[{"id":"course/1-start-here","at":8,"of":18,"tried":{"0":true}}]');
+  const { scenes = [] } = lessons.find(({ id }) => id === place?.id) ?? {};
+  expect(scenes[place!.at]?.task).toBeDefined();
+  expect(place?.tried).toEqual({ 0: true });
+  expect(scenes[0]?.ask).toBeDefined();
+
+  const draft = parseDraft(
+    '{"keys":["a"],"lesson":{"v":1,"title":"Week 3","scenes":[{"title":"Crash","scenario":"bully/leader-crashes"}]}}',
+  );
+  expect(draft).toEqual({
+    title: 'Week 3',
+    scenes: [{ key: 'a', title: 'Crash', scenario: 'bully/leader-crashes' }],
+  });
+});

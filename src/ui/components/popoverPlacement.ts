@@ -1,0 +1,61 @@
+/**
+ * Positions a menu or card next to its anchor. It moves again only if it would overflow the cluster
+ * view or cover the anchor. On narrow screens, CSS docks it at the bottom instead.
+ */
+import type { RefObject } from 'react';
+import { useLayoutEffect, useRef } from 'react';
+import type { PopoverAnchor } from '../../scene/popoverPlacement';
+import { isPopoverPositionValid, placePopover, placeScrollablePopover } from '../../scene/popoverPlacement';
+import type { Point, Scene } from '../../scene/types';
+
+/**
+ * Below this width, a popover becomes a bottom sheet. Must match the breakpoint in the stylesheets.
+ */
+export const BOTTOM_SHEET_BREAKPOINT_PX = 640;
+/** The tabs take this space at the right edge of the cluster view unless a panel covers them. */
+const EDGE_TABS_WIDTH_PX = 44;
+
+/** Returns the width that is not covered by the panel or the edge tabs. */
+export function getAvailableWidth(scene: Scene, width: number): number {
+  return width === scene.width && window.innerWidth >= BOTTOM_SHEET_BREAKPOINT_PX ? width - EDGE_TABS_WIDTH_PX : width;
+}
+
+export interface PopoverPlacementOptions {
+  readonly scene: () => Scene | null;
+  /** The width of the cluster view, minus any open panel. */
+  readonly width: number;
+  /** Must change whenever the anchor changes. */
+  readonly anchorKey: string;
+  /** Must change whenever the popover's size changes. */
+  readonly contentKey: string;
+  readonly getAnchor: (scene: Scene) => PopoverAnchor;
+  /** Whether the popover may shrink and scroll in order to fit next to its anchor. */
+  readonly canScroll: boolean;
+}
+
+export function usePopoverPlacement(box: RefObject<HTMLElement | null>, props: PopoverPlacementOptions): void {
+  const { scene, width, anchorKey, contentKey, getAnchor, canScroll } = props;
+  const placed = useRef<{ readonly subject: string; readonly at: Point } | null>(null);
+  useLayoutEffect(() => {
+    const [element, currentScene] = [box.current, scene()];
+    if (element === null || currentScene === null || anchorKey === '') return;
+    element.style.visibility = 'visible';
+    const isBottomSheet = window.innerWidth < BOTTOM_SHEET_BREAKPOINT_PX;
+    element.style.left = '';
+    element.style.top = '';
+    element.style.maxHeight = '';
+    if (isBottomSheet) return;
+    const size = { w: element.offsetWidth, h: element.offsetHeight };
+    const bounds = { width: getAvailableWidth(currentScene, width), height: currentScene.height };
+    const anchor = getAnchor(currentScene);
+    const last = placed.current?.subject === anchorKey ? placed.current.at : null;
+    const canStay = last !== null && isPopoverPositionValid(anchor, { ...last, ...size }, bounds);
+    const findPosition = canScroll ? placeScrollablePopover : placePopover;
+    const at = canStay ? { ...last, h: size.h } : { h: size.h, ...findPosition(currentScene, anchor, size, bounds) };
+    placed.current = { subject: anchorKey, at };
+    element.style.left = `${at.x}px`;
+    element.style.top = `${at.y}px`;
+    if (at.h < size.h) element.style.maxHeight = `${at.h}px`;
+    // oxlint-disable-next-line react/exhaustive-deps -- asked anew with each of the others
+  }, [box, scene, width, anchorKey, contentKey, canScroll]);
+}

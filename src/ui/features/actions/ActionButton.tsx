@@ -1,0 +1,41 @@
+/**
+ * A button for a page action. Its label, icon, shortcut, disabled reason and handler come from the
+ * action's definition.
+ */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PageActionId } from '../../state/actions/pageActions';
+import { getPageAction, getActionShortcut } from '../../state/actions/pageActions';
+import { useApp, useSessionTick } from '../../state/context/app';
+import type { ButtonProps } from '../../components/Button';
+import { Button } from '../../components/Button';
+
+interface Props extends Partial<ButtonProps> {
+  readonly action: PageActionId;
+  /** Shows the label beside the icon. */
+  readonly showLabel?: boolean;
+  /** Omits the shortcut hint, for places where shortcuts are inactive. */
+  readonly hideShortcut?: boolean;
+}
+
+/** Explicit props override the action's defaults. */
+export function ActionButton({ action: id, showLabel, hideShortcut, ...overrides }: Props): ReactNode {
+  const { t, i18n } = useTranslation();
+  const app = useApp();
+  useSessionTick();
+  const { icon, blocked, go, keys } = getPageAction(id);
+  const blockedReason = blocked?.(app) ?? null;
+  const label = overrides.label ?? t(`button.${id}`);
+  return (
+    <Button
+      {...(icon !== undefined && { icon })}
+      {...(showLabel === true && { children: label })}
+      {...(hideShortcut !== true && keys.length > 0 && { shortcut: getActionShortcut(id) })}
+      disabledReason={blockedReason === null ? null : t(blockedReason)}
+      {...(i18n.exists(`word.${id}`) && { iconLabel: t(`word.${id}`) })}
+      onPress={() => go(app, '')}
+      {...overrides}
+      label={label}
+    />
+  );
+}

@@ -1,0 +1,123 @@
+/**
+ * The context menu of actions for a node or link. An action's choices replace the list in place.
+ * Right and Enter open them, and Left and Escape go back. On narrow screens the menu docks at the
+ * bottom to keep the stage visible.
+ */
+import type { KeyboardEvent, ReactNode } from 'react';
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { PopoverAnchor } from '../../../scene/popoverPlacement';
+import { createLinkAnchor, createNodeAnchor, createPointAnchor } from '../../../scene/popoverPlacement';
+import type { Point, Scene } from '../../../scene/types';
+import type { ActionTarget } from '../../state/stores/actionMenuStore';
+import { openActionMenu } from '../../state/stores/actionMenuStore';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { LinkStatus } from './LinkStatus';
+import type { ActionChoice } from '../../state/actions/action';
+import { getActionIcon, getAvailableActions } from '../../state/actions/clusterActions';
+import { runMenuChoice } from '../../state/actions/runMenuChoice';
+import { ActionMenuItems, ActionMenuTitle } from './menuItems';
+import { Menu } from '../../components/Menu';
+import { usePopoverPlacement } from '../../components/popoverPlacement';
+import { useActionLabels } from './useActionLabels';
+import './actions.css';
+
+export interface ActionMenuProps {
+  readonly scene: () => Scene | null;
+  /** Available width: the stage minus any open panel. */
+  readonly width: number;
+  /** Closes the menu and restores the previous focus. */
+  readonly onClose: () => void;
+}
+
+function getAnchor(scene: Scene, subject: ActionTarget, at: Point | null): PopoverAnchor {
+  switch (subject.of) {
+    case 'node':
+      return createNodeAnchor(scene, subject.node);
+    case 'link':
+      return createLinkAnchor(scene, subject.from, subject.to, at);
+    case 'message':
+    case 'network':
+      return createPointAnchor(at ?? scene.table);
+  }
+}
+
+function focusAdjacentItem(item: HTMLElement, offset: 1 | -1): void {
+  const items = [...item.closest('[role=menu]')!.querySelectorAll<HTMLElement>('[role=menuitem]')];
+  items.at((items.indexOf(item) + offset) % items.length)?.focus();
+}
+
+export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const { subject, act, byKey, at } = useStore(app.stores.acts);
+  const labels = useActionLabels();
+  const box = useRef<HTMLDivElement>(null);
+  const usedKeyboard = useRef(byKey);
+  // What the DOM shows, which is one render behind the store.
+  const [rendered, setRendered] = useState({ anchorKey: '', contentKey: '' });
+  useSessionTick();
+  const nodePositions = useStore(app.stores.view, ({ positions }) => positions);
+  const all = subject === null ? [] : getAvailableActions(app.session, nodePositions, subject, true);
+  const open = all.find((offer) => offer.act.id === act) ?? null;
+  const subjectKey = subject === null ? '' : JSON.stringify(subject);
+
+  usePopoverPlacement(box, {
+    scene,
+    width,
+    ...rendered,
+    canScroll: true,
+    getAnchor: (now) => (subject === null ? createPointAnchor(now.table) : getAnchor(now, subject, at)),
+  });
+
+  if (subject === null) return null;
+  const back = (): void => {
+    if (open === null) onClose();
+    else openActionMenu(app.stores.acts, subject, usedKeyboard.current);
+  };
+  const onLayout = (): void => {
+    const count = box.current?.querySelectorAll('[role=menuitem]').length ?? 0;
+    const inside = `${act} ${count}`;
+    if (count === 0 || (rendered.anchorKey === subjectKey && rendered.contentKey === inside)) return;
+    setRendered({ anchorKey: subjectKey, contentKey: inside });
+  };
+  // React Aria handles the vertical list. This adds the horizontal keys: between levels, and along the row of icons.
+  const onKeyDown = (event: KeyboardEvent): void => {
+    usedKeyboard.current = true;
+    const { key } = event;
+    const item = event.target as HTMLElement;
+    if (key === 'Escape' || (key === 'ArrowLeft' && open !== null)) back();
+    else if (key === 'ArrowRight' && item.matches('[aria-haspopup]')) item.click();
+    else if (key === 'ArrowRight' && item.matches('.act-menu__icon')) focusAdjacentItem(item, 1);
+    else if (key === 'ArrowLeft' && item.matches('.act-menu__icon')) focusAdjacentItem(item, -1);
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const choose = (choice: ActionChoice): void => {
+    if (!('opens' in choice)) onClose();
+    runMenuChoice(app, choice, usedKeyboard.current);
+  };
+  const icons = open === null ? all.filter((offer) => getActionIcon(offer.act) !== null) : [];
+  const title =
+    open === null
+      ? labels.subject(subject)
+      : t('menu.title', { act: labels.action(open.act), subject: labels.subject(subject) });
+  return (
+    <div ref={box} className="act-menu" onKeyDownCapture={onKeyDown} data-scrolls>
+      {icons.length === 0 && <ActionMenuTitle text={title} onBack={open === null ? null : back} />}
+      {subject.of === 'link' && open === null && <LinkStatus link={subject} />}
+      <Menu key={`${subjectKey} ${act}`} label={title} onLayout={onLayout}>
+        <ActionMenuItems
+          title={title}
+          offers={all}
+          icons={icons}
+          open={open}
+          onOpen={(offer) => openActionMenu(app.stores.acts, subject, usedKeyboard.current, offer.act.id)}
+          onSelect={choose}
+        />
+      </Menu>
+    </div>
+  );
+}

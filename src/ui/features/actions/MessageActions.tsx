@@ -1,0 +1,78 @@
+/** The message card's buttons: drop, duplicate, deliver now and delay. */
+import type { ReactNode } from 'react';
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { selectMessage } from '../../state/stores/selectionStore';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
+import type { ActionChoice } from '../../state/actions/action';
+import { getAvailableActions } from '../../state/actions/clusterActions';
+import { findFlight } from '../../state/actions/messageActions';
+import { parseDelayMs } from './linkRulesForm';
+import { useActionLabels } from './useActionLabels';
+import './actions.css';
+
+export function MessageActions({ sent }: { readonly sent: number }): ReactNode {
+  const { t } = useTranslation();
+  const { session, controls, stores } = useApp();
+  const labels = useActionLabels();
+  useSessionTick();
+  const id = useId();
+  const [typed, setTyped] = useState('50');
+  const flight = findFlight(session, sent);
+  if (flight === undefined) return <p className="message-card__ended">{t('message.ended')}</p>;
+  const all = getAvailableActions(session, stores.view.getState().positions, { of: 'message', sent }, true);
+  const choose = (choice: ActionChoice): void => {
+    if (!('deed' in choice)) return;
+    selectMessage(stores.selection, null);
+    controls.act(choice.deed);
+  };
+  const ms = parseDelayMs(typed);
+  const problem = ms === null ? (getAmbiguousNumberError(t, typed) ?? t('rules.refused.delay')) : null;
+  const delay = all.find(({ act }) => act.id === 'delayOne')?.choices[0];
+  return (
+    <div className="message-acts">
+      {all
+        .filter(({ act }) => act.id !== 'delayOne')
+        .map(({ act, choices: [choice] }) => (
+          <button
+            key={act.id}
+            type="button"
+            className="button button--outlined"
+            onClick={() => choice !== undefined && choose(choice)}
+          >
+            {labels.action(act)}
+          </button>
+        ))}
+      {delay !== undefined && 'deed' in delay && delay.deed.do === 'delay' && (
+        <form
+          className="message-acts__delay"
+          onSubmit={(event) => {
+            event.preventDefault();
+            if (ms === null || delay.deed.do !== 'delay') return;
+            choose({ ...delay, deed: { ...delay.deed, byMs: ms } });
+          }}
+        >
+          <button type="submit" className="button button--outlined">
+            {t('act.delayOne')}
+          </button>
+          <input
+            className="field"
+            inputMode="decimal"
+            aria-label={t('message.delayMs')}
+            aria-invalid={problem !== null}
+            {...(problem !== null && { 'aria-describedby': id })}
+            value={typed}
+            onChange={(event) => setTyped(event.target.value)}
+          />
+          <span>{t('unit.ms')}</span>
+          {problem !== null && (
+            <p id={id} className="rules__problem" role="alert">
+              {problem}
+            </p>
+          )}
+        </form>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,63 @@
+/** Converts network link rules to form fields, and edited fields to the rules to set. */
+import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
+import type { NetworkDelay, LinkRules } from '../../../scenario/types';
+
+export interface LinkRulesFields {
+  readonly loss: string;
+  readonly duplicate: string;
+  readonly from: string;
+  readonly to: string;
+  readonly fifo: boolean;
+}
+
+/** Holds the i18n key of a validation error. */
+export type LinkRulesError = { readonly refused: string };
+
+const MAX_DELAY_MS = 14_400_000;
+
+const toPercentText = (fraction = 0): string => String(Math.round(fraction * 100_000) / 1000);
+
+/** For a distribution, the range is from its minimum to its 99th percentile. */
+function getDelayRange(delay: NetworkDelay | undefined): readonly [number, number] {
+  if (delay === undefined) return [5, 15];
+  if (typeof delay === 'number') return [delay, delay];
+  return 'dist' in delay ? [delay.min, delay.p99] : delay;
+}
+
+export function linkRulesToFields(rules: LinkRules): LinkRulesFields {
+  const [from, to] = getDelayRange(rules.delayMs);
+  return {
+    loss: toPercentText(rules.loss),
+    duplicate: toPercentText(rules.duplicate),
+    from: String(from),
+    to: String(to),
+    fifo: rules.fifo === true,
+  };
+}
+
+/** Rounds to three decimals. Returns null if the text is not a number within the range. */
+function parseNumberInRange(text: string, min: number, max: number): number | null {
+  const value = parseTypedNumber(text) ?? NaN;
+  return value >= min && value <= max ? Math.round(value * 1000) / 1000 : null;
+}
+
+/** Returns null if the text is not a valid delay. */
+export const parseDelayMs = (text: string): number | null => parseNumberInRange(text, 0.001, MAX_DELAY_MS);
+
+/** Returns only the rules that the user changed, or a validation error. */
+export function getChangedLinkRules(before: LinkRulesFields, after: LinkRulesFields): LinkRules | LinkRulesError {
+  const loss = parseNumberInRange(after.loss, 0, 100);
+  const duplicate = parseNumberInRange(after.duplicate, 0, 100);
+  if (loss === null || duplicate === null) return { refused: 'rules.refused.percent' };
+  const from = parseDelayMs(after.from);
+  const to = parseDelayMs(after.to);
+  if (from === null || to === null) return { refused: 'rules.refused.delay' };
+  if (from > to) return { refused: 'rules.refused.order' };
+  const isDelayChanged = after.from !== before.from || after.to !== before.to;
+  return {
+    ...(after.loss !== before.loss && { loss: loss / 100 }),
+    ...(after.duplicate !== before.duplicate && { duplicate: duplicate / 100 }),
+    ...(isDelayChanged && { delayMs: from === to ? from : ([from, to] as const) }),
+    ...(after.fifo !== before.fifo && { fifo: after.fifo }),
+  };
+}

@@ -1,0 +1,57 @@
+/** Labels for actions, their choices and their targets. */
+import type { TFunction } from 'i18next';
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { RunView } from '../../../session/types';
+import type { ActionTarget } from '../../state/stores/actionMenuStore';
+import { useApp } from '../../state/context/app';
+import type { AnyAction, TranslatableText } from '../../state/actions/action';
+import { actionTexts } from '../../../i18n/en/actions';
+import { addPageTexts, getAlgorithmNamespace } from '../../../i18n/translations';
+
+addPageTexts(actionTexts);
+
+export interface ActionLabels {
+  readonly action: (act: AnyAction) => string;
+  readonly choice: (words: TranslatableText) => string;
+  readonly subject: (subject: ActionTarget) => string;
+}
+
+/** Values that start with `@` are keys into the algorithm's texts, as in narration. */
+function createActionLabels(t: TFunction, session: RunView): ActionLabels {
+  const resolveValues = ({ values = {} }: TranslatableText): { readonly [name: string]: string | number } =>
+    Object.fromEntries(
+      Object.entries(values).map(([name, value]) => [
+        name,
+        typeof value === 'string' && value.startsWith('@')
+          ? t(value.slice(1), { ns: getAlgorithmNamespace(session.algorithm) })
+          : value,
+      ]),
+    );
+  return {
+    action: ({ labelKey }) => t(labelKey),
+    choice: (words) => t(words.key, resolveValues(words)),
+    subject: (subject) => {
+      switch (subject.of) {
+        case 'node':
+          return t(`subject.${subject.role ?? 'node'}`, { node: subject.node });
+        case 'link':
+          return t('subject.link', { from: subject.from, to: subject.to });
+        case 'message': {
+          const { trace } = session;
+          if (subject.sent >= trace.sends) return '';
+          const { type, from, to } = trace.sent(subject.sent);
+          return t('subject.message', { type, from, to });
+        }
+        case 'network':
+          return t('subject.network');
+      }
+    },
+  };
+}
+
+export function useActionLabels(): ActionLabels {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  return useMemo(() => createActionLabels(t, session), [t, session]);
+}

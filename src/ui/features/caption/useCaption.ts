@@ -1,0 +1,97 @@
+/** Computes the caption's current text, which `Caption` renders. */
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { NodeId, Phrase } from '../../../engine/protocol';
+import type { DeadEnd } from '../../../narration/deadEnd';
+import { findDeadEnd } from '../../../narration/deadEnd';
+import { getCurrentCaption, formatCaptionText } from '../../../narration/currentCaption';
+import type { RunView } from '../../../session/types';
+import { pageStore } from '../../state/stores/pageStore';
+import { setCaptionNodes } from '../../state/stores/viewStore';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { formatTime } from '../../../i18n/format';
+import { isAwaitingAnswer, isNarratedScene } from '../../state/stores/lessonStore';
+import { isLandscapePhone, isSmallPage } from '../../lib/pageWidth';
+import { usePhraseFormatter } from '../../lib/phrases';
+import { useBreakpointMessage } from './useBreakpointMessage';
+
+/**
+ * The number of characters that fit on two lines beside the next-step button, or three lines on a
+ * phone. Measured with the widest text.
+ */
+const MAX_CHARS = 176;
+const MAX_CHARS_NARROW = 116;
+/** On a phone in landscape, the timeline takes most of the width. */
+const MAX_CHARS_BESIDE_TIMELINE = 68;
+
+export interface CaptionContent {
+  readonly text: string;
+  readonly when: string;
+  readonly end: DeadEnd | null;
+  /** The node that the sentence is about, if any. */
+  readonly node: NodeId | null;
+  /** True for key events, manual steps and dead ends. False for status updates during playback. */
+  readonly aloud: boolean;
+}
+
+/** Updates on every tick. `maxChars` lowers the length limit where space is tight. */
+export function useCaption(maxChars = Infinity): CaptionContent {
+  const { session, stores } = useApp();
+  const { t, i18n } = useTranslation();
+  const playing = useStore(stores.player, (state) => state.playing);
+  const pace = useStore(stores.player, (state) => state.pace);
+  const say = usePhraseFormatter(session.algorithm);
+  useSessionTick();
+  const isChoicePanelOpen = useStore(stores.view, ({ panel }) => panel === 'choosing');
+  const present = useStore(pageStore, (state) => state.present);
+  const timeline = useStore(stores.view, (state) => state.timeline);
+  const stopped = useBreakpointMessage();
+  const isNarratedByLesson = useStore(stores.lesson, isNarratedScene);
+  const isQuestionOpen = useStore(stores.lesson, ({ active }) => active !== null && isAwaitingAnswer(active));
+  const stuck = isNarratedByLesson ? null : findDeadEnd(session);
+  // While the user picks the next event, describe the result of each choice instead of repeating
+  // that time is held.
+  const end = isChoicePanelOpen && stuck?.remedy === 'unhold' && session.playhead.event > 0 ? null : stuck;
+  const silent = { when: '', end, node: null, aloud: true };
+  // Describing the current state would give away the answer to the lesson's question.
+  if (isQuestionOpen) return { ...silent, text: '', end: null };
+  if (end !== null) {
+    const when = formatTime(session.playhead.us, i18n.language);
+    return { ...silent, text: `${stopped} ${say(end.phrase)}`.trim(), when };
+  }
+  const caption = getCurrentCaption(session, playing, pace);
+  if (caption === null) return { ...silent, text: t('caption.start') };
+  const { us, beat: keyEvent, phrase } = caption;
+  const isNarrow = present || isSmallPage();
+  const layoutLimit = timeline && isLandscapePhone() ? MAX_CHARS_BESIDE_TIMELINE : isNarrow ? MAX_CHARS_NARROW : MAX_CHARS;
+  const availableChars = Math.min(maxChars, layoutLimit) - stopped.length;
+  return {
+    text: `${stopped} ${formatCaptionText(session, caption, say, availableChars)}`.trim(),
+    when: us === null ? '' : formatTime(us, i18n.language),
+    end: null,
+    node: findSubjectNode(session, phrase),
+    aloud: !playing || keyEvent !== null,
+  };
+}
+
+function findSubjectNode({ world }: RunView, { values }: Phrase): NodeId | null {
+  const node = values?.['node'] ?? values?.['to'];
+  return typeof node === 'string' && world.ids.includes(node) ? node : null;
+}
+
+/**
+ * Highlights the caption's subject node on the stage, and shows the label of every node that the
+ * caption mentions.
+ */
+export function useHighlightCaptionNodes(content: CaptionContent): void {
+  const { session, stores } = useApp();
+  useEffect(() => stores.view.setState({ spot: content.node }), [stores, content.node]);
+  useEffect(() => {
+    const tokens = new Set(content.text.split(/[^\p{L}\p{N}_-]+/u));
+    setCaptionNodes(
+      stores.view,
+      session.world.ids.filter((id) => tokens.has(id)),
+    );
+  }, [session, stores, content.text]);
+}

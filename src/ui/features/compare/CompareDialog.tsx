@@ -1,0 +1,191 @@
+/**
+ * Asks what to compare the open run with. It preselects a common choice and allows up to two
+ * additional clusters.
+ */
+import { Plus, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { Algorithm } from '../../../engine/protocol';
+import { MAX_COMPARED_CLUSTERS } from '../../../scenario/limits';
+import type { Problem, Scenario } from '../../../scenario/types';
+import { notify } from '../../state/stores/noticeStore';
+import { useApp } from '../../state/context/app';
+import { comparisonStore } from '../../state/context/comparisonStore';
+import { loadComparisonPage } from './comparisonLauncher';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+import { Button } from '../../components/Button';
+import { ParamField } from '../settings/ParamField';
+import { useParamFormatter } from '../settings/useParamFormatter';
+import { useSettingsOptions } from '../settings/useSettingsForm';
+import type { ComparisonChoice } from './comparisonChoices';
+import { getScenarioVariantPresentation, createParamChoice, buildComparisonScenario, getDefaultComparisonChoice } from './comparisonChoices';
+import './compare.css';
+
+export function CompareDialog(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const own = useStore(comparisonStore, ({ now }) => now?.own) ?? app;
+  const offered = useSettingsOptions(own.session.scenario.algorithm);
+  const isLesson = useStore(own.stores.lesson, ({ active }) => active !== null);
+  if (isLesson) return <p>{t('compare.inLesson')}</p>;
+  if (offered === null) return <p>{t('setup.loading')}</p>;
+  if (offered === 'failed') return <p role="alert">{t('setup.failed')}</p>;
+  return <CompareForm own={own} whole={offered.baseAlgorithm} />;
+}
+
+interface FormProps {
+  readonly own: ReturnType<typeof useApp>;
+  /** The current algorithm, with all its variants. */
+  readonly whole: Algorithm;
+}
+
+function CompareForm({ own, whole }: FormProps): ReactNode {
+  const { t } = useTranslation();
+  const { algorithms } = own;
+  const run = own.session.scenario;
+  const [choices, setChoices] = useState<readonly ComparisonChoice[]>([getDefaultComparisonChoice(run.algorithm)]);
+  const results = choices.map((pick) => buildComparisonScenario(pick, run, whole));
+  const scenarios = results.flatMap((result) => (result.ok ? [result.value] : []));
+  const isReady = scenarios.length === choices.length;
+  const nameOf = (id: string): string => algorithms.find((one) => one.id === id)?.name ?? id;
+  const names = choices.map((pick) =>
+    pick.of === 'algorithm' ? nameOf(pick.id) : t(`compare.other.${pick.of}`, { name: pick.id }),
+  );
+  const submitLabel = t('compare.go', { run: nameOf(run.algorithm), names });
+  const third = getDefaultComparisonChoice(
+    run.algorithm,
+    choices.map(({ id }) => id),
+  );
+  return (
+    <form
+      className="setup compare-form"
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (!isReady) return;
+        closeDialogAndFocusCaption();
+        void startComparison(own, scenarios);
+      }}
+    >
+      <p className="dialog__intro">{t('compare.intro')}</p>
+      {choices.map((pick, index) => {
+        const result = results[index];
+        return (
+          <ComparisonChoiceField
+            // Including the count in the key remounts the rows, so that the second keeps its own
+            // values when the first is removed.
+            key={`${index} of ${choices.length}`}
+            {...{ own, whole, pick }}
+            problem={result?.ok === false ? (result.problems[0] ?? null) : null}
+            onPick={(next) => setChoices(choices.map((one, at) => (at === index ? next : one)))}
+            onRemove={choices.length > 1 ? () => setChoices(choices.filter((_, at) => at !== index)) : null}
+          />
+        );
+      })}
+      {choices.length < MAX_COMPARED_CLUSTERS - 1 && (
+        <Button
+          className="button--outlined"
+          label={t('compare.third')}
+          icon={Plus}
+          iconSize={18}
+          onPress={() => setChoices([...choices, third])}
+        >
+          {t('compare.third')}
+        </Button>
+      )}
+      <Button
+        className="button--strong"
+        label={submitLabel}
+        disabledReason={isReady ? null : t('compare.notReady')}
+        submits
+        onPress={() => undefined}
+      >
+        {submitLabel}
+      </Button>
+    </form>
+  );
+}
+
+async function startComparison(own: FormProps['own'], scenarios: readonly Scenario[]): Promise<void> {
+  try {
+    await (await loadComparisonPage()).startComparison(own, scenarios);
+  } catch {
+    notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+  }
+}
+
+interface ComparisonChoiceFieldProps extends FormProps {
+  readonly pick: ComparisonChoice;
+  readonly problem: Problem | null;
+  readonly onPick: (pick: ComparisonChoice) => void;
+  /** Null if this is the only choice, which cannot be removed. */
+  readonly onRemove: (() => void) | null;
+}
+
+function ComparisonChoiceField({ own, whole, pick, problem, onPick, onRemove }: ComparisonChoiceFieldProps): ReactNode {
+  const { t } = useTranslation();
+  const { algorithms, session } = own;
+  const { scenario } = session;
+  const presentation = getScenarioVariantPresentation(whole, scenario);
+  const formatter = useParamFormatter(presentation.texts);
+  const variant = scenario.params?.['variant'] ?? whole.variantNames[0];
+  const variants = whole.variantNames.filter((one) => one !== variant);
+  const spec = pick.of === 'param' ? presentation.params.find(({ name }) => name === pick.id) : undefined;
+  const choose = (value: string): void => {
+    const [of = '', id = ''] = value.split(' ');
+    const param = presentation.params.find(({ name }) => name === id);
+    if (of === 'param' && param !== undefined) onPick(createParamChoice(whole, scenario, param));
+    else onPick({ of: of === 'variant' ? 'variant' : 'algorithm', id });
+  };
+  return (
+    <div className="compare-form__choice">
+      <label>
+        <span>{t('compare.with')}</span>
+        <select
+          className="field"
+          value={`${pick.of} ${pick.id}`}
+          onChange={(event) => choose(event.target.value)}
+        >
+          <optgroup label={t('compare.algorithms')}>
+            {algorithms
+              .filter(({ id }) => id !== scenario.algorithm)
+              .map(({ id, name }) => (
+                <option key={id} value={`algorithm ${id}`}>
+                  {name}
+                </option>
+              ))}
+          </optgroup>
+          {variants.length > 0 && (
+            <optgroup label={t('compare.variants')}>
+              {variants.map((id) => (
+                <option key={id} value={`variant ${id}`}>
+                  {formatter.variant(id)}
+                </option>
+              ))}
+            </optgroup>
+          )}
+          <optgroup label={t('compare.params')}>
+            {presentation.params.map(({ name }) => (
+              <option key={name} value={`param ${name}`}>
+                {name}
+              </option>
+            ))}
+          </optgroup>
+        </select>
+      </label>
+      {onRemove !== null && <Button label={t('compare.drop')} icon={X} onPress={onRemove} />}
+      {pick.of === 'param' && spec !== undefined && (
+        <ParamField
+          spec={spec}
+          draft={pick.draft}
+          nodes={session.world.candidates}
+          texts={presentation.texts}
+          problem={problem}
+          onChange={(draft) => onPick({ ...pick, draft })}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,115 @@
+/**
+ * One row per compared run, with its leader bar on a shared time scale and its costs up to the
+ * playhead.
+ */
+import { Award } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { AppContext, useSessionTick } from '../../state/context/app';
+import type { ActiveComparison, ComparedCluster } from '../../state/context/comparisonStore';
+import { SectionBoundary } from '../../components/ErrorBoundary';
+import { Button } from '../../components/Button';
+import { openDialog } from '../settings/RunPickers';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import { LeaderBar } from '../leader-bar/LeaderBar';
+import type { MetricColumn } from './comparisonMetrics';
+import { computeMetricColumns, getWorstCaseDetectionMs } from './comparisonMetrics';
+
+export function ComparisonTable({ now }: { readonly now: ActiveComparison }): ReactNode {
+  const { t, i18n } = useTranslation();
+  useSessionTick();
+  const { sides, ledUs } = now;
+  const columns = computeMetricColumns(
+    sides.map(({ app }) => app.session),
+    ledUs,
+  );
+  const since = formatTime(ledUs, i18n.language);
+  return (
+    <table className="compare-table">
+      <caption className="visually-hidden">{t('compare.figures', { since })}</caption>
+      <thead>
+        <tr>
+          <td>
+            <Button
+              className="compare-table__promises"
+              label={t('compare.promises')}
+              tip={t('promises.title')}
+              onPress={() => openDialog('promises')}
+            >
+              {t('compare.promises')}
+            </Button>
+          </td>
+          <th scope="col">{t('compare.since', { since })}</th>
+          <th scope="col" className="compare-table__why" data-tip={t('compare.tip.noticed')}>
+            {t('compare.figure.noticed')}
+          </th>
+          {columns.map(({ metric }) => (
+            <th key={metric} scope="col" data-tip={t(`compare.tip.${metric}`)}>
+              {t(`compare.figure.${metric}`)}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {sides.map((side, index) => (
+          <Row key={side.name} side={side} index={index} columns={columns} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+interface RowProps {
+  readonly side: ComparedCluster;
+  readonly index: number;
+  readonly columns: readonly MetricColumn[];
+}
+
+function Row({ side, index, columns }: RowProps): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <tr>
+      <th scope="row" title={side.name}>
+        {side.short}
+      </th>
+      <td className="compare-table__strip">
+        <AppContext value={side.app}>
+          <SectionBoundary name="strip">
+            <LeaderBar />
+          </SectionBoundary>
+        </AppContext>
+      </td>
+      <td className="compare-table__why">
+        <MetricValue metric="noticedMs" value={getWorstCaseDetectionMs(side.app.session)} />
+      </td>
+      {columns.map(({ metric, values, ongoing, best }) => (
+        <td
+          key={metric}
+          {...(best[index] === true && {
+            className: 'compare-table__best',
+            'data-tip': t('compare.best'),
+          })}
+        >
+          {ongoing[index] === true && values[index] !== null && (
+            <span data-tip={t('compare.ongoing')}>{'≥\u00a0'}</span>
+          )}
+          <MetricValue metric={metric} value={values[index] ?? null} />
+          {best[index] === true && (
+            <>
+              <Award size={16} aria-hidden />
+              <span className="visually-hidden">{t('compare.best')}</span>
+            </>
+          )}
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+function MetricValue(props: { readonly metric: string; readonly value: number | null }): ReactNode {
+  const { i18n } = useTranslation();
+  const { metric, value } = props;
+  if (value === null) return '–';
+  const formatted = formatNumber(value, 0, i18n.language);
+  return metric.endsWith('Ms') ? `${formatted} ms` : formatted;
+}

@@ -1,0 +1,54 @@
+/**
+ * Names compared clusters by their algorithm and, if several share it, by the parameters that
+ * differ.
+ */
+import type { Json, ParamSpec } from '../../../engine/protocol';
+import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
+import type { RunView } from '../../../session/types';
+import type { App } from '../../state/context/app';
+
+function formatParamValue(spec: ParamSpec | undefined, value: Json | undefined): string {
+  const text = Array.isArray(value) ? value.join('–') : String(value ?? 'off');
+  if (typeof value === 'boolean') return value ? 'on' : 'off';
+  return spec?.unit === 'ms' && value !== null ? `${text} ms` : text;
+}
+
+type NamedRun = Pick<RunView, 'scenario' | 'algorithm'>;
+
+export interface ClusterName {
+  /** Includes the names and values of the differing parameters. */
+  readonly name: string;
+  /** A shorter form with only the values. */
+  readonly short: string;
+}
+
+export function getClusterNames(
+  runs: readonly NamedRun[],
+  algorithms: App['algorithms'],
+): readonly ClusterName[] {
+  const params = runs.map(({ scenario, algorithm }) => getParamsWithDefaults(scenario, algorithm));
+  return runs.map(({ scenario, algorithm }, index) => {
+    const { id } = algorithm;
+    const name = algorithms.find((one) => one.id === id)?.name ?? id;
+    const own = params[index] ?? {};
+    const sameAlgorithm = params.filter((_, at) => at !== index && runs[at]?.algorithm.id === id);
+    const differs = (key: string): boolean =>
+      sameAlgorithm.some((other) => JSON.stringify(other[key]) !== JSON.stringify(own[key]));
+    const variant = scenario.params?.['variant'] ?? algorithm.variantNames[0];
+    if (differs('variant')) {
+      const named = `${name}: ${String(variant)}`;
+      return { name: named, short: named };
+    }
+    const differing = Object.keys(own)
+      .filter(differs)
+      .map((key) => {
+        const spec = algorithm.params.find((one) => one.name === key);
+        return { key, value: formatParamValue(spec, own[key]) };
+      });
+    const values = differing.map(({ value }) => value).join(', ');
+    return {
+      name: [name, ...differing.map(({ key, value }) => `${key} ${value}`)].join(', '),
+      short: `${name} ${values}`.trim(),
+    };
+  });
+}

@@ -1,0 +1,105 @@
+/**
+ * Turns the choice of another algorithm, variant or parameter value into a scenario to compare
+ * with.
+ */
+import type { Algorithm, Json, ParamSpec } from '../../../engine/protocol';
+import { getParamsWithDefaults } from '../../../scenario/buildRunSpec';
+import { validateScenario } from '../../../scenario/validateScenario';
+import type { Problem, Result, Scenario } from '../../../scenario/types';
+import type { VariantFormSpec } from '../../../scenario/variants';
+import { getVariantFormSpec } from '../../../scenario/variants';
+import type { ParamDraft } from '../settings/paramForm';
+import { paramValueToDraft, isSameParamValue, paramDraftToValue } from '../settings/paramForm';
+
+/**
+ * `id` is the algorithm ID, variant ID or parameter name. A parameter also carries its form
+ * contents.
+ */
+export type ComparisonChoice =
+  | { readonly of: 'algorithm' | 'variant'; readonly id: string }
+  | { readonly of: 'param'; readonly id: string; readonly draft: ParamDraft };
+
+/** Prefers Bully and Raft, the pair that most users want to compare. */
+export function getDefaultComparisonChoice(algorithm: string, taken: readonly string[] = []): ComparisonChoice {
+  const others = ['bully', 'raft', 'zookeeper'].filter((id) => id !== algorithm);
+  const id = others.find((one) => !taken.includes(one)) ?? 'bully';
+  return { of: 'algorithm', id };
+}
+
+/** Returns the parameters and texts of the scenario's algorithm variant. */
+export function getScenarioVariantPresentation(baseAlgorithm: Algorithm, { params }: Scenario): VariantFormSpec {
+  const variant = params?.['variant'];
+  return getVariantFormSpec(
+    baseAlgorithm,
+    typeof variant === 'string' ? variant : (baseAlgorithm.variantNames[0] ?? null),
+  );
+}
+
+/** Returns a starting value that differs from the current one. */
+function suggestDifferentValue(spec: ParamSpec, value: Json): Json {
+  if (typeof value === 'boolean') return !value;
+  if (typeof value === 'number') return value === 0 ? (spec.typical ?? 1) : 2 * value;
+  if (value === null) return spec.typical ?? spec.min ?? 1;
+  if (typeof value === 'string') return spec.choices?.find((one) => one !== value) ?? value;
+  return Array.isArray(value) && value.every((one) => typeof one === 'number')
+    ? value.map((one) => 2 * one)
+    : value;
+}
+
+function getCurrentValue(baseAlgorithm: Algorithm, scenario: Scenario, { name, default: defaultValue }: ParamSpec): Json {
+  return getParamsWithDefaults(scenario, baseAlgorithm)[name] ?? defaultValue;
+}
+
+export function createParamChoice(baseAlgorithm: Algorithm, scenario: Scenario, spec: ParamSpec): ComparisonChoice {
+  const other = suggestDifferentValue(spec, getCurrentValue(baseAlgorithm, scenario, spec));
+  return { of: 'param', id: spec.name, draft: paramValueToDraft(spec, other) };
+}
+
+/**
+ * Keeps the settings that apply to any cluster. Drops descriptions, and faults, which are added
+ * later.
+ */
+function extractSharedSettings(scenario: Scenario): Scenario {
+  const { v, algorithm, nodes, seed, params, workload, network, disk, clocks, initial } = scenario;
+  return {
+    v,
+    algorithm,
+    nodes,
+    ...(seed !== undefined && { seed }),
+    ...(params && { params }),
+    ...(workload && { workload }),
+    ...(network && { network }),
+    ...(disk && { disk }),
+    ...(clocks && { clocks }),
+    ...(initial && { initial }),
+  };
+}
+
+/** Fails if the chosen parameter value is invalid or equals the current one. */
+export function buildComparisonScenario(choice: ComparisonChoice, run: Scenario, baseAlgorithm: Algorithm): Result<Scenario> {
+  const { params, ...rest } = extractSharedSettings(run);
+  switch (choice.of) {
+    case 'algorithm':
+      return { ok: true, value: { ...rest, algorithm: choice.id } };
+    case 'variant':
+      return { ok: true, value: { ...rest, params: { variant: choice.id } } };
+    case 'param': {
+      const spec = getScenarioVariantPresentation(baseAlgorithm, run).params.find(({ name }) => name === choice.id);
+      if (spec === undefined) return { ok: false, problems: [UNKNOWN_PARAM_ERROR] };
+      const value = paramDraftToValue(spec, choice.draft);
+      if (isSameParamValue(spec, value, getCurrentValue(baseAlgorithm, run, spec)))
+        return { ok: false, problems: [SAME_VALUE_ERROR] };
+      const { workload: _, ...alone } = rest;
+      const changed = { ...params, [choice.id]: value };
+      const checked = validateScenario({ ...alone, params: changed }, baseAlgorithm, 'link');
+      return checked.ok ? { ok: true, value: { ...rest, params: changed } } : checked;
+    }
+  }
+}
+
+const UNKNOWN_PARAM_ERROR: Problem = { path: '', problem: 'There is no such parameter.', hint: '' };
+const SAME_VALUE_ERROR: Problem = {
+  path: '',
+  problem: 'The current run already uses this value.',
+  hint: 'Choose a different value.',
+};

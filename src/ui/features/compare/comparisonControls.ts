@@ -1,0 +1,127 @@
+/**
+ * The controls during a comparison. Every command and seek applies to all clusters. Each stage
+ * still has its own controls, because node IDs refer to that stage's cluster.
+ */
+import i18next from 'i18next';
+import type { Micros } from '../../../engine/protocol';
+import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
+import type { CommandAction } from '../../../scenario/types';
+import type { ActionResult, Session } from '../../../session/types';
+import { notify } from '../../state/stores/noticeStore';
+import type { App } from '../../state/context/app';
+import { shouldPlayAfterCommand } from '../../state/stores/lessonStore';
+import type { UrlSync } from '../../state/player/urlSync';
+import { stepThroughImmediateEffects } from '../../state/player/immediateEffects';
+import type { Controls } from '../../state/player/controls';
+import type { Player } from '../../state/player/player';
+import { createPlaybackControls } from '../../state/player/playbackControls';
+import type { RunStores } from '../../state/stores/stores';
+import { createComparisonSteps } from './comparisonSteps';
+import type { CombinedSession } from './combinedSession';
+
+export interface ComparisonControlsDependencies {
+  /** The page's own app, whose run the URL tracks. */
+  readonly own: App;
+  readonly together: CombinedSession;
+  /** Cluster names, in display order. */
+  readonly names: readonly string[];
+  /** The time by which every cluster has had a leader. Commands are rejected before it. */
+  readonly ledUs: Micros;
+  readonly player: Player;
+  /** The first stage's stores, including the shared player store. */
+  readonly stores: RunStores;
+  readonly leave: () => void;
+  readonly edit: Controls['edit'];
+  readonly drawSeed: () => string;
+}
+
+type SharedControls = Omit<Controls, 'act' | 'intervene' | 'seekEvent'>;
+
+/** The URL contains all runs, and is updated through the first run's controls. */
+function createUrlSync({ controls }: App): UrlSync {
+  return {
+    edited: () => controls.changed('edited'),
+    settled: () => controls.changed('moved'),
+    opened: () => controls.changed('opened'),
+    moving: () => undefined,
+    cancel: () => undefined,
+  };
+}
+
+/** Returns a factory that creates the controls for one run's stage. */
+export function createComparisonControls(dependencies: ComparisonControlsDependencies): (run: Session) => Controls {
+  const { own, together, ledUs, player, stores, leave, edit, drawSeed } = dependencies;
+  const urlSync = createUrlSync(own);
+  const time = createPlaybackControls({ session: together, stores, frames: own.frames, player, address: urlSync });
+  const pauseAndMove = (move: () => void): void => {
+    player.cancelSeek();
+    stores.player.setState({ playing: false });
+    move();
+    time.changed('moved');
+  };
+  const applyHistoryChange = (change: () => unknown): void => {
+    if (change() === null) return;
+    player.cancelSeek();
+    stores.player.setState({ playing: false });
+    time.changed('edited');
+  };
+  const act = (run: Session, command: CommandAction, then?: () => void): ActionResult | null => {
+    if (together.playhead.us < ledUs) {
+      const way = { key: 'compare.toLed', go: () => time.seekUs(ledUs) };
+      notify({ key: 'compare.notLed', values: {}, tone: 'info', way });
+      return null;
+    }
+    const results = together.applyToAll(run, command);
+    if (results === null) {
+      notify({ key: 'compare.unlike', values: {}, tone: 'info', way: null });
+      return null;
+    }
+    if (then !== undefined) then();
+    else if (!stores.player.getState().playing) {
+      for (const [index, one] of together.runs.entries()) {
+        stepThroughImmediateEffects(one, results[index]?.index ?? -1);
+      }
+    }
+    player.cancelSeek();
+    reportSkippedCommands(dependencies, results);
+    time.changed('edited');
+    if (then === undefined && shouldPlayAfterCommand(stores.lesson.getState(), command)) time.play();
+    return results[together.runs.indexOf(run)] ?? null;
+  };
+  const notifySingleRunOnly = (): void => {
+    const way = { key: 'compare.leave', go: leave };
+    notify({ key: 'compare.alone', values: {}, tone: 'info', way });
+  };
+  const shared: SharedControls = {
+    ...time,
+    ...createComparisonSteps(together, pauseAndMove, () => stores.view.getState().messages === 'all'),
+    amend: notifySingleRunOnly,
+    hold: notifySingleRunOnly,
+    unhold: notifySingleRunOnly,
+    nodeMoved: () => time.changed('moved'),
+    undo: () => applyHistoryChange(() => together.undo()),
+    redo: () => applyHistoryChange(() => together.redo()),
+    canUndo: () => together.canUndo,
+    canRedo: () => together.canRedo,
+    newSeed: () => edit({ seed: drawSeed() }),
+    edit,
+  };
+  return (run) => ({
+    ...shared,
+    act: (command, then) => act(run, command, then),
+    intervene: (what, node) => act(run, what.createCommand(run, node)),
+    seekEvent: (event) => pauseAndMove(() => together.seekIn(run, event)),
+  });
+}
+
+/** Reports the clusters in which a command had no effect, and why. */
+function reportSkippedCommands({ together, names }: ComparisonControlsDependencies, results: readonly ActionResult[]): void {
+  for (const [index, run] of together.runs.entries()) {
+    const outcome = run.commands[results[index]?.index ?? -1]?.outcome;
+    if (outcome?.effect !== 'missed') continue;
+    const reason = `missed.${outcome.why}`;
+    const why = i18next.t(reason, { ns: NARRATION_NAMESPACE });
+    const values = { name: names[index] ?? '', why };
+    notify({ key: 'compare.missed', values, tone: 'info', way: null });
+  }
+}

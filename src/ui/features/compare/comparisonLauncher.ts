@@ -1,0 +1,19 @@
+/** Entry point for side-by-side comparison, which loads on first use. */
+import { notify } from '../../state/stores/noticeStore';
+import type { App } from '../../state/context/app';
+import type { ComparedRun } from '../../state/stores/comparedRun';
+
+export const loadComparisonPage = () => import('./ComparisonPage');
+
+/** Opens `runs` beside the current run. `keepPosition` leaves the playhead where it is. */
+export async function launchComparison(
+  app: App,
+  runs: readonly ComparedRun[],
+  keepPosition: boolean,
+): Promise<void> {
+  try {
+    await (await loadComparisonPage()).openRunsSideBySide(app, runs, keepPosition);
+  } catch {
+    notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+  }
+}

@@ -1,0 +1,88 @@
+/**
+ * Computes each compared cluster's metrics, from the time when all had a leader up to the playhead,
+ * and finds the best. Lower is better for every metric.
+ */
+import type { Micros } from '../../../engine/protocol';
+import type { RunMetricName } from '../../../session/runMetrics';
+import { listMetricNames, getMetricOverRange } from '../../../session/runMetrics';
+import type { RunView } from '../../../session/types';
+import { hasSplitAuthority, hasViolatedSafety } from './safety';
+
+/** Metrics that every run has, in column order. */
+const COMMON_METRICS: readonly RunMetricName[] = [
+  'leaderlessMs',
+  'splitBrainMs',
+  'splitAuthorityMs',
+  'messages',
+];
+
+/** Workload metrics that count incorrect results. */
+const WORKLOAD_ERROR_METRICS: readonly string[] = ['doubleCharges', 'staleReads'];
+
+export interface MetricColumn {
+  readonly metric: string;
+  /** One value per cluster. Null if the cluster does not have this metric. */
+  readonly values: readonly (number | null)[];
+  /** True where the time is still growing at the playhead, so the value is a lower bound. */
+  readonly ongoing: readonly boolean[];
+  /** True for a safe cluster whose value is final, the lowest, and lower than another. */
+  readonly best: readonly boolean[];
+}
+
+/**
+ * The longest time that a crashed leader can go undetected, which explains differences in recovery
+ * time.
+ */
+export function getWorstCaseDetectionMs({ algorithm, params }: RunView): number {
+  return algorithm.presentation.periods(params).detectionUs / 1000;
+}
+
+/** False until the playhead has passed the events that give every cluster its first leader. */
+export function hasComparisonStarted({ playhead, trace }: RunView, ledUs: Micros): boolean {
+  return playhead.us >= ledUs && playhead.event > 0 && playhead.event >= trace.countAt(ledUs);
+}
+
+function isOngoing(run: RunView, metric: string): boolean {
+  const { world } = run;
+  if (metric === 'leaderlessMs') return world.leaderships.length === 0;
+  if (metric === 'splitAuthorityMs') return hasSplitAuthority(run);
+  if (metric !== 'splitBrainMs') return false;
+  const believers = world.candidates.filter((id) => {
+    const { up, belief } = world.node(id);
+    return up && belief.leader === id;
+  });
+  return believers.length > 1;
+}
+
+export function computeMetricColumns(runs: readonly RunView[], ledUs: Micros): readonly MetricColumn[] {
+  const metrics = [
+    ...COMMON_METRICS,
+    ...WORKLOAD_ERROR_METRICS.filter((name) => runs.some((run) => listMetricNames(run).includes(name))),
+  ];
+  const unsafe = runs.map(hasViolatedSafety);
+  return metrics.map((metric) => {
+    const ongoing = runs.map((run) => isOngoing(run, metric));
+    const values = runs.map((run) => {
+      const { playhead, trace } = run;
+      if (!hasComparisonStarted(run, ledUs)) return null;
+      return getMetricOverRange(run, metric, { event: trace.countAt(ledUs), us: ledUs }, playhead);
+    });
+    // Compare the values as displayed. Equal values tie, unless one is still growing.
+    const displayed = values.map((value, at) =>
+      value === null ? null : Math.round(value) + (ongoing[at] === true ? 0.5 : 0),
+    );
+    const known = displayed.filter((value) => value !== null);
+    const [min, max] = [Math.min(...known), Math.max(...known)];
+    // A low message count does not win in a cluster that has no leader.
+    const isEligible = (at: number): boolean =>
+      unsafe[at] === false &&
+      ongoing[at] === false &&
+      (metric !== 'messages' || runs[at]?.world.leaderships.length !== 0);
+    return {
+      metric: metric,
+      values,
+      ongoing,
+      best: displayed.map((value, at) => value === min && min < max && isEligible(at)),
+    };
+  });
+}

@@ -1,0 +1,60 @@
+/** Buttons that export the dialog's chart as SVG or PNG. The export code loads on first use. */
+import { ImageDown } from 'lucide-react';
+import type { ReactNode, RefObject } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { pageStore } from '../../state/stores/pageStore';
+import { Button } from '../../components/Button';
+import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
+import { tryExport } from '../../state/actions/tryExport';
+import { Checkbox } from '../../components/Checkbox';
+
+interface Props {
+  readonly within: RefObject<HTMLElement | null>;
+  readonly title: string;
+  /** Explains how to read the chart. Null uses the text shown in the dialog. */
+  readonly how: string | null;
+  readonly notes: readonly string[];
+}
+
+const FORMATS = ['svg', 'png'] as const;
+const OPTION_NAMES = ['wide', 'night', 'transparent'] as const;
+
+export function ChartExportButtons({ within, title, how, notes }: Props): ReactNode {
+  const { t } = useTranslation();
+  const theme = useStore(pageStore, (state) => state.theme);
+  const shown = resolveTheme(theme, usePrefersDarkMode());
+  const [options, setOptions] = useState({ wide: true, night: shown === 'night', transparent: false });
+  const style = { ...options, look: options.night ? 'night' : 'paper' } as const;
+  const save = async (as: (typeof FORMATS)[number]): Promise<void> => {
+    const { saveCharts } = await import('../export/exportCharts');
+    if (within.current === null) return;
+    await saveCharts({ within: within.current, name: 'runs', title, how, notes, style, as });
+  };
+  const buttons = FORMATS.map((kind) => (
+    <Button
+      key={kind}
+      className="button--outlined"
+      label={t(`many.chart.${kind}`)}
+      icon={ImageDown}
+      iconSize={18}
+      onPress={() => void tryExport(() => save(kind))}
+    >
+      {t(`many.chart.${kind}`)}
+    </Button>
+  ));
+  return (
+    <>
+      {buttons}
+      {OPTION_NAMES.map((name) => (
+        <Checkbox
+          key={name}
+          label={t(`many.chart.${name}`)}
+          checked={options[name]}
+          onChange={(on) => setOptions({ ...options, [name]: on })}
+        />
+      ))}
+    </>
+  );
+}

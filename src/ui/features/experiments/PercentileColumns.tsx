@@ -1,0 +1,58 @@
+/** The percentile columns shared by the summary table and the sweep table. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { LabReport } from '../../../lab/statistics';
+import { formatNumber } from '../../../i18n/format';
+import type { ExperimentMetric } from './experimentMetrics';
+import { readStatistic } from './experimentMetrics';
+import { useMetricValueFormatter } from './metricFormatters';
+
+const STATISTICS = ['p50', 'p95', 'max'] as const;
+
+/** `hasCensored` adds a column that counts the runs that never recovered. */
+export function StatisticHeaders({ hasCensored }: { readonly hasCensored: boolean }): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <>
+      {STATISTICS.map((name) => (
+        <th key={name} scope="col">
+          {t(`many.${name}`)}
+        </th>
+      ))}
+      {hasCensored && <th scope="col">{t('many.never.column')}</th>}
+    </>
+  );
+}
+
+interface Props {
+  readonly metric: ExperimentMetric;
+  readonly report: LabReport;
+  readonly hasCensored: boolean;
+}
+
+export function StatisticCells({ metric, report, hasCensored }: Props): ReactNode {
+  const { t, i18n } = useTranslation();
+  const formatValue = useMetricValueFormatter(metric);
+  const spread = metric.measure(report);
+  const format = (count: number): string => formatNumber(count, 0, i18n.language);
+  return (
+    <>
+      {STATISTICS.map((name) => {
+        const value = readStatistic(spread, name);
+        return (
+          <td key={name} className={value === Infinity ? 'many__never-cell' : undefined}>
+            {value === null ? '–' : formatValue(value)}
+          </td>
+        );
+      })}
+      {hasCensored && (
+        <td className="many__count-cell">
+          {t('many.share', {
+            part: format(spread.neverRecovered),
+            all: format(report.perRun.length),
+          })}
+        </td>
+      )}
+    </>
+  );
+}

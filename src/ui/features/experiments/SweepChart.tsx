@@ -1,0 +1,136 @@
+/**
+ * Plots a metric over a parameter sweep: the median as a line, percentiles as bands, and a
+ * published curve for reference.
+ */
+import { scaleLinear } from 'd3';
+import type { ReactNode } from 'react';
+import { useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { findReferenceCurves } from '../../../lab/referenceCurves';
+import { useElementWidth } from '../leader-bar/leaderBarHooks';
+import type { ExperimentMetric } from './experimentMetrics';
+import { readStatistic } from './experimentMetrics';
+import type { ExperimentPoint } from './experimentStore';
+import { StatisticCells, StatisticHeaders } from './PercentileColumns';
+import { useMetricValueFormatter, useMetricNameFormatter } from './metricFormatters';
+
+const HEIGHT_PX = 190;
+const LEFT_PX = 64;
+const AXIS_PX = 26;
+const TICKS = 5;
+/** The height of the area above the axis for runs that never recovered. */
+const NEVER_PX = 52;
+
+export const formatSweepValue = (value: ExperimentPoint['value']): string =>
+  Array.isArray(value) ? value.join('–') : String(value);
+
+type Coordinates = readonly [x: number, y: number];
+
+const toSvgPath = (toCoordinates: readonly Coordinates[]): string =>
+  toCoordinates.map(([x, y], at) => `${at === 0 ? 'M' : 'L'}${x} ${y}`).join('');
+
+interface Props {
+  readonly points: readonly ExperimentPoint[];
+  readonly over: string;
+  readonly sweepLabel: string;
+  readonly metric: ExperimentMetric;
+}
+
+export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNode {
+  const { t } = useTranslation();
+  const formatValue = useMetricValueFormatter(metric);
+  const getMetricName = useMetricNameFormatter();
+  const container = useRef<HTMLDivElement>(null);
+  const widthPx = useElementWidth(container);
+  const spreads = points.map(({ report }) => metric.measure(report));
+  const [first] = points;
+  const curve =
+    first && findReferenceCurves(first.report.scenario, over).find((one) => one.measure === metric.id);
+  const published = points.map(({ value }) => curve?.at(value) ?? null);
+  const max = Math.max(
+    1,
+    ...spreads.map(({ p5, p25, p50, p75, p95 }) => p95 ?? p75 ?? p50 ?? p25 ?? p5 ?? 0),
+    ...published.map((one) => one ?? 0),
+  );
+  const hasCensored = spreads.some(({ neverRecovered }) => neverRecovered > 0);
+  const ticks = hasCensored ? TICKS - 2 : TICKS;
+  const scale = scaleLinear([0, max], [HEIGHT_PX, hasCensored ? NEVER_PX + 16 : 8]).nice(ticks);
+  const y = (value: number): number => (value === Infinity ? NEVER_PX - 9 : scale(value));
+  const stepPx = (widthPx - LEFT_PX) / Math.max(1, points.length);
+  const x = (at: number): number => LEFT_PX + (at + 0.5) * stepPx;
+  const toCoordinates = (values: readonly (number | null)[]): readonly Coordinates[] =>
+    values.flatMap((value, at) => (value === null ? [] : [[x(at), y(value)] as const]));
+  const band = (low: 'p5' | 'p25', high: 'p75' | 'p95'): string => {
+    const below = toCoordinates(spreads.map((one) => readStatistic(one, low)));
+    const above = toCoordinates(spreads.map((one) => readStatistic(one, high)));
+    return below.length === 0 ? '' : `${toSvgPath([...below, ...[...above].reverse()])}Z`;
+  };
+  const medians = toCoordinates(spreads.map((one) => readStatistic(one, 'p50')));
+  const label = t('many.bands', { figure: getMetricName(metric), over: sweepLabel });
+  return (
+    <div className="many__chart" ref={container}>
+      <svg className="many__plot" height={HEIGHT_PX + AXIS_PX} role="img" aria-label={label}>
+        {hasCensored && (
+          <g className="many__never">
+            <rect x={LEFT_PX} width={Math.max(0, widthPx - LEFT_PX)} height={NEVER_PX} />
+            <text x={(LEFT_PX + widthPx) / 2} y={15}>
+              {t('many.never.column')}
+            </text>
+            {points.map(({ value }, at) => (
+              <text key={formatSweepValue(value)} x={x(at)} y={32}>
+                {spreads[at]?.neverRecovered}
+              </text>
+            ))}
+          </g>
+        )}
+        {scale.ticks(ticks).map((tick) => (
+          <g key={tick}>
+            <line className="many__grid" x1={LEFT_PX} x2={widthPx} y1={y(tick)} y2={y(tick)} />
+            <text className="many__tick many__tick--side" x={LEFT_PX - 8} y={y(tick) + 4}>
+              {formatValue(tick)}
+            </text>
+          </g>
+        ))}
+        <path className="many__band" d={band('p5', 'p95')} />
+        <path className="many__band many__band--half" d={band('p25', 'p75')} />
+        <path className="many__middle" d={toSvgPath(medians)} />
+        {medians.map(([cx, cy]) => (
+          <circle key={cx} className="many__point" cx={cx} cy={cy} r={4} />
+        ))}
+        <path className="many__curve" d={toSvgPath(toCoordinates(published))} />
+        {toCoordinates(published).map(([cx, cy]) => (
+          <path key={cx} className="many__curve-point" d={`M${cx} ${cy - 5}l5 5l-5 5l-5 -5Z`} />
+        ))}
+        {points.map(({ value }, at) => (
+          <text key={formatSweepValue(value)} className="many__tick" x={x(at)} y={HEIGHT_PX + 18}>
+            {formatSweepValue(value)}
+          </text>
+        ))}
+      </svg>
+      <p className="many__told">
+        {t('many.bands.how')} {curve && t(`many.curve.${curve.id}`)}
+      </p>
+      <table className="many__table">
+        <thead>
+          <tr>
+            <th scope="col">{sweepLabel}</th>
+            <StatisticHeaders hasCensored={hasCensored} />
+            {curve && <th scope="col">{t('many.published')}</th>}
+          </tr>
+        </thead>
+        <tbody>
+          {points.map(({ value, report }, at) => {
+            const expected = published[at] ?? null;
+            return (
+              <tr key={formatSweepValue(value)}>
+                <th scope="row">{formatSweepValue(value)}</th>
+                <StatisticCells metric={metric} report={report} hasCensored={hasCensored} />
+                {curve && <td>{expected === null ? '–' : formatValue(expected)}</td>}
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
+}

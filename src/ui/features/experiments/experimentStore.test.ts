@@ -1,0 +1,166 @@
+/** Tests experiments with fake workers that run the same jobs on the main thread. */
+import { beforeEach, expect, it } from 'vitest';
+import { algorithm as bully } from '../../../algorithms/bully/index';
+import { algorithm as raft } from '../../../algorithms/raft/index';
+import { algorithm as ring } from '../../../algorithms/ring/index';
+import { LAB_JOB_HANDLERS } from '../../../lab/jobHandlers';
+import type { Scenario } from '../../../scenario/types';
+import { loadAlgorithmWithWorkload } from '../../../scenario/loadWorkload';
+import type { PoolWorker } from './workerPool';
+import { createWorkerPool } from './workerPool';
+import { getExperimentMetrics } from './experimentMetrics';
+import type { ExperimentRequest } from './experimentStore';
+import { runExperiment, experimentStore, stopExperiment } from './experimentStore';
+
+const CRASH: Scenario = {
+  v: 2,
+  algorithm: 'raft',
+  nodes: 5,
+  commands: [{ atMs: 100, do: 'crash', node: 'leader' }],
+};
+const REQUEST: ExperimentRequest = {
+  clusters: [{ name: 'Raft', scenario: CRASH, algorithm: raft }],
+  runs: 40,
+  randomizeFaultTimes: true,
+  checkProperties: false,
+  over: null,
+};
+
+/** Responds asynchronously, like a real worker. */
+function createFakeWorker(answer: (job: never) => Promise<unknown> = LAB_JOB_HANDLERS.compare): PoolWorker {
+  const self: PoolWorker = {
+    onmessage: null,
+    onerror: null,
+    terminate: () => undefined,
+    postMessage: ({ job }: { readonly job: never }) => {
+      void answer(job).then(
+        (found) =>
+          self.onmessage?.call(self as Worker, { data: { answer: found } } as MessageEvent),
+        ({ message }: Error) =>
+          self.onmessage?.call(self as Worker, { data: { failed: message } } as MessageEvent),
+      );
+    },
+  };
+  return self;
+}
+
+const createPoolFactory =
+  (start: () => PoolWorker, maxWorkers = 3) =>
+  (onDone: () => void) =>
+    createWorkerPool(onDone, start, maxWorkers);
+
+beforeEach(() => experimentStore.setState({ points: [], progress: null, isStopped: false }));
+
+it("gives the same results for any number of workers, with a leader crash in every run", async () => {
+  await runExperiment(
+    REQUEST,
+    createPoolFactory(() => createFakeWorker(), 1),
+  );
+  const { points } = experimentStore.getState();
+  await runExperiment(
+    REQUEST,
+    createPoolFactory(() => createFakeWorker(), 4),
+  );
+  expect(experimentStore.getState().points).toEqual(points);
+  const [point] = points;
+  expect(point?.report.perRun.map(({ seed }) => seed)).toEqual(
+    Array.from({ length: 40 }, (_, index) => String(index + 1)),
+  );
+  expect(point?.report.unfinished).toBe(0);
+  expect(point?.report.measures.downtimeMs.min).toBeGreaterThan(0);
+  expect(experimentStore.getState().progress).toBeNull();
+});
+
+it("sweeps a parameter, and applies the same faults to compared clusters", async () => {
+  await runExperiment(
+    { ...REQUEST, runs: 10, over: { name: 'nodes', values: [3, 7] } },
+    createPoolFactory(() => createFakeWorker()),
+  );
+  const { points } = experimentStore.getState();
+  expect(points.map(({ value, report }) => [value, report.scenario.nodes])).toEqual([
+    [3, 3],
+    [7, 7],
+  ]);
+  const second = { name: 'Bully', scenario: { ...CRASH, algorithm: 'bully' }, algorithm: bully };
+  await runExperiment(
+    { ...REQUEST, runs: 10, clusters: [...REQUEST.clusters, second] },
+    createPoolFactory(() => createFakeWorker()),
+  );
+  const [one, other] = experimentStore.getState().points;
+  expect([one?.name, other?.name]).toEqual(['Raft', 'Bully']);
+  expect(one?.report.perRun.map(({ shiftMs }) => shiftMs)).toEqual(
+    other?.report.perRun.map(({ shiftMs }) => shiftMs),
+  );
+});
+
+it("measures workload metrics and counts the runs that violate a property", async () => {
+  const scenario: Scenario = {
+    ...CRASH,
+    nodes: 3,
+    workload: { kind: 'register', reads: 'leader', clients: 6 },
+    commands: [
+      { atMs: 100, do: 'partition', groups: [['leader', 'u1', 'u2'], ['rest']] },
+      { atMs: 2100, do: 'heal' },
+    ],
+  };
+  const algorithm = await loadAlgorithmWithWorkload('raft', 'register');
+  if (algorithm === null) throw new Error('There is no Raft');
+  await runExperiment(
+    { ...REQUEST, runs: 4, checkProperties: true, clusters: [{ name: 'Raft', scenario, algorithm }] },
+    createPoolFactory(() => createFakeWorker()),
+  );
+  const [point] = experimentStore.getState().points;
+  if (point === undefined) throw new Error(JSON.stringify(experimentStore.getState()));
+  const { claims = [], perRun } = point.report;
+  const stale = getExperimentMetrics(point.report).find(({ workloadMetric }) => workloadMetric === 'staleReads');
+  const wrong = perRun.filter((row) => (stale?.getValue(row) ?? 0) > 0);
+  expect(wrong.length).toBeGreaterThan(0);
+  const broken = claims.filter((one) => one.broken > 0);
+  expect(broken).toMatchObject([
+    { id: 'REG1', broken: wrong.length, lessons: wrong.length, firstSeed: wrong[0]?.seed },
+  ]);
+});
+
+it("keeps the partial results when stopped", async () => {
+  let done = 0;
+  const slow = async (job: never): Promise<unknown> => {
+    if (done++ === 5) stopExperiment();
+    return LAB_JOB_HANDLERS.compare(job);
+  };
+  await runExperiment(
+    REQUEST,
+    createPoolFactory(() => createFakeWorker(slow), 1),
+  );
+  const { points, isStopped, progress } = experimentStore.getState();
+  expect(isStopped).toBe(true);
+  expect(progress).toBeNull();
+  expect(points[0]?.report.perRun).toHaveLength(5);
+});
+
+it("reports invalid sweep values and failed jobs", async () => {
+  await runExperiment(
+    { ...REQUEST, over: { name: 'nodes', values: [3, -1] } },
+    createPoolFactory(() => createFakeWorker()),
+  );
+  expect(experimentStore.getState().problems[0]?.path).toContain('nodes');
+  await runExperiment(
+    REQUEST,
+    createPoolFactory(() => createFakeWorker(() => Promise.reject(new Error('no room')))),
+  );
+  expect(experimentStore.getState()).toMatchObject({ failed: 'no room', progress: null });
+});
+
+it('lists the runs that stopped at a limit', async () => {
+  const scenario: Scenario = {
+    v: 2,
+    algorithm: 'ring',
+    nodes: 14,
+    network: { duplicate: 1 },
+    untilMs: 1000,
+  };
+  await runExperiment(
+    { ...REQUEST, runs: 2, randomizeFaultTimes: false, clusters: [{ name: 'Ring', scenario, algorithm: ring }] },
+    createPoolFactory(() => createFakeWorker()),
+  );
+  expect(experimentStore.getState().limited.map(({ seed }) => seed)).toEqual(['1', '2']);
+});

@@ -1,0 +1,85 @@
+/**
+ * Runs simulation jobs on a pool of web workers, so that the page stays responsive. Results are
+ * returned in job order. Stopping the pool returns the results so far.
+ */
+import type { JobRunner } from '../../../lab/runLab';
+import { getTrustedScriptUrl } from '../../lib/workers/trustedScripts';
+import type { WorkerResponse, WorkerRequest } from '../../lib/workers/worker';
+
+const WORKERS_MAX = 8;
+
+export interface WorkerPool {
+  /**
+   * Resolves to all results, or to the partial results if the pool is stopped. Rejects if a job
+   * fails.
+   */
+  readonly runJobs: JobRunner;
+  stop(): void;
+}
+
+/** The subset of `Worker` that the pool uses, so that tests can supply a fake. */
+export type PoolWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
+
+const startWorker = (): PoolWorker => new Worker(getTrustedScriptUrl('many'), { type: 'module' });
+
+/** Leaves one core free for the page. */
+const getDefaultWorkerCount = (): number =>
+  Math.min(WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1));
+
+/** `onDone` is called after each job. `start` creates a worker. */
+export function createWorkerPool(
+  onDone: () => void,
+  start: () => PoolWorker = startWorker,
+  maxWorkers: number = getDefaultWorkerCount(),
+): WorkerPool {
+  const workers: PoolWorker[] = [];
+  let isStopped = false;
+  let resolveEarly = (): void => undefined;
+
+  const terminateAll = (): void => {
+    for (const worker of workers.splice(0)) worker.terminate();
+  };
+
+  const runJobs: JobRunner = <T>(kind: string, jobs: readonly object[]): Promise<readonly T[]> =>
+    new Promise((resolve, reject) => {
+      const results = new Map<number, T>();
+      let next = 0;
+      const finish = (): void => {
+        terminateAll();
+        resolve(jobs.flatMap((_, job) => (results.has(job) ? [results.get(job) as T] : [])));
+      };
+      const fail = (why: string): void => {
+        terminateAll();
+        reject(new Error(why));
+      };
+      const assignNextJob = (worker: PoolWorker): void => {
+        const jobIndex = next++;
+        const job = jobs[jobIndex];
+        if (job === undefined) return;
+        worker.onmessage = ({ data }: MessageEvent<WorkerResponse>) => {
+          if ('failed' in data) return fail(data.failed);
+          results.set(jobIndex, data.answer as T);
+          onDone();
+          if (results.size === jobs.length) finish();
+          else assignNextJob(worker);
+        };
+        worker.postMessage({ kind, job } satisfies WorkerRequest);
+      };
+      resolveEarly = finish;
+      if (isStopped || jobs.length === 0) return finish();
+      for (let count = Math.min(maxWorkers, jobs.length); count > 0; count--) {
+        const worker = start();
+        worker.onerror = ({ message }) => fail(message || 'A worker could not be started.');
+        workers.push(worker);
+        assignNextJob(worker);
+      }
+    });
+
+  return {
+    runJobs,
+    stop: () => {
+      isStopped = true;
+      resolveEarly();
+    },
+  };
+}

@@ -1,0 +1,109 @@
+/** Exports a time range as an animation, and shows the format choice, duration and progress. */
+import type { ReactNode } from 'react';
+import { useEffect, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { ExportTheme } from '../../../export/inlineStyles';
+import { useApp } from '../../state/context/app';
+import { Button } from '../../components/Button';
+import { tryExport } from '../../state/actions/tryExport';
+import { formatNumber } from '../../../i18n/format';
+import { getRunFileName } from '../../state/persistence/createRunAccess';
+import type { AnimationFormat } from './exportAnimation';
+import { cancelAnimationExport, getSupportedAnimationFormats, animationExportStore, exportAnimation } from './exportAnimation';
+import { MAX_ANIMATION_SECONDS } from './animationFrames';
+import type { ExportRange } from './useExportRange';
+import { getStageViewSettings } from './stageViewSettings';
+
+/** Returns the animation formats that this browser can encode. */
+function useSupportedFormats(): readonly AnimationFormat[] {
+  const [formats, setFormats] = useState<readonly AnimationFormat[]>(['gif']);
+  useEffect(() => {
+    let isMounted = true;
+    void getSupportedAnimationFormats().then((found) => isMounted && setFormats(found));
+    return () => {
+      isMounted = false;
+    };
+  }, []);
+  return formats;
+}
+
+interface Props {
+  readonly look: ExportTheme;
+  readonly range: ExportRange;
+}
+
+export function AnimationExportSection({ look, range }: Props): ReactNode {
+  const { t, i18n } = useTranslation();
+  const app = useApp();
+  const id = useId();
+  const { session, stores } = app;
+  const making = useStore(animationExportStore, (state) => state.making);
+  const pace = useStore(stores.player, (state) => state.pace);
+  const formats = useSupportedFormats();
+  const [chosen, setChosen] = useState<AnimationFormat | null>(null);
+  const kind = chosen ?? formats[0] ?? 'gif';
+  const { fromUs, toUs, seconds } = range;
+  const isTooLong = seconds > MAX_ANIMATION_SECONDS;
+  const values = {
+    seconds: formatNumber(seconds, 0, i18n.language),
+    most: MAX_ANIMATION_SECONDS,
+  };
+  if (making !== null) {
+    const percent = Math.floor(making.fraction * 100);
+    return (
+      <div className="export__making">
+        <progress value={making.fraction} aria-label={t('export.making', { percent })} />
+        <Button className="button--outlined" label={t('export.cancel')} onPress={cancelAnimationExport}>
+          {t('export.cancel')}
+        </Button>
+        <p>{t('export.goesOn')}</p>
+      </div>
+    );
+  }
+  const startExport = (): Promise<void> => {
+    const { algorithm } = session;
+    const name = `${getRunFileName(session)}.${kind}`;
+    const scenario = session.toScenario();
+    return exportAnimation({
+      fromUs,
+      toUs,
+      pace,
+      kind,
+      name,
+      seconds,
+      scenario,
+      algorithm,
+      look,
+      stage: getStageViewSettings(app),
+    });
+  };
+  return (
+    <>
+      <div className="export__form">
+        <label htmlFor={`${id}-kind`}>{t('export.kind')}</label>
+        <select
+          id={`${id}-kind`}
+          className="field"
+          value={kind}
+          onChange={({ target }) => setChosen(target.value as AnimationFormat)}
+        >
+          {formats.map((one) => (
+            <option key={one} value={one}>
+              {t(`export.kind.${one}`)}
+            </option>
+          ))}
+        </select>
+      </div>
+      <p>{t(isTooLong ? 'export.tooLong' : 'export.lasts', values)}</p>
+      <Button
+        className="button--outlined"
+        label={t('export.make')}
+        disabledReason={isTooLong ? t('export.tooLong', values) : null}
+        onPress={() => void tryExport(startExport)}
+      >
+        {t('export.make')}
+      </Button>
+    </>
+  );
+}

@@ -1,0 +1,52 @@
+/** Exports the events in a time range as text, with a button for each format. */
+import { Download } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { EventLogFormat, ExportTimeRange } from '../../../export/eventLog';
+import { EVENT_FORMAT_EXTENSIONS, formatEventLog } from '../../../export/eventLog';
+import { MERMAID_MAX_CHARACTERS } from '../../../export/mermaid';
+import { notify } from '../../state/stores/noticeStore';
+import { useApp } from '../../state/context/app';
+import { Button } from '../../components/Button';
+import { downloadText } from '../../lib/download';
+import { tryExport } from '../../state/actions/tryExport';
+import { formatNumber } from '../../../i18n/format';
+import { getRunFileName } from '../../state/persistence/createRunAccess';
+import { withRunComputedTo } from './withComputedRun';
+import { Checkbox } from '../../components/Checkbox';
+
+export function EventExportSection({ range }: { readonly range: ExportTimeRange }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session } = useApp();
+  const [includeAll, setIncludeAll] = useState(false);
+  const save = (format: EventLogFormat): void => {
+    const lines = withRunComputedTo(session, range.toUs, () => formatEventLog(session, { format, range, all: includeAll }));
+    const text = `${lines.join('\n')}\n`;
+    if (format === 'mermaid' && text.length > MERMAID_MAX_CHARACTERS) {
+      const values = { most: formatNumber(MERMAID_MAX_CHARACTERS, 0, i18n.language) };
+      notify({ key: 'export.longDiagram', values, tone: 'info', way: null });
+    }
+    downloadText(`${getRunFileName(session)}.${EVENT_FORMAT_EXTENSIONS[format]}`, text, 'text/plain');
+  };
+  return (
+    <>
+      <div className="export__buttons">
+        {(Object.keys(EVENT_FORMAT_EXTENSIONS) as readonly EventLogFormat[]).map((format) => (
+          <Button
+            key={format}
+            className="button--outlined"
+            label={t(`export.${format}`)}
+            tip={t(`export.${format}Tip`)}
+            icon={Download}
+            iconSize={18}
+            onPress={() => void tryExport(() => save(format))}
+          >
+            {t(`export.${format}`)}
+          </Button>
+        ))}
+      </div>
+      <Checkbox label={t('export.all')} checked={includeAll} onChange={setIncludeAll} />
+    </>
+  );
+}

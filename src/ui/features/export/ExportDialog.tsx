@@ -1,0 +1,60 @@
+/**
+ * The Export dialog: saves a run as an image, an animation or a text log, for slides and papers.
+ */
+import type { ReactNode } from 'react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { ExportTheme } from '../../../export/inlineStyles';
+import { pageStore } from '../../state/stores/pageStore';
+import { useApp } from '../../state/context/app';
+import { resolveTheme, usePrefersDarkMode } from '../../state/persistence/theme';
+import { formatTime } from '../../../i18n/format';
+import { exportTexts } from '../../../i18n/en/export';
+import { addPageTexts } from '../../../i18n/translations';
+import { EventExportSection } from './EventExportSection';
+import { AnimationExportSection } from './AnimationExportSection';
+import { useExportRange } from './useExportRange';
+import { ImageExportSection } from './ImageExportSection';
+import './export.css';
+
+addPageTexts(exportTexts);
+
+function useCurrentTheme(): ExportTheme {
+  const theme = useStore(pageStore, (state) => state.theme);
+  return resolveTheme(theme, usePrefersDarkMode());
+}
+
+export function ExportDialog(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  // Pause, so that all exports show the same moment.
+  useEffect(() => app.controls.pause(), [app]);
+  const [look, setLook] = useState(useCurrentTheme());
+  return (
+    <div className="export">
+      <p className="dialog__intro">{t('export.intro')}</p>
+      <ImageExportSection look={look} onThemeChange={setLook} />
+      <TimeRangeSection look={look} />
+    </div>
+  );
+}
+
+function TimeRangeSection({ look }: { readonly look: ExportTheme }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const range = useExportRange();
+  const labels = {
+    from: formatTime(range.fromUs, i18n.language),
+    to: formatTime(range.toUs, i18n.language),
+  };
+  return (
+    <section className="export__part">
+      <h3>{t('export.part')}</h3>
+      <p>{t(range.isLoop ? 'export.loop' : 'export.election', labels)}</p>
+      <h4>{t('export.animation')}</h4>
+      <AnimationExportSection look={look} range={range} />
+      <h4>{t('export.events')}</h4>
+      <EventExportSection range={range} />
+    </section>
+  );
+}

@@ -1,0 +1,141 @@
+/** Exports a still image, with options for its content, theme and file format. */
+import { Download } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { ExportTheme } from '../../../export/inlineStyles';
+import type { ImageView } from '../../../export/runImage';
+import { IMAGE_VIEWS, renderComparisonSvg, renderRunSvg } from '../../../export/runImage';
+import type { App } from '../../state/context/app';
+import { useApp } from '../../state/context/app';
+import { comparisonStore } from '../../state/context/comparisonStore';
+import { Button } from '../../components/Button';
+import { downloadBlob, downloadText } from '../../lib/download';
+import { tryExport } from '../../state/actions/tryExport';
+import { getRunFileName } from '../../state/persistence/createRunAccess';
+import { Checkbox } from '../../components/Checkbox';
+import { svgToPng } from './rasterizeSvg';
+import { getStageViewSettings } from './stageViewSettings';
+
+interface Props {
+  readonly look: ExportTheme;
+  readonly onThemeChange: (look: ExportTheme) => void;
+}
+
+function renderSvg(
+  app: App,
+  subject: ImageView | 'comparison',
+  style: { readonly look: ExportTheme; readonly transparent: boolean; readonly wide: boolean },
+): string {
+  const sides = comparisonStore.getState().now?.sides ?? [];
+  if (subject === 'comparison') {
+    const runs = sides.map((side) => ({
+      name: side.short,
+      run: side.app.session,
+      stage: getStageViewSettings(side.app),
+    }));
+    return renderComparisonSvg(runs, style);
+  }
+  const { timelineWindow } = app.stores.time.getState();
+  const size = app.gestures.port?.size();
+  return renderRunSvg(app.session, {
+    ...style,
+    subject,
+    stage: getStageViewSettings(app, !style.wide),
+    ...(size !== undefined && {
+      size: { width: size.width - size.reserveRight, height: size.height },
+    }),
+    ...(timelineWindow !== null && { window: timelineWindow }),
+  });
+}
+
+export function ImageExportSection({ look, onThemeChange }: Props): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const id = useId();
+  const isCompared = useStore(comparisonStore, ({ now }) => now !== null);
+  const subjects = isCompared ? (['comparison', ...IMAGE_VIEWS] as const) : IMAGE_VIEWS;
+  const [subject, setSubject] = useState<ImageView | 'comparison'>(subjects[0]);
+  const [wide, setWide] = useState(true);
+  const [transparent, setTransparent] = useState(false);
+  const svg = useMemo(
+    () => renderSvg(app, subject, { look, transparent, wide }),
+    [app, subject, look, transparent, wide],
+  );
+  const name = `${getRunFileName(app.session)}-${subject}`;
+  const saveSvg = (): void => downloadText(`${name}.svg`, svg, 'image/svg+xml');
+  const savePng = async (): Promise<void> => downloadBlob(`${name}.png`, await svgToPng(svg));
+  return (
+    <section className="export__part">
+      <h3>{t('export.picture')}</h3>
+      <div className="export__form">
+        <label htmlFor={`${id}-subject`}>{t('export.subject')}</label>
+        <select
+          id={`${id}-subject`}
+          className="field"
+          value={subject}
+          onChange={({ target }) => setSubject(target.value as ImageView)}
+        >
+          {subjects.map((one) => (
+            <option key={one} value={one}>
+              {t(`export.${one}`)}
+            </option>
+          ))}
+        </select>
+        <label htmlFor={`${id}-look`}>{t('export.look')}</label>
+        <select
+          id={`${id}-look`}
+          className="field"
+          value={look}
+          onChange={({ target }) => onThemeChange(target.value as ExportTheme)}
+        >
+          {(['paper', 'night'] as const).map((one) => (
+            <option key={one} value={one}>
+              {t(`export.${one}`)}
+            </option>
+          ))}
+        </select>
+        {subject !== 'comparison' && (
+          <Checkbox label={t('export.wide')} checked={wide} onChange={setWide} />
+        )}
+        <Checkbox label={t('export.transparent')} checked={transparent} onChange={setTransparent} />
+      </div>
+      <Preview svg={svg} />
+      <div className="export__buttons">
+        <Button
+          className="button--outlined"
+          label={t('export.svg')}
+          tip={t('export.svgTip')}
+          icon={Download}
+          iconSize={18}
+          onPress={() => void tryExport(saveSvg)}
+        >
+          {t('export.svg')}
+        </Button>
+        <Button
+          className="button--outlined"
+          label={t('export.png')}
+          tip={t('export.pngTip')}
+          icon={Download}
+          iconSize={18}
+          onPress={() => void tryExport(savePng)}
+        >
+          {t('export.png')}
+        </Button>
+      </div>
+    </section>
+  );
+}
+
+/** Displays the exact SVG that would be saved. */
+function Preview({ svg }: { readonly svg: string }): ReactNode {
+  const { t } = useTranslation();
+  const image = useRef<HTMLImageElement>(null);
+  useEffect(() => {
+    const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+    if (image.current !== null) image.current.src = url;
+    return () => URL.revokeObjectURL(url);
+  }, [svg]);
+  return <img ref={image} className="export__preview" alt={t('export.preview')} />;
+}

@@ -1,0 +1,110 @@
+/**
+ * Renders an animation's frames from a separate session instead of capturing the screen. The
+ * session advances at the pace of normal playback, and the last frame is held briefly.
+ */
+import type { Algorithm, Micros } from '../../../engine/protocol';
+import { buildImageCaption } from '../../../export/caption';
+import type { ExportTheme } from '../../../export/inlineStyles';
+import { SLIDE_SIZE_PX, SLIDE_VIEWBOX_SIZE } from '../../../export/runImage';
+import { renderSvgDocument } from '../../../export/svgDocument';
+import { createExportFormatter } from '../../../export/formatter';
+import type { StageExportOptions } from '../../../export/stageImage';
+import { getStageHeight, drawStageWithCaption, createStaticView } from '../../../export/stageImage';
+import { SvgNode, asSvgElement, createSvgElement } from '../../../export/svgTree';
+import { advanceAutoPlayback } from '../../../narration/autoPlayback';
+import { computeAutoSpeed } from '../../../narration/playbackSpeed';
+import { computeAutoPlaybackSeconds } from '../../../narration/playbackDuration';
+import { buildLegend } from '../../../scene/legend';
+import type { Scenario } from '../../../scenario/types';
+import { createSession } from '../../../session/createSession';
+import type { RunView, Session } from '../../../session/types';
+import type { PlaybackSpeed } from '../../state/stores/playerStore';
+import { runInTimeSlices } from '../../lib/timeSlicing';
+import { mergeLegendEntries } from '../stage/legendEntries';
+import { StageRenderer } from '../stage/stageRenderer';
+
+export interface AnimationRange {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+  readonly pace: PlaybackSpeed;
+}
+
+export interface AnimationSource extends AnimationRange {
+  readonly scenario: Scenario;
+  readonly algorithm: Algorithm;
+  readonly look: ExportTheme;
+  readonly stage: StageExportOptions;
+}
+
+/** How long the last frame is held, so that viewers can see the outcome. */
+export const FINAL_FRAME_SECONDS = 1.5;
+
+/** Longer animations are impractical for slides. */
+export const MAX_ANIMATION_SECONDS = 60;
+
+/**
+ * Returns the playback duration of a computed range. Above `MAX_ANIMATION_SECONDS` the result may
+ * be only a lower bound.
+ */
+export function estimateAnimationSeconds(run: RunView, { fromUs, toUs, pace }: AnimationRange): number {
+  if (pace !== 'auto') return (toUs - fromUs) / 1000 / pace + FINAL_FRAME_SECONDS;
+  const { routineUs } = run.algorithm.presentation.periods(run.params);
+  // Check a cheap lower bound first, based on the idle pace, because stepping through hours of a
+  // run is slow.
+  const lowerBound = (toUs - fromUs) / routineUs;
+  return (lowerBound > MAX_ANIMATION_SECONDS ? lowerBound : computeAutoPlaybackSeconds(run, fromUs, toUs)) + FINAL_FRAME_SECONDS;
+}
+
+const EVENTS_PER_SLICE = 500;
+
+/** Computes the run to the end of the range in slices. Returns null if the export is canceled. */
+async function prepareSession(source: AnimationSource, isWanted: () => boolean): Promise<Session | null> {
+  const session = createSession(source.scenario, source.algorithm);
+  const isComputed = await runInTimeSlices(() => session.computeTo(source.toUs, EVENTS_PER_SLICE), isWanted);
+  if (!isComputed) return null;
+  session.seekUs(source.fromUs);
+  return session;
+}
+
+/** Yields `perSecond` SVG frames per second of animation. */
+export async function* renderAnimationFrames(
+  source: AnimationSource,
+  perSecond: number,
+  isWanted: () => boolean,
+): AsyncGenerator<string> {
+  const session = await prepareSession(source, isWanted);
+  if (session === null) return;
+  const { fromUs, toUs, pace, look } = source;
+  const speech = createExportFormatter(source.algorithm);
+  const { width, height } = SLIDE_VIEWBOX_SIZE;
+  const view = createStaticView(speech, { width, height: getStageHeight(height) }, source.stage);
+  const shape = new SvgNode('g');
+  const renderer = new StageRenderer(
+    asSvgElement(shape),
+    ({ id }) => id,
+    () => false,
+    createSvgElement,
+  );
+  let legend: ReturnType<typeof mergeLegendEntries> = [];
+  let playback = { exactUs: fromUs, msPerSecond: computeAutoSpeed(session, fromUs).msPerSecond };
+  const advanceTo = (us: Micros, maxEvents: number): boolean =>
+    session.advanceTo(Math.min(us, toUs), maxEvents);
+  for (let frame = 0; ; frame++) {
+    const wallMs = (1000 * frame) / perSecond;
+    renderer.paint(session, view, wallMs);
+    const { scene } = renderer;
+    if (scene === null) return;
+    legend = mergeLegendEntries(legend, buildLegend(scene), wallMs);
+    const caption = buildImageCaption(session, speech, pace);
+    const painted = { scene, shape: shape.cloneNode(true) };
+    const layout = drawStageWithCaption(session, speech, caption, painted, height, legend);
+    yield renderSvgDocument(layout, { look, transparent: false }, SLIDE_SIZE_PX.width / width);
+    if (session.playhead.us >= toUs || playback.exactUs >= toUs) return;
+    if (pace === 'auto') playback = advanceAutoPlayback(session, playback, 1 / perSecond, Infinity, advanceTo);
+    else {
+      const exactUs = playback.exactUs + (pace * 1000) / perSecond;
+      advanceTo(Math.floor(exactUs), Infinity);
+      playback = { ...playback, exactUs };
+    }
+  }
+}

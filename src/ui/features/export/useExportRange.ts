@@ -1,0 +1,32 @@
+/** The time range of a run to export as an animation or event log. */
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import type { ExportTimeRange } from '../../../export/eventLog';
+import { getDefaultExportRange } from '../../../export/eventLog';
+import { useApp } from '../../state/context/app';
+import { getLoopRange } from '../../state/stores/timeStore';
+import { withRunComputedTo } from './withComputedRun';
+import { estimateAnimationSeconds } from './animationFrames';
+
+export interface ExportRange extends ExportTimeRange {
+  readonly isLoop: boolean;
+  /** Playback duration in wall-clock seconds. */
+  readonly seconds: number;
+}
+
+/** Returns the marked loop, or else a default range around the playhead. */
+export function useExportRange(): ExportRange {
+  const { session, stores } = useApp();
+  const loop = useStore(stores.time, (state) => state.loop);
+  const pace = useStore(stores.player, (state) => state.pace);
+  return useMemo(() => {
+    void loop;
+    const marked = getLoopRange(stores.time);
+    const { fromUs, toUs } = marked ?? getDefaultExportRange(session);
+    return withRunComputedTo(session, toUs, () => {
+      // The run may end before the range does.
+      const range = { fromUs, toUs: Math.min(toUs, session.frontier.us) };
+      return { ...range, isLoop: marked !== null, seconds: estimateAnimationSeconds(session, { ...range, pace }) };
+    });
+  }, [loop, pace, session, stores]);
+}

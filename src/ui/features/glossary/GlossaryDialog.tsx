@@ -1,0 +1,66 @@
+/** The Glossary dialog: all entries in alphabetical order, with a search field. */
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { glossaryTexts } from '../../../i18n/en/glossary';
+import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
+import { addPageTexts } from '../../../i18n/translations';
+import './glossary.css';
+
+addPageTexts(glossaryTexts);
+
+const IDS = Object.keys(glossaryPhrases);
+
+export function GlossaryDialog(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const [typed, setInput] = useState('');
+  const query = typed.trim().toLowerCase();
+  const entries = IDS.map((id) => ({
+    id,
+    name: t(`term.${id}.name`),
+    text: t(`term.${id}.text`),
+    source: i18n.exists(`term.${id}.source`) ? t(`term.${id}.source`) : null,
+  }))
+    .filter(({ name, text }) => `${name} ${text}`.toLowerCase().includes(query))
+    .sort((a, b) => {
+      // Entries whose name matches come before entries that only mention the query.
+      const named =
+        Number(b.name.toLowerCase().includes(query)) -
+        Number(a.name.toLowerCase().includes(query));
+      return named || a.name.localeCompare(b.name, i18n.language);
+    });
+  return (
+    <div className="glossary">
+      <input
+        className="field"
+        type="search"
+        aria-label={t('glossary.find')}
+        placeholder={t('glossary.find')}
+        value={typed}
+        onChange={(event) => setInput(event.target.value)}
+      />
+      {entries.length === 0 && <p role="status">{t('glossary.none')}</p>}
+      <div
+        className="glossary__list"
+        role="region"
+        data-scrolls
+        tabIndex={0}
+        aria-label={t('glossary.title')}
+      >
+        <dl>
+          {entries.map(({ id, name, text, source }) => (
+            <div key={id}>
+              <dt>{name}</dt>
+              <dd>
+                {text}
+                {source !== null && (
+                  <span className="term-card__source">{t('glossary.source', { source })}</span>
+                )}
+              </dd>
+            </div>
+          ))}
+        </dl>
+      </div>
+    </div>
+  );
+}

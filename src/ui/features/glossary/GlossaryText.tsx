@@ -1,0 +1,24 @@
+/** Renders text with its technical terms underlined and linked to the glossary. */
+import type { ReactNode } from 'react';
+import { Fragment } from 'react';
+import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
+import { parseTermForms, createTermFinder } from './findTerms';
+import { GlossaryTerm } from './GlossaryTerm';
+import './glossary.css';
+
+const findTerms = createTermFinder(parseTermForms(glossaryPhrases));
+
+/** Only the first occurrence of each term is linked. */
+export function GlossaryText({ text }: { readonly text: string }): ReactNode {
+  // Keying by term ID keeps the element, and its focus, when consecutive texts contain the same
+  // term.
+  return findTerms(text).map(({ text: segment, id }, index) =>
+    id === null ? (
+      <Fragment key={`text ${index}`}>{segment}</Fragment>
+    ) : (
+      <GlossaryTerm key={id} id={id}>
+        {segment}
+      </GlossaryTerm>
+    ),
+  );
+}

@@ -1,0 +1,67 @@
+/** Selects the nodes that a condition applies to: any node, one node, or one of several. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { NodeId } from '../../../engine/protocol';
+import { useApp } from '../../state/context/app';
+import { InlineSelect } from './InlineSelect';
+
+type NodeSelection = NodeId | readonly NodeId[] | undefined;
+
+interface Props {
+  readonly who: NodeSelection;
+  /** The label for the "any node" option. */
+  readonly anyone: string;
+  readonly onChange: (who: NodeSelection) => void;
+}
+
+/** Option values for "any" and "one of", chosen so that they cannot collide with a node ID. */
+const ANY = '';
+const SOME = ' ';
+
+export function ConditionNodeSelect({ who, anyone, onChange }: Props): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { ids } = session.world;
+  const named = who === undefined ? [] : typeof who === 'string' ? [who] : who;
+  const all = [...ids, ...named.filter((id) => !ids.includes(id))];
+  const getLabel = (id: NodeId): string => (ids.includes(id) ? id : t('goal.stranger', { what: id }));
+  const isList = who !== undefined && typeof who !== 'string';
+  const pick = (value: string): void => {
+    if (value === ANY) onChange(undefined);
+    else if (value === SOME) onChange(named.length > 0 ? named : ids.slice(0, 1));
+    else onChange(value);
+  };
+  return (
+    <>
+      <InlineSelect
+        label={t('goal.who')}
+        value={isList ? SOME : (who ?? ANY)}
+        options={[
+          { value: ANY, words: anyone },
+          ...all.map((id) => ({ value: id, words: getLabel(id) })),
+          { value: SOME, words: t(isList ? 'goal.who.of' : 'goal.who.some') },
+        ]}
+        onPick={pick}
+      />
+      {isList && (
+        <span className="goal__nodes" role="group" aria-label={t('goal.who.of')}>
+          {all.map((id) => (
+            <label key={id}>
+              <input
+                type="checkbox"
+                checked={named.includes(id)}
+                onChange={(event) => {
+                  const next = event.target.checked
+                    ? [...named, id]
+                    : named.filter((one) => one !== id);
+                  onChange(next.length === 0 ? undefined : next);
+                }}
+              />
+              {getLabel(id)}
+            </label>
+          ))}
+        </span>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,239 @@
+/**
+ * One condition as a sentence with editable parts: `n3` `becomes the leader` `for the 2nd time`.
+ */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { MAX_METRIC_BOUND } from '../../../lessons/limits';
+import { getSupportedConditionKeys } from '../../../scenario/conditionSchema';
+import type { EventCondition, MetricGoal } from '../../../scenario/types';
+import { isLastingGoal } from '../../../session/goals';
+import { useApp } from '../../state/context/app';
+import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
+import { formatTimeInput, parseTimeInput } from '../../lib/timeInput';
+import type { ConditionType } from './conditionTypes';
+import { createCondition, getConditionType, isTimeMetric, getNodePositionInSentence, setConditionField } from './conditionTypes';
+import type { SimpleGoal } from './goalTree';
+import { InlineSelect } from './InlineSelect';
+import type { InlineSelectOption } from './InlineSelect';
+import { InlineNumberField } from './InlineNumberField';
+import { useGoalLabels } from './useGoalLabels';
+import { ConditionTypeSelect } from './ConditionTypeSelect';
+import { ConditionNodeSelect } from './ConditionNodeSelect';
+
+interface Props<P extends SimpleGoal = SimpleGoal> {
+  readonly goal: P;
+  readonly onChange: (goal: SimpleGoal) => void;
+}
+
+export function ConditionSentence({ goal, onChange, isNew }: Props & { readonly isNew: boolean }) {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const choice = getConditionType(goal);
+  const node = 'figure' in goal ? undefined : goal.node;
+  const place = getNodePositionInSentence(choice) ?? (node === undefined ? null : 'last');
+  const who = place !== null && <NodeField goal={goal} choice={choice} onChange={onChange} />;
+  return (
+    <>
+      {place === 'first' && who}
+      {'figure' in goal && <MetricBounds goal={goal} onChange={onChange} />}
+      <ConditionTypeSelect
+        key="what"
+        choice={choice}
+        hasNode={node !== undefined}
+        isNew={isNew}
+        onPick={(next) => onChange(createCondition(next, goal, session))}
+      />
+      {!('figure' in goal) && !isLastingGoal(goal) && <EventQualifiers goal={goal} onChange={onChange} />}
+      {place === 'last' && <ByClause>{who}</ByClause>}
+      {!('figure' in goal) && isLastingGoal(goal) && (
+        <DurationField
+          label={t('goal.for')}
+          ms={goal.forMs}
+          isValid={(ms) => ms > 0}
+          onChange={(forMs) => onChange(setConditionField(goal, 'forMs', forMs))}
+        />
+      )}
+    </>
+  );
+}
+
+function ByClause({ children }: { readonly children: ReactNode }): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <>
+      <span>{t('goal.by')}</span>
+      {children}
+    </>
+  );
+}
+
+function NodeField({ goal, choice, onChange }: Props & { readonly choice: ConditionType }): ReactNode {
+  const words = useGoalLabels();
+  if ('figure' in goal) return null;
+  return (
+    <ConditionNodeSelect
+      who={goal.node}
+      anyone={words.anyone(choice)}
+      onChange={(node) => onChange(setConditionField(goal, 'node', node))}
+    />
+  );
+}
+
+interface DurationFieldProps {
+  /** The text shown before the field. */
+  readonly label: string;
+  readonly ms: number;
+  readonly isValid?: (ms: number) => boolean;
+  readonly onChange: (ms: number) => void;
+}
+
+const parseMs = (text: string): number | null => {
+  const us = parseTimeInput(text);
+  return us === null ? null : us / 1000;
+};
+
+function DurationField({ label, ms, isValid = () => true, onChange }: DurationFieldProps): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <>
+      <span>{label}</span>
+      <InlineNumberField
+        label={label}
+        value={ms}
+        format={formatTimeInput}
+        parse={(text) => {
+          const typed = parseMs(text);
+          return typed === null || !isValid(typed) ? null : typed;
+        }}
+        errorMessage={t('goal.bad.time')}
+        onChange={onChange}
+      />
+    </>
+  );
+}
+
+/** Higher counts are better expressed as a metric. */
+const NTH_MAX = 20;
+
+/**
+ * Selects the message type, rule and occurrence. The `afterMs` field appears only if the goal
+ * already has one.
+ */
+function EventQualifiers({ goal, onChange }: Props<EventCondition>): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { presentation, rules } = session.algorithm;
+  const needs = getSupportedConditionKeys(goal.when);
+  const { type, rule, nth, afterMs } = goal;
+  const change = (key: 'type' | 'rule', value: string): void =>
+    onChange(setConditionField(goal, key, value === '' ? undefined : value));
+  const times = Array.from({ length: NTH_MAX - 1 }, (_, at) => at + 2);
+  const shown = nth === undefined || times.includes(nth) ? times : [nth, ...times];
+  const types = includeSelected(Object.keys(presentation.messages), type).map((one) => ({
+    value: one,
+    words: t('goal.type.one', { type: one }),
+  }));
+  const ruleOptions = includeSelected(
+    rules.map(({ id }) => id),
+    rule,
+  ).map((id) => {
+    const group = rules.find((one) => one.id === id)?.group;
+    return { value: id, words: group === undefined ? id : `${id} (${group})` };
+  });
+  return (
+    <>
+      {(needs.type || type !== undefined) && (
+        <InlineSelect
+          label={t('goal.type')}
+          value={type ?? ''}
+          options={[{ value: '', label: t('goal.type.any') }, ...types]}
+          onPick={(value) => change('type', value)}
+        />
+      )}
+      {(needs.rule || rule !== undefined) && (
+        <InlineSelect
+          label={t('goal.rule')}
+          value={rule ?? ''}
+          options={[
+            ...(rule === undefined ? [{ value: '', label: t('goal.rule.none') }] : []),
+            ...ruleOptions,
+          ]}
+          onPick={(value) => change('rule', value)}
+        />
+      )}
+      <InlineSelect
+        label={t('goal.nth')}
+        value={nth === undefined ? '' : String(nth)}
+        options={[
+          { value: '', label: t('goal.nth.any') },
+          ...shown.map((count): InlineSelectOption => ({
+            value: String(count),
+            words: t('goal.nth.no', { count, ordinal: true }),
+          })),
+        ]}
+        onPick={(value) => onChange(setConditionField(goal, 'nth', value === '' ? undefined : Number(value)))}
+      />
+      {afterMs !== undefined && (
+        <DurationField
+          label={t('goal.after')}
+          ms={afterMs}
+          onChange={(ms) => onChange(setConditionField(goal, 'afterMs', ms))}
+        />
+      )}
+    </>
+  );
+}
+
+/** Keeps the current value selectable even if this run does not have it. */
+function includeSelected(known: readonly string[], chosen: string | undefined): readonly string[] {
+  return chosen === undefined || known.includes(chosen) ? known : [...known, chosen];
+}
+
+type Bound = 'least' | 'most' | 'both' | 'none';
+
+function getBound({ atLeast, atMost }: MetricGoal): Bound {
+  if (atLeast !== undefined && atMost !== undefined) return 'both';
+  return atLeast !== undefined ? 'least' : atMost !== undefined ? 'most' : 'none';
+}
+
+/** A metric's bounds, such as `at least 20` or `between 1 s and 2 s`. */
+function MetricBounds({ goal, onChange }: Props<MetricGoal>): ReactNode {
+  const { t } = useTranslation();
+  const { figure: metric, atLeast, atMost } = goal;
+  const bound = getBound(goal);
+  const bounds: readonly Bound[] = ['least', 'most', 'both', ...(bound === 'none' ? [bound] : [])];
+  const changeBound = (next: string): void => {
+    const value = atLeast ?? atMost ?? 1;
+    const least = setConditionField(goal, 'atLeast', next === 'most' ? undefined : value);
+    onChange(setConditionField(least, 'atMost', next === 'least' ? undefined : (atMost ?? value)));
+  };
+  const field = (key: 'atLeast' | 'atMost', label: string, value: number): ReactNode => (
+    <InlineNumberField
+      label={t(label)}
+      value={value}
+      format={isTimeMetric(metric) ? formatTimeInput : String}
+      parse={(text) => {
+        const typed = isTimeMetric(metric) ? parseMs(text) : parseTypedNumber(text);
+        const [low, high] = key === 'atLeast' ? [0, atMost] : [atLeast ?? 0, undefined];
+        const fits = typed !== null && typed >= low && typed <= (high ?? MAX_METRIC_BOUND);
+        return fits ? typed : null;
+      }}
+      errorMessage={t(`goal.bad.${isTimeMetric(metric) ? 'time' : 'amount'}${bound === 'both' ? 's' : ''}`)}
+      onChange={(next) => onChange(setConditionField(goal, key, next))}
+    />
+  );
+  return (
+    <>
+      <InlineSelect
+        label={t('goal.bound')}
+        value={bound}
+        options={bounds.map((one) => ({ value: one, words: t(`goal.bound.${one}`) }))}
+        onPick={changeBound}
+      />
+      {atLeast !== undefined && field('atLeast', 'goal.amount', atLeast)}
+      {bound === 'both' && <span>{t('goal.and')}</span>}
+      {atMost !== undefined &&
+        field('atMost', bound === 'both' ? 'goal.amount.most' : 'goal.amount', atMost)}
+    </>
+  );
+}

@@ -1,0 +1,54 @@
+/**
+ * Selects a condition's event, state or metric. It lists everything that this run supports, plus
+ * the current choice if the run does not.
+ */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useApp } from '../../state/context/app';
+import type { ConditionType } from './conditionTypes';
+import { CONDITION_CATEGORIES, getConditionTypeKey, getConditionTypes } from './conditionTypes';
+import { useGoalLabels } from './useGoalLabels';
+
+interface Props {
+  /** Null if nothing has been chosen. */
+  readonly choice: ConditionType | null;
+  readonly hasNode: boolean;
+  /** True if the condition was just added, so the select takes focus. */
+  readonly isNew: boolean;
+  readonly onPick: (choice: ConditionType) => void;
+}
+
+export function ConditionTypeSelect({ choice, hasNode, isNew, onPick }: Props): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const labels = useGoalLabels();
+  const known = getConditionTypes(session);
+  const key = choice === null ? '' : getConditionTypeKey(choice);
+  const isKnown = choice === null || known.some((one) => getConditionTypeKey(one) === key);
+  const all = isKnown ? known : [...known, choice];
+  return (
+    <select
+      className="field goal__pick goal__what"
+      aria-label={t('goal.what')}
+      autoFocus={isNew}
+      value={key}
+      onChange={(event) => {
+        const next = all.find((one) => getConditionTypeKey(one) === event.target.value);
+        if (next !== undefined) onPick(next);
+      }}
+    >
+      {choice === null && <option value="">{t('goal.choose')}</option>}
+      {CONDITION_CATEGORIES.map((kind) => (
+        <optgroup key={kind} label={t(`goal.kind.${kind}`)}>
+          {all
+            .filter(({ of }) => of === kind)
+            .map((one) => (
+              <option key={getConditionTypeKey(one)} value={getConditionTypeKey(one)}>
+                {labels.choice(one, hasNode)}
+              </option>
+            ))}
+        </optgroup>
+      ))}
+    </select>
+  );
+}

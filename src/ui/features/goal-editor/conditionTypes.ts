@@ -1,0 +1,95 @@
+/**
+ * The kinds of condition that the goal editor offers: events, lasting states and metrics. The list
+ * is derived from the evaluator's tables, so new kinds appear automatically.
+ */
+import { getSupportedConditionKeys } from '../../../scenario/conditionSchema';
+import type { EventCondition, MetricGoal, EventConditionName, StateCondition } from '../../../scenario/types';
+import { isConditionApplicable } from '../../../session/eventConditions';
+import { listMetricNames } from '../../../session/runMetrics';
+import { isLastingGoal } from '../../../session/goals';
+import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
+import { LASTING_STATES, LASTING_STATE_NAMES } from '../../../session/lastingStates';
+import type { RunView } from '../../../session/types';
+import type { SimpleGoal } from './goalTree';
+
+export type ConditionType =
+  | { readonly of: 'event'; readonly name: EventConditionName }
+  | { readonly of: 'state'; readonly name: StateCondition['when'] }
+  | { readonly of: 'figure'; readonly name: string };
+
+/** In display order. */
+export const CONDITION_CATEGORIES = ['event', 'state', 'figure'] as const satisfies readonly ConditionType['of'][];
+
+export function getConditionTypes(run: RunView): readonly ConditionType[] {
+  return [
+    ...EVENT_CONDITION_NAMES.filter((when) => isConditionApplicable(run, { when })).map((name): ConditionType => ({
+      of: 'event',
+      name,
+    })),
+    ...LASTING_STATE_NAMES.map((name): ConditionType => ({ of: 'state', name })),
+    ...listMetricNames(run).map((name): ConditionType => ({ of: 'figure', name })),
+  ];
+}
+
+export function getConditionType(goal: SimpleGoal): ConditionType {
+  if ('figure' in goal) return { of: 'figure', name: goal.figure };
+  return isLastingGoal(goal) ? { of: 'state', name: goal.when } : { of: 'event', name: goal.when };
+}
+
+export const getConditionTypeKey = ({ of, name }: ConditionType): string => `${of} ${name}`;
+
+/**
+ * Returns where the node goes in the condition's sentence, or null if the condition takes no node.
+ */
+export function getNodePositionInSentence(choice: ConditionType): 'first' | 'last' | null {
+  if (choice.of === 'figure') return null;
+  const { does } = choice.of === 'event' ? EVENT_CONDITIONS[choice.name] : LASTING_STATES[choice.name];
+  if (does !== undefined) return 'first';
+  return choice.of === 'event' && getSupportedConditionKeys(choice.name).rule ? 'last' : null;
+}
+
+const DEFAULT_MS = 1000;
+const DEFAULT_COUNT = 1;
+
+export const isTimeMetric = (metric: string): boolean => metric.endsWith('Ms');
+
+function createMetricGoal(metric: string, before: SimpleGoal | null): MetricGoal {
+  const defaults = { atLeast: isTimeMetric(metric) ? DEFAULT_MS : DEFAULT_COUNT };
+  if (before === null || !('figure' in before)) return { figure: metric, ...defaults };
+  const hasSameUnit = isTimeMetric(metric) === isTimeMetric(before.figure);
+  return hasSameUnit ? { ...before, figure: metric } : { figure: metric, ...defaults };
+}
+
+/** Creates a condition of the given type, keeping the fields of `before` that still apply. */
+export function createCondition(choice: ConditionType, before: SimpleGoal | null, run: RunView): SimpleGoal {
+  if (choice.of === 'figure') return createMetricGoal(choice.name, before);
+  const known = before === null || 'figure' in before ? null : before;
+  const node =
+    known?.node === undefined || getNodePositionInSentence(choice) === null ? {} : { node: known.node };
+  if (choice.of === 'state') {
+    const forMs = known !== null && isLastingGoal(known) ? known.forMs : DEFAULT_MS;
+    return { when: choice.name, ...node, forMs };
+  }
+  const { algorithm } = run;
+  const needs = getSupportedConditionKeys(choice.name);
+  const event = known === null || isLastingGoal(known) ? null : known;
+  const type = event?.type ?? Object.keys(algorithm.presentation.messages)[0];
+  const rule = event?.rule ?? algorithm.rules[0]?.id;
+  return {
+    when: choice.name,
+    ...node,
+    ...(needs.type && type !== undefined && { type }),
+    ...(needs.rule && rule !== undefined && { rule }),
+    ...(event?.nth !== undefined && { nth: event.nth }),
+    ...(event?.afterMs !== undefined && { afterMs: event.afterMs }),
+  };
+}
+
+type Key = Exclude<keyof EventCondition | keyof StateCondition | keyof MetricGoal, 'when' | 'figure'>;
+
+/** Returns a copy with `key` set, or removed if `value` is undefined. */
+export function setConditionField(goal: SimpleGoal, key: Key, value: unknown): SimpleGoal {
+  const changed: { [name: string]: unknown } = { ...goal, [key]: value };
+  if (value === undefined) delete changed[key];
+  return changed as unknown as SimpleGoal;
+}

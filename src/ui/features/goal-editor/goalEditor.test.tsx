@@ -1,0 +1,183 @@
+/**
+ * Tests that the goal editor offers and labels every condition type, displays any valid goal in
+ * full, and preserves the other fields on an edit.
+ */
+import { renderToStaticMarkup } from 'react-dom/server';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { parseLessonSchema } from '../../../lessons/lessonSchema';
+import { narrationTexts } from '../../../narration/narrationTexts';
+import { createTestSession } from '../../../scene/testing/fixtures';
+import type { Goal } from '../../../scenario/types';
+import { listMetricNames } from '../../../session/runMetrics';
+import { evaluateGoal } from '../../../session/goals';
+import { EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
+import { LASTING_STATE_NAMES } from '../../../session/lastingStates';
+import type { Session } from '../../../session/types';
+import { workloadKinds } from '../../../workloads/registry';
+import type { App } from '../../state/context/app';
+import { AppContext } from '../../state/context/app';
+import { pageTexts } from '../../../i18n/en/page';
+import { initTranslations } from '../../../i18n/translations';
+import { createRunStores } from '../../state/stores/stores';
+import { createCondition, getConditionTypeKey, getConditionType, getConditionTypes, setConditionField } from './conditionTypes';
+import type { GoalForm as Form } from './GoalForm';
+import type { SimpleGoal } from './goalTree';
+import { replaceSubgoal, appendSubgoal, insertSubgoalAfter } from './goalTree';
+import { createGoalSearch } from './goalSearch';
+
+const LABEL = 'It is solved when';
+const START = { event: 0, us: 0 };
+
+let GoalForm: typeof Form;
+let plain: Session;
+const workloads: Session[] = [];
+beforeAll(async () => {
+  initTranslations(pageTexts, narrationTexts);
+  ({ GoalForm } = await import('./GoalForm'));
+  plain = await createTestSession({ seed: '3' });
+  for (const kind of workloadKinds) workloads.push(await createTestSession({ workload: { kind } }));
+  for (const run of [plain, ...workloads]) run.seekUs(3_000_000);
+});
+
+/** Renders the form to static markup. */
+function render(session: Session, goal: Goal | null): string {
+  const app = { session, stores: createRunStores() } as unknown as App;
+  return renderToStaticMarkup(
+    <AppContext value={app}>
+      <GoalForm label={LABEL} goal={goal} from={START} onChange={() => undefined} />
+    </AppContext>,
+  );
+}
+
+/** Returns the selected options and input values, in order. */
+function getFieldValues(markup: string): readonly string[] {
+  const parts = markup.matchAll(
+    /<option[^>]* selected=""[^>]*>([^<]*)|<input[^>]* value="([^"]*)"/g,
+  );
+  return [...parts].map(([, chosen, typed]) => chosen ?? typed ?? '');
+}
+
+describe("condition types", () => {
+  it("include every event, state and metric, each labeled and valid in a lesson", () => {
+    for (const run of [plain, ...workloads]) {
+      const choices = getConditionTypes(run);
+      expect(choices.map(({ name }) => name)).toEqual([
+        ...EVENT_CONDITION_NAMES,
+        ...LASTING_STATE_NAMES,
+        ...listMetricNames(run),
+      ]);
+      const options = [...render(run, null).matchAll(/<option value="(\w+ \w+)"[^>]*>([^<]*)</g)];
+      expect(options.map(([, key]) => key)).toEqual(choices.map(getConditionTypeKey));
+      for (const [, key, label] of options) expect(label, key).toMatch(/^[A-Za-z][^.{}]*[a-z)]$/);
+      for (const choice of choices) {
+        const goal = createCondition(choice, null, run);
+        expect(getConditionType(goal)).toEqual(choice);
+        const scenes = [{ title: 'x', scenario: 'y', task: { text: 'x', goal } }];
+        expect(parseLessonSchema({ v: 1, title: 'x', scenes }, 'link').ok, getConditionTypeKey(choice)).toBe(true);
+      }
+    }
+  });
+
+  it("flag a metric or node that the run does not have", () => {
+    expect(render(plain, { figure: 'doubleCharges', atLeast: 1 })).toContain(
+      'doubleCharges (not in this run)',
+    );
+    expect(render(plain, { when: 'seated', node: 'n77' })).toContain('n77 (not in this run)');
+  });
+});
+
+describe('a goal', () => {
+  it.each<readonly [Goal, readonly string[]]>([
+    [{ when: 'rivals', forMs: 1000 }, ['two nodes', 'claim to be the leader', '1 s']],
+    [{ when: 'seated', node: 'n3' }, ['n3', 'becomes the leader', 'for the first time']],
+    [{ when: 'crashes', nth: 3 }, ['a node', 'crashes', 'for the 3rd time']],
+    [
+      { when: 'crashes', nth: 1, afterMs: 2.5 },
+      ['a node', 'crashes', 'for the 1st time', '2.5 ms'],
+    ],
+    [{ figure: 'messages', atLeast: 20 }, ['at least', '20', 'messages']],
+    [{ figure: 'leaderlessMs', atMost: 500 }, ['at most', '500 ms', 'without a leader']],
+    [{ figure: 'crashes', atLeast: 1, atMost: 2 }, ['between', '1', '2', 'crashes']],
+    [{ figure: 'crashes' }, ['any number of', 'crashes']],
+    [
+      { when: 'delivered', type: 'RequestVote', node: 'n2' },
+      ['n2', 'receives a message', 'of type RequestVote', 'for the first time'],
+    ],
+    [{ when: 'led', node: ['n1', 'n2'], forMs: 1 }, ['one of', 'is the leader', '1 ms']],
+    [
+      { then: [{ when: 'crashes' }, { not: { any: [{ when: 'election' }, { when: 'lost' }] } }] },
+      [
+        'a node',
+        'crashes',
+        'for the first time',
+        'then',
+        'an election starts',
+        'for the first time',
+        'or',
+        'a node',
+        'fails to receive a message',
+        'of any type',
+        'for the first time',
+      ],
+    ],
+  ])("%j is displayed in full", (goal, expected) => {
+    expect(getFieldValues(render(plain, goal))).toEqual(expected);
+  });
+
+  it("keeps its other fields when one changes, and is restored when it changes back", () => {
+    const goal: SimpleGoal = { when: 'seated', node: ['n1', 'n2'], nth: 2, afterMs: 30 };
+    expect(setConditionField(setConditionField(goal, 'nth', 5), 'nth', 2)).toEqual(goal);
+    expect(setConditionField(goal, 'node', undefined)).toEqual({ when: 'seated', nth: 2, afterMs: 30 });
+    const lasting = createCondition({ of: 'state', name: 'led' }, goal, plain);
+    expect(lasting).toEqual({ when: 'led', node: ['n1', 'n2'], forMs: 1000 });
+    expect(createCondition({ of: 'event', name: 'crashes' }, goal, plain)).toEqual({
+      ...goal,
+      when: 'crashes',
+    });
+  });
+});
+
+describe("subgoals", () => {
+  const [a, b, c]: readonly Goal[] = [
+    { when: 'crashes' },
+    { when: 'seated' },
+    { when: 'election' },
+  ];
+  it("can be appended, nested, replaced and removed", () => {
+    const both = appendSubgoal(a!, 'then', b!);
+    expect(both).toEqual({ then: [a, b] });
+    expect(appendSubgoal(both, 'then', c!)).toEqual({ then: [a, b, c] });
+    expect(appendSubgoal(both, 'any', c!)).toEqual({ any: [both, c] });
+    expect(insertSubgoalAfter(both, 0, 'then', c!)).toEqual({ then: [a, c, b] });
+    expect(insertSubgoalAfter(both, 1, 'any', c!)).toEqual({ then: [a, { any: [b, c] }] });
+    expect(replaceSubgoal(both, 0, null)).toBe(b);
+    expect(replaceSubgoal(both, 1, c!)).toEqual({ then: [a, c] });
+    expect(replaceSubgoal(a!, 0, null)).toBeNull();
+  });
+});
+
+it("an incremental search gives the same result as evaluating the whole run", () => {
+  const goals: readonly Goal[] = [
+    { when: 'seated' },
+    { when: 'led', forMs: 500 },
+    { when: 'rivals', forMs: 500 },
+    { figure: 'messages', atLeast: 100 },
+    { figure: 'leaderlessMs', atLeast: 50 },
+    { figure: 'messages', atMost: 3 },
+    { then: [{ when: 'seated' }, { figure: 'messages', atLeast: 20 }] },
+    { not: { when: 'crashes' } },
+  ];
+  for (const goal of goals) {
+    for (const events of [1, 7, 100_000]) {
+      const search = createGoalSearch(goal, START);
+      let found = search.advance(plain, events);
+      for (let attempt = 0; found === null && attempt < 10_000; attempt++)
+        found = search.advance(plain, events);
+      expect([goal, events, found]).toEqual([
+        goal,
+        events,
+        evaluateGoal(plain, goal, START, plain.frontier),
+      ]);
+    }
+  }
+});

@@ -1,0 +1,42 @@
+/** Labels for the condition types of the open run. */
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { conditionTexts } from '../../../i18n/en/conditions';
+import { getAlgorithmNamespace } from '../../../i18n/translations';
+import { useApp } from '../../state/context/app';
+import type { ConditionType } from './conditionTypes';
+
+export interface GoalLabels {
+  /** `hasNode` selects the wording that follows a node's name. */
+  choice(choice: ConditionType, hasNode: boolean): string;
+  /** The label shown when no specific node is chosen. */
+  anyone(choice: ConditionType): string;
+}
+
+export function useGoalLabels(): GoalLabels {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { algorithm } = session;
+  return useMemo(
+    () => ({
+      choice: ({ of, name }, hasNode) => {
+        if (of !== 'figure') {
+          // The message type has its own select, so use a generic word here.
+          const type = t('goal.message');
+          return t(`goal.${of}.${name}${hasNode ? '' : '.all'}`, { type });
+        }
+        const key = `goal.figure.${name}`;
+        if (key in conditionTexts) return t(key);
+        const workloadKey = `${algorithm.workload?.id}.amount.${name}`;
+        return workloadKey in algorithm.presentation.texts.en
+          ? t(workloadKey, { ns: getAlgorithmNamespace(algorithm) })
+          : t('goal.stranger', { what: name });
+      },
+      anyone: ({ of, name }) => {
+        const key = `goal.who.${of}.${name}`;
+        return t(key in conditionTexts ? key : 'goal.who.any');
+      },
+    }),
+    [t, algorithm],
+  );
+}

@@ -1,0 +1,90 @@
+/** A form that schedules a command at any time in the run: `Crash` `the leader` at `1,500 ms`. */
+import type { FormEvent, ReactNode } from 'react';
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { NodeId } from '../../../engine/protocol';
+import type { Command, CommandAction } from '../../../scenario/types';
+import { createManualCommandAtMs } from '../../../session/manualCommands';
+import { useApp } from '../../state/context/app';
+import { QUICK_ACTIONS, acceptsClientRequests } from '../../state/player/quickActions';
+import { CommandTimeField, formatExactTime, useCommandTimeParser } from './CommandTimeField';
+import type { ParsedCommandTime } from './parseCommandTime';
+
+const HEAL = 'heal';
+
+interface Props {
+  readonly onAdd: (command: Command, us: number) => void;
+}
+
+export function AddCommandForm({ onAdd }: Props): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session } = useApp();
+  const id = useId();
+  const parseTime = useCommandTimeParser();
+  const [actionId, setActionId] = useState<string>('crash');
+  const [target, setTarget] = useState<NodeId>('');
+  const [typed, setTyped] = useState<string | null>(null);
+  const [error, setError] = useState<Extract<ParsedCommandTime, { ok: false }> | null>(null);
+  const available = QUICK_ACTIONS.filter((one) => one.id !== 'request' || acceptsClientRequests(session));
+  const chosen = available.find((one) => one.id === actionId);
+  const node = session.world.ids.includes(target) ? target : null;
+  const action: CommandAction = chosen?.createCommand(session, node) ?? { do: 'heal' };
+  const text = typed ?? formatExactTime(session.playhead.us, i18n.language);
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    const parsed = parseTime(text);
+    setError(parsed.ok ? null : parsed);
+    if (!parsed.ok) return;
+    setTyped(null);
+    onAdd(createManualCommandAtMs(action, parsed.us / 1000), parsed.us);
+  };
+  return (
+    <section aria-labelledby={id}>
+      <h3 id={id}>{t('done.add')}</h3>
+      <form className="done__add" noValidate onSubmit={submit}>
+        <select
+          className="field"
+          aria-label={t('done.what')}
+          value={actionId}
+          onChange={(event) => setActionId(event.target.value)}
+        >
+          {available.map((one) => (
+            <option key={one.id} value={one.id}>
+              {t(one.labelKey)}
+            </option>
+          ))}
+          <option value={HEAL}>{t('did.heal')}</option>
+        </select>
+        {chosen !== undefined && (
+          <select
+            className="field"
+            aria-label={t('done.whom')}
+            value={node ?? ''}
+            onChange={(event) => setTarget(event.target.value)}
+          >
+            <option value="">{t(actionId === 'restart' ? 'whom.crashed' : 'whom.leader')}</option>
+            {session.world.ids.map((one) => (
+              <option key={one} value={one}>
+                {one}
+              </option>
+            ))}
+          </select>
+        )}
+        <span>{t('done.at')}</span>
+        <CommandTimeField
+          label={t('done.when')}
+          text={text}
+          error={error}
+          onType={(next) => {
+            setTyped(next);
+            setError(null);
+          }}
+        />
+        <button type="submit" className="button button--strong">
+          {t('done.addIt')}
+        </button>
+      </form>
+      <p className="done__help">{t('done.addHelp')}</p>
+    </section>
+  );
+}

@@ -1,0 +1,59 @@
+/** The input for a command's time. Invalid text stays as typed, with an error message. */
+import type { ReactNode, Ref } from 'react';
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Micros } from '../../../engine/protocol';
+import { useApp } from '../../state/context/app';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
+import type { ParsedCommandTime } from './parseCommandTime';
+import { parseCommandTime } from './parseCommandTime';
+
+/**
+ * The time must not be after the open run's end, or before the start of the current lesson scene.
+ */
+export function useCommandTimeParser(): (text: string) => ParsedCommandTime {
+  const { session, stores } = useApp();
+  return (text) => {
+    const { active } = stores.lesson.getState();
+    return parseCommandTime(text, session.scenario, active?.run?.from?.us ?? 0);
+  };
+}
+
+/** Formats a time at full precision, so that it parses back to the same value. */
+export function formatExactTime(us: Micros, language: string): string {
+  return `${formatNumber(us / 1000, 3, language)} ms`;
+}
+
+interface Props {
+  readonly label: string;
+  readonly text: string;
+  /** The validation error, or null if the time is valid or has not been submitted. */
+  readonly error: Extract<ParsedCommandTime, { ok: false }> | null;
+  readonly onType: (text: string) => void;
+  readonly ref?: Ref<HTMLInputElement>;
+}
+
+export function CommandTimeField({ label, text, error, onType, ref }: Props): ReactNode {
+  const { t, i18n } = useTranslation();
+  const id = useId();
+  return (
+    <>
+      <input
+        ref={ref}
+        className="field done__time"
+        autoComplete="off"
+        aria-label={label}
+        aria-invalid={error !== null}
+        {...(error !== null && { 'aria-describedby': id })}
+        value={text}
+        onChange={(event) => onType(event.target.value)}
+      />
+      {error !== null && (
+        <p id={id} className="done__refused" role="alert">
+          {getAmbiguousNumberError(t, text) ?? t(error.key, { time: formatTime(error.us, i18n.language) })}
+        </p>
+      )}
+    </>
+  );
+}

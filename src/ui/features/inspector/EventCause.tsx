@@ -1,0 +1,55 @@
+/** A sentence that explains what caused an event, with a link to the originating event. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { Step } from '../../../engine/protocol';
+import { useApp } from '../../state/context/app';
+import { formatTime } from '../../../i18n/format';
+import type { Cause } from './eventCauses';
+import { findEventCause } from './eventCauses';
+import { useDisplayNames } from './useDisplayNames';
+
+const CAUSE_TEXT_KEYS: { readonly [by in Cause['by']]: string } = {
+  message: 'why.by.message',
+  timer: 'why.by.timer',
+  write: 'why.by.write',
+  hand: 'why.by.hand',
+  script: 'why.by.script',
+  run: 'why.by.run',
+};
+
+export function EventCause({ step }: { readonly step: Step }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session, controls, stores } = useApp();
+  const names = useDisplayNames();
+  const playing = useStore(stores.player, (state) => state.playing);
+  // Finding where a timer was set requires replays, so skip it during playback.
+  const cause = findEventCause(session, step, !playing);
+  if (cause === null) return null;
+  const { origin } = cause;
+  const values = {
+    from: cause.by === 'message' ? cause.from : '',
+    type: step.message?.type ?? '',
+    timer: cause.by === 'timer' ? names.timer(cause.timer) : '',
+  };
+  const time = origin === null ? '' : formatTime(origin.us, i18n.language);
+  return (
+    <p className="why__cause">
+      {t(CAUSE_TEXT_KEYS[cause.by], values)}
+      {origin === null && '.'}
+      {origin !== null && (
+        <>
+          {cause.by === 'hand' || cause.by === 'script' ? ' ' : ', '}
+          <button
+            type="button"
+            className="jump"
+            onClick={() => controls.seekEvent(origin.event + 1)}
+          >
+            {t(`why.began.${cause.by}`, { time })}
+          </button>
+        </>
+      )}
+      {step.byHand && ` ${t('why.byHand')}`}
+    </p>
+  );
+}

@@ -1,0 +1,114 @@
+/**
+ * The inspector beside the stage: four tabs, each with its own error boundary. On narrow screens it
+ * is a bottom sheet with three heights.
+ */
+import { ChevronDown, ChevronUp, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { PanelId } from '../../state/stores/viewStore';
+import { useApp } from '../../state/context/app';
+import { ErrorBoundary } from '../../components/ErrorBoundary';
+import { Button } from '../../components/Button';
+import { TabList, TabPanel, Tabs } from '../../components/Tabs';
+import { addPageTexts } from '../../../i18n/translations';
+import { panelTexts } from '../../../i18n/en/panels';
+import { pendingEventTexts } from '../../../i18n/en/pendingEvents';
+import { ChecksPanel } from './ChecksPanel';
+import { EventsPanel } from './EventsPanel';
+import { NodePanel } from './NodePanel';
+import { HistoryPanelHeader, HistoryPanel } from '../history/HistoryPanel';
+import { ManualSchedulingHeader, ManualSchedulingPanel } from './ManualSchedulingPanel';
+import { WhyPanel } from './WhyPanel';
+import './panels.css';
+
+addPageTexts(panelTexts);
+addPageTexts(pendingEventTexts);
+
+const TABS: readonly { readonly id: PanelId; readonly Content: () => ReactNode }[] = [
+  { id: 'why', Content: WhyPanel },
+  { id: 'node', Content: NodePanel },
+  { id: 'events', Content: EventsPanel },
+  { id: 'checks', Content: ChecksPanel },
+];
+
+/** Panels that replace the tabs and have their own header. */
+const MODES: {
+  readonly [id: string]: { readonly Head: () => ReactNode; readonly Content: () => ReactNode };
+} = {
+  choosing: { Head: ManualSchedulingHeader, Content: ManualSchedulingPanel },
+  done: { Head: HistoryPanelHeader, Content: HistoryPanel },
+};
+
+/** Heights of the bottom sheet on narrow screens. */
+const HEIGHTS = ['peek', 'half', 'full'] as const;
+
+export function InspectorPanels(props: { readonly open: PanelId; readonly onClose: () => void }): ReactNode {
+  const { open, onClose } = props;
+  const { t } = useTranslation();
+  const { stores } = useApp();
+  const [height, setHeight] = useState<number>(1);
+  useEffect(() => {
+    const page = document.documentElement;
+    page.dataset['sheet'] = HEIGHTS[height] ?? 'half';
+    return () => {
+      delete page.dataset['sheet'];
+    };
+  }, [height]);
+  const mode = MODES[open];
+  const Content = mode?.Content ?? TABS.find(({ id }) => id === open)?.Content ?? WhyPanel;
+  const tabs = TABS.map(({ id }) => ({ id, label: t(`panel.${id}`) }));
+  const head = (
+    <div className="panel__head">
+      {mode ? <mode.Head /> : <h2 className="visually-hidden">{t('app.panels')}</h2>}
+      {!mode && <TabList label={t('app.panels')} tabs={tabs} />}
+      <span className="panel__sizes">
+        <Button
+          label={t('panel.taller')}
+          icon={ChevronUp}
+          disabledReason={height === HEIGHTS.length - 1 ? t('panel.tallest') : null}
+          onPress={() => setHeight(height + 1)}
+        />
+        <Button
+          label={t('panel.shorter')}
+          icon={ChevronDown}
+          disabledReason={height === 0 ? t('panel.shortest') : null}
+          onPress={() => setHeight(height - 1)}
+        />
+      </span>
+      <Button label={t('panel.close')} icon={X} iconSize={18} onPress={onClose} />
+    </div>
+  );
+  const body = (
+    <ErrorBoundary
+      fallback={(retry) => (
+        <div className="panel__failed" role="alert">
+          <p>{t('panel.broken')}</p>
+          <Button className="button--outlined" label={t('panel.again')} onPress={retry}>
+            {t('panel.again')}
+          </Button>
+        </div>
+      )}
+    >
+      <Content />
+    </ErrorBoundary>
+  );
+  if (mode) {
+    return (
+      <>
+        {head}
+        <div key={open} className="panel__body" data-scrolls>
+          {body}
+        </div>
+      </>
+    );
+  }
+  return (
+    <Tabs selected={open} onSelect={(panel) => stores.view.setState({ panel })}>
+      {head}
+      <TabPanel id={open} className="panel__body">
+        {body}
+      </TabPanel>
+    </Tabs>
+  );
+}

@@ -1,0 +1,95 @@
+/** Sections of the Node panel for a node's timers, inbox and clock. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { NodeView, Micros } from '../../../engine/protocol';
+import { useApp } from '../../state/context/app';
+import { formatTime, formatNumber } from '../../../i18n/format';
+import { useDisplayNames } from './useDisplayNames';
+
+/** Further inbox messages are only counted. */
+const MAX_LISTED_MESSAGES = 6;
+
+interface NodeProps {
+  readonly node: NodeView;
+}
+
+/** Converts a true duration to a clock that runs `ppm` parts per million fast. */
+function toLocalDuration(us: Micros, ppm: number): Micros {
+  return us + (us * ppm) / 1_000_000;
+}
+
+export function NodeTimers({ node }: NodeProps): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session } = useApp();
+  const names = useDisplayNames();
+  const { us } = session.playhead;
+  const { ppm } = node.clock;
+  const time = (span: Micros): string => formatTime(toLocalDuration(span, ppm), i18n.language);
+  return (
+    <section>
+      <h3>{t(ppm === 0 ? 'node.timers' : 'node.timersOwn')}</h3>
+      {node.timers.length === 0 && <p className="node__aside">{t('node.noTimers')}</p>}
+      <dl className="timers">
+        {node.timers.map(({ name, key, setUs, dueUs }) => {
+          const values = { left: time(Math.abs(dueUs - us)), whole: time(dueUs - setUs) };
+          return (
+            <div key={`${name} ${key}`}>
+              <dt>{[names.timer(name), key].join(' ').trim()}</dt>
+              <dd>{t(dueUs < us ? 'node.overdue' : 'node.left', values)}</dd>
+            </div>
+          );
+        })}
+      </dl>
+    </section>
+  );
+}
+
+export function NodeInbox({ node }: NodeProps): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const names = useDisplayNames();
+  const waiting = session.flights().filter((one) => one.waiting && one.to === node.id);
+  // The inbox also holds timers that fired and disk writes that completed while the node was paused
+  // or busy.
+  const others = Math.max(0, node.inbox - waiting.length);
+  const more = Math.max(0, waiting.length - MAX_LISTED_MESSAGES) + others;
+  return (
+    <section>
+      <h3>{t('node.inbox')}</h3>
+      {node.inbox === 0 && <p className="node__aside">{t('node.inboxEmpty')}</p>}
+      {node.inbox > 0 && (
+        <>
+          <p className="node__aside">{t('node.inboxCount', { count: node.inbox })}</p>
+          <ol className="node__inbox">
+            {waiting.slice(0, MAX_LISTED_MESSAGES).map(({ sent, from, message }) => (
+              <li key={sent}>{t('node.inboxOne', { message: names.message(message), from })}</li>
+            ))}
+            {more > 0 && <li>{t('node.inboxMore', { count: more })}</li>}
+          </ol>
+        </>
+      )}
+    </section>
+  );
+}
+
+/** Shows the node's local clock if it differs from true time. */
+export function NodeClock({ node }: NodeProps): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session } = useApp();
+  const { wallUs, ppm } = node.clock;
+  const offsetUs = wallUs - session.playhead.us;
+  if (offsetUs === 0 && ppm === 0) return null;
+  const time = (us: Micros): string => formatTime(us, i18n.language);
+  const offsetKey = offsetUs > 0 ? 'node.clock.ahead' : 'node.clock.behind';
+  const rateKey = ppm > 0 ? 'node.clock.fast' : 'node.clock.slow';
+  const percent = formatNumber(Math.abs(ppm) / 10_000, 4, i18n.language);
+  return (
+    <p className="node__aside">
+      {t('node.clock', {
+        time: time(wallUs),
+        off: offsetUs === 0 ? '' : t(offsetKey, { time: time(Math.abs(offsetUs)) }),
+        rate: ppm === 0 ? '' : t(rateKey, { percent }),
+      })}
+    </p>
+  );
+}

@@ -1,0 +1,26 @@
+/** Display names of messages and timers in the inspector panels. */
+import { useTranslation } from 'react-i18next';
+import type { AnyMessage } from '../../../engine/protocol';
+import { getMessageAppearance } from '../../../scene/messageAppearance';
+import { formatMessageLabel } from '../../../narration/messageName';
+import { useApp } from '../../state/context/app';
+import { getAlgorithmNamespace } from '../../../i18n/translations';
+
+export interface DisplayNames {
+  message(message: AnyMessage | null): string;
+  timer(name: string): string;
+}
+
+export function useDisplayNames(): DisplayNames {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { presentation } = session.algorithm;
+  const ns = getAlgorithmNamespace(session.algorithm);
+  return {
+    message: (message) => (message === null ? '' : formatMessageLabel(getMessageAppearance(session, message))),
+    timer: (name) => {
+      const wait = presentation.waits[name];
+      return wait === undefined ? name : t(wait.word, { ns });
+    },
+  };
+}

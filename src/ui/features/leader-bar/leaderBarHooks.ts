@@ -1,0 +1,138 @@
+/** Hooks for the leader bar's width, time span, layout and animated elements. */
+import type { RefObject } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { useApp } from '../../state/context/app';
+import { useThrowToBoundary } from '../../components/ErrorBoundary';
+import { isSplitBrain } from '../../../narration/leaderConflict';
+import { getKeyEventMarkers } from '../../../scene/leader-bar/keyEventMarkers';
+import { getLeaderBarSpanUs, buildLeaderBarLayout } from '../../../scene/leader-bar/leaderBarLayout';
+import type { LeaderBarLayout } from '../../../scene/leader-bar/leaderBarTypes';
+
+/**
+ * Any label fits in a segment this wide. Narrower segments are checked again each time they grow by
+ * `LABEL_CHECK_STEP_PX`.
+ */
+const MAX_LABEL_PX = 112;
+const LABEL_CHECK_STEP_PX = 16;
+
+/**
+ * Tracks an element's width in px. Returns 0 until the element has been laid out, because measuring
+ * earlier would force a full page layout and a second commit before the first frame.
+ */
+export function useElementWidth(element: RefObject<HTMLElement | null>): number {
+  const [widthPx, setWidthPx] = useState(0);
+  useLayoutEffect(() => {
+    if (element.current === null) return;
+    const observer = new ResizeObserver(([entry]) => {
+      if (entry !== undefined) setWidthPx(Math.round(entry.contentRect.width));
+    });
+    observer.observe(element.current);
+    return () => observer.disconnect();
+  }, [element]);
+  return widthPx;
+}
+
+/** The span doubles when the run outgrows it, and shrinks only when another run is opened. */
+export function useVisibleTimeSpan(): number {
+  const { session, frames, stores } = useApp();
+  const fail = useThrowToBoundary();
+  const opened = useStore(stores.player, (state) => state.opened);
+  useLayoutEffect(() => {
+    const updateSpan = (): void => {
+      const now = stores.span.getState();
+      const us = getLeaderBarSpanUs(session.frontier.us);
+      if (now.opened !== opened || us > now.us) stores.span.setState({ opened, us });
+    };
+    updateSpan();
+    return frames.on('after', updateSpan, fail);
+  }, [session, frames, stores, opened, fail]);
+  return useStore(stores.span, ({ us }) => us);
+}
+
+/**
+ * With more facts than this the layout is slow to compute, so it is updated at most once per
+ * `THROTTLE_MS`.
+ */
+const THROTTLE_FACT_COUNT = 2000;
+const THROTTLE_MS = 250;
+
+/** Recomputes the layout only when the run produces something new to show. */
+export function useLeaderBarLayout(spanUs: number, widthPx: number): LeaderBarLayout {
+  const { session, frames } = useApp();
+  const fail = useThrowToBoundary();
+  const [changeKey, setChangeKey] = useState('');
+  useEffect(() => {
+    let lastKey = '';
+    let lastUpdateMs = -Infinity;
+    return frames.on(
+      'after',
+      ({ wallMs }) => {
+        const { revision, facts, reigns, elections, frontier, ended } = session;
+        // A label appears once its leadership period, or leaderless gap, is wide enough to hold it.
+        const last = reigns[reigns.length - 1];
+        const sinceUs = last?.toUs ?? last?.fromUs ?? 0;
+        const visiblePx = Math.min(MAX_LABEL_PX, ((frontier.us - sinceUs) / spanUs) * widthPx);
+        const widthStep = Math.floor(visiblePx / LABEL_CHECK_STEP_PX);
+        const now = [
+          revision,
+          facts.length,
+          reigns.length,
+          elections.length,
+          ended?.us,
+          widthStep,
+        ].join();
+        if (now === lastKey) return false;
+        // Request another frame, which will apply the throttled update.
+        if (facts.length > THROTTLE_FACT_COUNT && wallMs - lastUpdateMs < THROTTLE_MS) return true;
+        lastKey = now;
+        lastUpdateMs = wallMs;
+        setChangeKey(now);
+        return false;
+      },
+      fail,
+    );
+  }, [session, frames, spanUs, widthPx, fail]);
+  return useMemo(() => {
+    // `changeKey` only signals that the lists have grown. They are read from the session itself.
+    void changeKey;
+    return buildLeaderBarLayout({
+      reigns: session.reigns,
+      selfBeliefs: session.selfBeliefs,
+      facts: session.facts,
+      canBothLead: (reigns) => isSplitBrain(session, reigns),
+      moments: getKeyEventMarkers(session),
+      spanUs,
+      frontierUs: session.frontier.us,
+      widthPx,
+      nodes: session.world.candidates,
+    });
+  }, [session, changeKey, spanUs, widthPx]);
+}
+
+/** Returns refs for the three SVG elements that the frame loop moves directly. */
+export function usePlayheadRefs(spanUs: number, widthPx: number) {
+  const { session, frames } = useApp();
+  const fail = useThrowToBoundary();
+  const known = useRef<SVGRectElement>(null);
+  const pale = useRef<SVGRectElement>(null);
+  const head = useRef<SVGGElement>(null);
+  useEffect(
+    () =>
+      frames.on(
+        'picture',
+        () => {
+          const scale = widthPx / spanUs;
+          const at = Math.min(widthPx, session.playhead.us * scale);
+          const end = Math.min(widthPx, session.frontier.us * scale);
+          known.current?.setAttribute('width', String(end));
+          pale.current?.setAttribute('x', String(at));
+          pale.current?.setAttribute('width', String(Math.max(0, widthPx - at)));
+          head.current?.setAttribute('transform', `translate(${at} 0)`);
+        },
+        fail,
+      ),
+    [session, frames, spanUs, widthPx, fail],
+  );
+  return { known, pale, head };
+}

@@ -1,0 +1,105 @@
+/**
+ * Suggests questions and tasks generated from a scene's run, each of which can be added with one
+ * click.
+ */
+import type { ReactNode } from 'react';
+import { useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Button } from '../../components/Button';
+import type { SceneChange } from './draftEdits';
+import { addExercise } from './draftEdits';
+import { draftStore } from './draftStore';
+import type { TranslateFn } from './suggestExercises';
+import { getNewLeaderCondition, suggestQuestions, suggestTasks } from './suggestExercises';
+import type { ScenePreviewResult } from './useScenePreview';
+import { isPreviewReady } from './useScenePreview';
+
+/** Number of questions shown before the list is expanded. */
+const INITIAL_QUESTION_COUNT = 3;
+
+interface Props {
+  readonly scene: string;
+  readonly preview: ScenePreviewResult | null;
+}
+
+export function ExerciseSuggestions({ scene, preview }: Props): ReactNode {
+  const { t } = useTranslation();
+  const [showAll, setShowAll] = useState(false);
+  const suggestions = useMemo(() => {
+    if (!isPreviewReady(preview)) return null;
+    const translate: TranslateFn = (key, values = {}) => t(key, values);
+    return {
+      questions: suggestQuestions(preview, translate),
+      tasks: suggestTasks(preview, translate),
+      goal: getNewLeaderCondition(preview),
+    };
+  }, [preview, t]);
+  if (suggestions === null) return null;
+  const questions = showAll ? suggestions.questions : suggestions.questions.slice(0, INITIAL_QUESTION_COUNT);
+  const tasks = showAll ? suggestions.tasks : suggestions.tasks.slice(0, 1);
+  const add = (change: SceneChange): void => draftStore.change(addExercise(scene, change));
+  const option = { text: '', right: suggestions.goal, because: '' };
+  const other = { text: '', right: { not: suggestions.goal }, because: '' };
+  return (
+    <>
+      <div className="writing__ready" role="group" aria-labelledby={`${scene}-ask`}>
+        <p className="writing__label" id={`${scene}-ask`}>
+          {t('writing.ask')}
+        </p>
+        {questions.map(({ id, ask, until }) => (
+          <Button
+            key={id}
+            className="button--outlined"
+            label={ask.text}
+            onPress={() => add({ ask, ...(until && { until }) })}
+          >
+            {ask.text}
+          </Button>
+        ))}
+        {showAll && (
+          <Button
+            className="button--outlined"
+            label={t('writing.own')}
+            onPress={() => add({ ask: { text: '', options: [option, other] } })}
+          >
+            {t('writing.own')}
+          </Button>
+        )}
+      </div>
+      <div className="writing__ready" role="group" aria-labelledby={`${scene}-task`}>
+        <p className="writing__label" id={`${scene}-task`}>
+          {t('writing.task')}
+        </p>
+        {tasks.map(({ id, task }) => (
+          <Button
+            key={id}
+            className="button--outlined"
+            label={task.text}
+            onPress={() => add({ task, until: undefined })}
+          >
+            {task.text}
+          </Button>
+        ))}
+        {showAll && (
+          <Button
+            className="button--outlined"
+            label={t('writing.ownTask')}
+            onPress={() => add({ task: { text: '', goal: suggestions.goal }, until: undefined })}
+          >
+            {t('writing.ownTask')}
+          </Button>
+        )}
+        {!showAll && (
+          <Button
+            className="writing__quiet"
+            label={t('writing.more')}
+            expanded={false}
+            onPress={() => setShowAll(true)}
+          >
+            {t('writing.more')}
+          </Button>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,164 @@
+/** The lesson editor panel beside the stage, with the actions that apply to the whole lesson. */
+import { Play, Plus, Redo2, Undo2, X } from 'lucide-react';
+import type { KeyboardEvent, ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
+import { pageStore } from '../../state/stores/pageStore';
+import { getActionShortcut } from '../../state/actions/pageActions';
+import { useApp } from '../../state/context/app';
+import { Button } from '../../components/Button';
+import { lessonEditorTexts } from '../../../i18n/en/lessonEditor';
+import { addPageTexts } from '../../../i18n/translations';
+import { addCurrentScene } from './addScenes';
+import { draftStore } from './draftStore';
+import { sanitizeLine } from './draft';
+import { LessonExportPanel } from './LessonExportPanel';
+import { SceneList } from './SceneList';
+import { playDraft, useHideEditorWhilePresenting } from './playDraft';
+import './lessonEditor.css';
+
+export { YourLessons } from './YourLessons';
+export { addCurrentScene, addLibraryScenario, addScene } from './addScenes';
+export { toggleLessonEditor } from './toggleLessonEditor';
+
+addPageTexts(lessonEditorTexts);
+
+export function LessonEditorDock(): ReactNode {
+  const { t } = useTranslation();
+  useHideEditorWhilePresenting();
+  const [isExporting, setExporting] = useState(false);
+  const id = useStore(draftStore.store, (state) => state.id);
+  return (
+    <div
+      className="writing"
+      role="group"
+      aria-label={t('writing.frame')}
+      tabIndex={-1}
+      onKeyDown={handleKeyDown}
+      data-scrolls
+    >
+      <EditorHeader />
+      {isExporting ? (
+        <LessonExportPanel key={id} onBack={() => setExporting(false)} />
+      ) : (
+        <>
+          <SceneList />
+          <EditorFooter onExport={() => setExporting(true)} />
+        </>
+      )}
+    </div>
+  );
+}
+
+/**
+ * Inside the editor, undo and redo apply to the draft. Escape leaves a text field, so that global
+ * shortcuts work again.
+ */
+function handleKeyDown(event: KeyboardEvent<HTMLElement>): void {
+  const { key, ctrlKey, metaKey, shiftKey } = event;
+  const target = event.target as HTMLElement;
+  const letter = ctrlKey || metaKey ? key.toLowerCase() : '';
+  if (letter === 'z' && !shiftKey) draftStore.undo();
+  else if (letter === 'z' || letter === 'y') draftStore.redo();
+  else if (letter === 'k') pageStore.setState({ dialog: 'palette' });
+  else if (key === 'Escape' && target.matches('input, textarea')) {
+    const scene = target.closest<HTMLElement>('[data-key]');
+    if (scene !== null) scene.focus();
+    else target.blur();
+  } else return;
+  event.preventDefault();
+}
+
+function EditorHeader(): ReactNode {
+  const { t } = useTranslation();
+  const { stores } = useApp();
+  const { draft, past, future, isSaved, told } = useStore(draftStore.store);
+  return (
+    <header className="writing__head">
+      <input
+        dir="auto"
+        className="writing__name"
+        aria-label={t('writing.name')}
+        placeholder={t('writing.noTitle')}
+        maxLength={MAX_LABEL_CODE_POINTS}
+        autoComplete="off"
+        value={draft.title}
+        onChange={({ target }) =>
+          draftStore.change(
+            (now) => ({ ...now, title: sanitizeLine(target.value, MAX_LABEL_CODE_POINTS) }),
+            'title of the lesson',
+          )
+        }
+      />
+      <Button
+        label={t('writing.undo')}
+        icon={Undo2}
+        iconSize={18}
+        disabledReason={past.length === 0 ? t('writing.nothingToUndo') : null}
+        onPress={draftStore.undo}
+      />
+      <Button
+        label={t('writing.redo')}
+        icon={Redo2}
+        iconSize={18}
+        disabledReason={future.length === 0 ? t('writing.nothingToRedo') : null}
+        onPress={draftStore.redo}
+      />
+      <Button
+        label={t('writing.close')}
+        icon={X}
+        iconSize={18}
+        onPress={() => stores.lesson.setState({ writing: false })}
+      />
+      {!isSaved && (
+        <p className="writing__alert" role="alert">
+          {t('writing.notSaved')}
+        </p>
+      )}
+      {told !== null && (
+        <p className="writing__alert" role="status">
+          {t(`writing.${told}`)}{' '}
+          <Button className="button--outlined" label={t('writing.understood')} onPress={draftStore.heard}>
+            {t('writing.understood')}
+          </Button>
+        </p>
+      )}
+    </header>
+  );
+}
+
+function EditorFooter({ onExport }: { readonly onExport: () => void }): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const isEmpty = useStore(draftStore.store, ({ draft }) => draft.scenes.length === 0);
+  return (
+    <footer className="writing__ways">
+      <Button
+        className={isEmpty ? 'button--strong' : 'button--outlined'}
+        label={t('writing.add')}
+        tip={t('writing.addTip')}
+        icon={Plus}
+        iconSize={18}
+        shortcut={getActionShortcut('addToLesson')}
+        onPress={() => void addCurrentScene(app)}
+      >
+        {t('writing.add')}
+      </Button>
+      <Button
+        className="button--outlined"
+        label={t('writing.try')}
+        icon={Play}
+        iconSize={18}
+        disabledReason={isEmpty ? t('writing.empty') : null}
+        onPress={() => void playDraft(app)}
+      >
+        {t('writing.try')}
+      </Button>
+      <Button className="button--outlined" label={t('writing.handOn')} onPress={onExport}>
+        {t('writing.handOn')}
+      </Button>
+    </footer>
+  );
+}

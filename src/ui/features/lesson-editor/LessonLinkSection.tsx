@@ -1,0 +1,63 @@
+/**
+ * Creates, shows and copies a lesson's share link. If the browser blocks copying, the link is
+ * selected so that the user can copy it.
+ */
+import { Check, Link } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Lesson } from '../../../lessons';
+import { encodeLessonLink } from '../../../lessons';
+import type { Result } from '../../../scenario/types';
+import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
+import { Button } from '../../components/Button';
+
+interface Props {
+  readonly label: string;
+  readonly lesson: () => Promise<Lesson>;
+  /** Why the button is disabled, or null if it is enabled. */
+  readonly reason: string | null;
+}
+
+export function LessonLinkSection({ label, lesson, reason }: Props): ReactNode {
+  const { t } = useTranslation();
+  const [link, setLink] = useState<Result<string> | null>(null);
+  const [isCopied, setCopied] = useState<boolean | null>(null);
+  const field = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    if (link?.ok === true) void copyFieldToClipboard(field.current).then(setCopied);
+  }, [link]);
+  const problems = link === null ? [] : link.ok ? (link.notes ?? []) : link.problems;
+  return (
+    <div className="writing__link">
+      <Button
+        className="button--outlined"
+        label={label}
+        icon={isCopied === true ? Check : Link}
+        iconSize={16}
+        disabledReason={reason}
+        onPress={() => void lesson().then((built) => setLink(encodeLessonLink(built)))}
+      >
+        {label}
+      </Button>
+      {link?.ok === true && (
+        <input
+          ref={field}
+          className="field mono"
+          aria-label={t('writing.address')}
+          readOnly
+          value={getUrlWithFragment(link.value)}
+          onFocus={({ target }) => target.select()}
+        />
+      )}
+      <div role="status">
+        {isCopied !== null && <p>{t(isCopied ? 'writing.linkCopied' : 'writing.linkByHand')}</p>}
+        {problems.map(({ problem, hint }) => (
+          <p key={problem}>
+            {problem} {hint}
+          </p>
+        ))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,25 @@
+/**
+ * Shows a text with its placeholders replaced by the run's metrics. Renders nothing if the text has
+ * no placeholders.
+ */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { fillPlaceholders } from '../../../lessons';
+import type { ScenePreviewResult } from './useScenePreview';
+import { isPreviewReady } from './useScenePreview';
+
+interface Props {
+  readonly text: string;
+  readonly preview: ScenePreviewResult | null;
+}
+
+export function PlaceholderPreview({ text, preview }: Props): ReactNode {
+  const { t } = useTranslation();
+  if (!isPreviewReady(preview) || !text.includes('{{')) return null;
+  const filled = fillPlaceholders(text, preview.run, preview.from, preview.until ?? preview.run.frontier);
+  return (
+    <p className="writing__said">
+      {t('writing.reads')} <bdi>{filled}</bdi>
+    </p>
+  );
+}

@@ -1,0 +1,63 @@
+/**
+ * Edits a goal for a scene. The nodes and messages on offer come from the run on the stage, so the
+ * scene must be open there.
+ */
+import type { ReactNode } from 'react';
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Goal } from '../../../scenario/types';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { GoalForm } from '../goal-editor/GoalForm';
+import { computeRunUntil } from './scenePreview';
+import { getNewLeaderCondition } from './suggestExercises';
+import { isDraftSceneOnStage } from './sceneOnStage';
+import { ShowSceneButton } from './ShowSceneButton';
+import type { ScenePreviewResult } from './useScenePreview';
+import { isPreviewReady } from './useScenePreview';
+
+interface Props {
+  /** The scene's `key`. */
+  readonly scene: string;
+  readonly label: string;
+  readonly goal: Goal;
+  readonly preview: ScenePreviewResult | null;
+  readonly onChange: (goal: Goal) => void;
+}
+
+export function SceneGoalField({ scene, label, goal, preview, onChange }: Props): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  useSessionTick();
+  const isSceneOnStage = isDraftSceneOnStage(app, scene);
+  const endUs = isPreviewReady(preview) ? (preview.until?.us ?? null) : null;
+  useEffect(() => {
+    if (!isSceneOnStage || endUs === null) return undefined;
+    let isWanted = true;
+    const { session, stores } = app;
+    // The goal can only be evaluated on the computed part of the run.
+    void computeRunUntil(session, endUs, () => isWanted).then(() =>
+      stores.player.setState(({ tick }) => ({ tick: tick + 1 })),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [app, isSceneOnStage, endUs]);
+  if (!isPreviewReady(preview)) return null;
+  if (isSceneOnStage) {
+    return (
+      <GoalForm
+        label={label}
+        goal={goal}
+        from={preview.from}
+        // A goal needs at least one condition, so removing the last one restores the default.
+        onChange={(next) => onChange(next ?? getNewLeaderCondition(preview))}
+      />
+    );
+  }
+  return (
+    <div className="writing__field">
+      <p className="writing__label">{label}</p>
+      <ShowSceneButton scene={scene} label={t('writing.choose')} />
+    </div>
+  );
+}

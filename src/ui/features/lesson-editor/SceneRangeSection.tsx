@@ -1,0 +1,73 @@
+/** Shows when a scene starts and ends, with buttons that move either boundary to the playhead. */
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Button';
+import { formatTime } from '../../../i18n/format';
+import { isDraftSceneOnStage, moveSceneBoundary } from './sceneOnStage';
+import type { DraftScene } from './draft';
+import type { ScenePreviewResult } from './useScenePreview';
+import { isPreviewReady } from './useScenePreview';
+
+interface Props {
+  readonly scene: DraftScene;
+  readonly preview: ScenePreviewResult | null;
+}
+
+export function SceneRangeSection({ scene, preview }: Props): ReactNode {
+  const app = useApp();
+  const { t, i18n } = useTranslation();
+  useSessionTick();
+  if (preview === null) return null;
+  if (!isPreviewReady(preview)) {
+    return (
+      <p role="alert">
+        {t('writing.noRun')} {preview[0]?.problem}
+      </p>
+    );
+  }
+  const { from, until, missing } = preview;
+  const isSceneOnStage = isDraftSceneOnStage(app, scene.key);
+  const { us } = app.session.playhead;
+  const notOnStageReason = isSceneOnStage ? null : t('writing.notOnStage');
+  const tooLateReason = until !== null && us >= until.us ? t('writing.tooLate') : null;
+  const tooEarlyReason = us <= from.us ? t('writing.tooEarly') : null;
+  const formatPosition = (place: { readonly us: number }): string => formatTime(place.us, i18n.language);
+  return (
+    <div className="writing__stretch">
+      <p>{t('writing.opens', { time: formatPosition(from) })}</p>
+      <Button
+        className="button--outlined"
+        label={t('writing.opensHere')}
+        disabledReason={notOnStageReason ?? tooLateReason}
+        onPress={() => void moveSceneBoundary(app, scene.key, 'from')}
+      >
+        {t('writing.opensHere')}
+      </Button>
+      {until === null ? (
+        <p role="alert">
+          {t('writing.endsNever')} {missing?.why}
+        </p>
+      ) : (
+        <p>
+          {t(
+            scene.previousEnd === undefined
+              ? 'writing.ends'
+              : scene.ask
+                ? 'writing.endsForQuestion'
+                : 'writing.endsForTask',
+            { time: formatPosition(until) },
+          )}
+        </p>
+      )}
+      <Button
+        className="button--outlined"
+        label={t('writing.endsHere')}
+        disabledReason={notOnStageReason ?? tooEarlyReason}
+        onPress={() => void moveSceneBoundary(app, scene.key, 'until')}
+      >
+        {t('writing.endsHere')}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,31 @@
+/**
+ * A button that opens the scene being edited on the stage, which may be showing a different run.
+ */
+import { Eye } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Button';
+import { isDraftSceneOnStage, openSceneOnStage } from './sceneOnStage';
+import { draftStore } from './draftStore';
+
+interface Props {
+  /** The scene's `key`. */
+  readonly scene: string;
+  readonly label: string;
+}
+
+/** Renders nothing if the scene is already on the stage. */
+export function ShowSceneButton({ scene, label }: Props): ReactNode {
+  const app = useApp();
+  useSessionTick();
+  if (isDraftSceneOnStage(app, scene)) return null;
+  const show = (): void => {
+    const draftScene = draftStore.store.getState().draft.scenes.find(({ key }) => key === scene);
+    if (draftScene !== undefined) void openSceneOnStage(app, draftScene);
+  };
+  return (
+    <Button className="writing__quiet" label={label} icon={Eye} iconSize={16} onPress={show}>
+      {label}
+    </Button>
+  );
+}

@@ -1,0 +1,106 @@
+/** Adds scenes to the draft lesson from the stage, the library or another lesson. */
+import type { Scene } from '../../../lessons';
+import { notify } from '../../state/stores/noticeStore';
+import type { App } from '../../state/context/app';
+import { comparisonStore } from '../../state/context/comparisonStore';
+import { leaveLesson } from '../lesson/lessonController';
+import { loadSceneSession } from './scenePreview';
+import { captureComparedScenarios, shouldCaptureEntireRun, playheadToMoment, captureScenario, getUnmodifiedLessonScene, captureSceneView } from './captureScene';
+import type { DraftScene } from './draft';
+import { generateRandomId } from '../../lib/randomId';
+import { linkScenarioToScene } from './sceneOnStage';
+import { draftStore, getLessonDisplayTitle } from './draftStore';
+import { chooseSceneRange, chooseSceneRangeFromStart } from './sceneRange';
+import { suggestSceneTitle } from './suggestSceneTitle';
+
+async function captureCurrentScene(app: App): Promise<Scene> {
+  const other = getUnmodifiedLessonScene(app);
+  if (other !== null) return omitSectionTitle(other);
+  const taken = draftStore.store.getState().draft.scenes.map(({ title }) => title);
+  const [title, show, isEntireRun] = [suggestSceneTitle(app, taken), captureSceneView(app), shouldCaptureEntireRun(app)];
+  const { scenario: given, playhead, commands } = app.session;
+  const from = playheadToMoment(playhead);
+  const beside = captureComparedScenarios();
+  const scenario = await captureScenario(app);
+  const range = isEntireRun
+    ? await chooseSceneRange(scenario, { scenario: given, commands })
+    : await chooseSceneRangeFromStart({ scenario, ...(from && { from }) });
+  const { about } = given;
+  return {
+    title,
+    scenario,
+    ...range,
+    ...(about !== undefined && { notes: about }),
+    ...(beside && { beside }),
+    ...(show && { show }),
+  };
+}
+
+let queue: Promise<unknown> = Promise.resolve();
+
+/** Runs additions one at a time, in request order. A failure does not block later ones. */
+function enqueue(next: () => Promise<void>): Promise<void> {
+  const result = queue.then(next, next);
+  queue = result;
+  return result;
+}
+
+export interface LibraryScenarioRef {
+  readonly id: string;
+  readonly title: string;
+  /** Description of what happens in the scenario. */
+  readonly watch: string;
+}
+
+/**
+ * Adds a library scenario without opening it. The scene runs from just before the first fault to
+ * the scenario's highlight.
+ */
+export function addLibraryScenario({ id, title, watch }: LibraryScenarioRef): Promise<void> {
+  return enqueue(async () => {
+    const run = await loadSceneSession(id);
+    if (!run.ok) throw new Error(run.problems[0]?.problem);
+    const range = await chooseSceneRange(id, run.value);
+    appendScene({ title, scenario: id, notes: watch, ...range, key: generateRandomId() });
+  });
+}
+
+/** Adds a scene from another lesson, including its text and exercise. */
+export function addScene(scene: Scene): Promise<void> {
+  return enqueue(async () => appendScene({ ...omitSectionTitle(scene), key: generateRandomId() }));
+}
+
+/**
+ * Drops `part`, because that section title would otherwise apply to all following scenes of this
+ * lesson.
+ */
+function omitSectionTitle({ part: _, ...scene }: Scene): Scene {
+  return scene;
+}
+
+function appendScene(scene: DraftScene): void {
+  draftStore.change((draft) => ({ ...draft, scenes: [...draft.scenes, scene] }));
+}
+
+async function captureAndAppend(app: App): Promise<void> {
+  const { session, stores, controls } = app;
+  const { scenario } = session;
+  const taken = captureCurrentScene(app);
+  // Pause only after capturing, because the captured range depends on whether the run was playing.
+  controls.pause();
+  const scene: DraftScene = { ...(await taken), key: generateRandomId() };
+  linkScenarioToScene(scenario, scene.key);
+  appendScene(scene);
+  draftStore.openScene(scene.key);
+  stores.lesson.setState({ writing: true });
+  // A lesson being played hides the editor, so confirm the addition with a notice.
+  if (stores.lesson.getState().active === null) return;
+  const { title, scenes } = draftStore.store.getState().draft;
+  const values = { title: getLessonDisplayTitle(title), count: scenes.length };
+  const way = { key: 'writing.show', go: () => leaveLesson(app) };
+  notify({ key: 'writing.added', values, tone: 'info', way });
+}
+
+/** Adds the run on the stage to the draft lesson. */
+export const addCurrentScene = (app: App): Promise<void> =>
+  enqueue(() => captureAndAppend(comparisonStore.getState().now?.combinedApp ?? app));

@@ -1,0 +1,29 @@
+/** Turns a draft into a lesson that can be played, saved and shared. */
+import i18next from 'i18next';
+import type { Lesson, LoadedLesson } from '../../../lessons';
+import { readLesson, getAvailablePlaceholders } from '../../../lessons';
+import type { Result } from '../../../scenario/types';
+import { loadSceneSession } from './scenePreview';
+import type { Draft } from './draft';
+import { draftToLesson } from './draft';
+
+export async function buildLessonDocument(draft: Draft): Promise<Lesson> {
+  const slots = new Map<string, readonly string[]>();
+  for (const { key, scenario } of draft.scenes) {
+    const run = await loadSceneSession(scenario);
+    if (run.ok) slots.set(key, getAvailablePlaceholders(run.value));
+  }
+  return draftToLesson(draft, slots, {
+    lesson: i18next.t('writing.noTitle'),
+    scene: (number) => i18next.t('writing.sceneNumber', { number }),
+  });
+}
+
+/** Builds the lesson document, validates it and loads its scenarios. */
+export async function buildPlayableLesson(draft: Draft): Promise<Result<LoadedLesson>> {
+  return readLesson(await buildLessonDocument(draft), 'link');
+}
+
+export function omitTeacherNotes({ scenes, ...lesson }: Lesson): Lesson {
+  return { ...lesson, scenes: scenes.map(({ notes: _, ...scene }) => scene) };
+}

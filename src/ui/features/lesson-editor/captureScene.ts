@@ -1,0 +1,75 @@
+/**
+ * Captures the stage as a lesson scene: the run with the user's commands, the current time and the
+ * view settings.
+ */
+import type { SceneBoundary, Scene, SceneView } from '../../../lessons';
+import { convertUserCommandsToScript } from '../../../lessons';
+import { findEquivalentLibraryEntry } from '../../../scenario/scenarioLibrary';
+import type { LinkedRun, Scenario } from '../../../scenario/types';
+import { withVersions } from '../../../scenario/versions';
+import type { Playhead } from '../../../session/types';
+import type { App } from '../../state/context/app';
+import { comparisonStore } from '../../state/context/comparisonStore';
+
+/** Strips the scenario's descriptive fields and folds the user's commands into its script. */
+function toSceneScenario({ scenario, made }: LinkedRun): Scenario {
+  const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
+  const { view: _view, point: _point, ...run } = rest;
+  return withVersions(convertUserCommandsToScript(run), made);
+}
+
+/**
+ * Returns the library ID if the run on the stage is an unmodified library scenario, otherwise the
+ * full scenario.
+ */
+export async function captureScenario({ runAccess }: App): Promise<Scene['scenario']> {
+  const content = runAccess.content(false);
+  return (await findEquivalentLibraryEntry(content.scenario))?.id ?? toSceneScenario(content);
+}
+
+export const captureComparedScenarios = (): readonly Scenario[] | undefined =>
+  comparisonStore.getState().now?.runs(false).map(toSceneScenario);
+
+/** Returns the current view settings that a scene can store. */
+export function captureSceneView({ runAccess }: App): SceneView | null {
+  const { select, messages, pace } = runAccess.content(false).scenario.view ?? {};
+  const view: SceneView = {
+    ...(select !== undefined && { select }),
+    ...(messages !== undefined && { messages }),
+    ...(typeof pace === 'number' && { pace }),
+  };
+  return Object.keys(view).length === 0 ? null : view;
+}
+
+/** Returns null at the start of the run, before any event. */
+export function playheadToMoment({ event, us }: Playhead): SceneBoundary | null {
+  return event === 0 && us === 0 ? null : { atMs: us / 1000 };
+}
+
+/**
+ * True if the user has not picked a time yet. A newly opened run plays automatically, so capturing
+ * it before anything has happened means capturing all of it.
+ */
+export function shouldCaptureEntireRun({ session, stores }: App): boolean {
+  const { playhead, facts } = session;
+  // An initial leader at time 0 is part of the initial state, so it does not count as progress.
+  const hasProgressed = facts.some(
+    ({ fact, event, us }) =>
+      event < playhead.event && us > 0 && (fact === 'command' || fact === 'seated'),
+  );
+  return !hasProgressed && stores.player.getState().playing;
+}
+
+/**
+ * Returns the lesson scene on the stage if it is still in its opening state, so that it can be
+ * copied as is.
+ */
+export function getUnmodifiedLessonScene({ session, stores }: App): Scene | null {
+  const { run = null, phase } = stores.lesson.getState().active ?? {};
+  const from = run?.from;
+  if (run === null || !from || phase !== 'stands') return null;
+  const { playhead, commands } = session;
+  const isUntouched = !commands.some(({ origin }) => origin === 'hand');
+  const isAtStart = playhead.event === from.event && playhead.us === from.us;
+  return isAtStart && isUntouched ? run.scene.scene : null;
+}

@@ -1,0 +1,52 @@
+/**
+ * Plays the draft in the regular lesson player or in presentation mode. Leaving the lesson returns
+ * to the editor.
+ */
+import { useLayoutEffect } from 'react';
+import { useStore } from 'zustand';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/app';
+import { useApp } from '../../state/context/app';
+import { openLesson } from '../lesson/lessonController';
+import { reservePanelWhileLoading } from '../../state/stores/lessonStore';
+import { draftStore, getDraftProgressId } from './draftStore';
+import { buildPlayableLesson } from './buildLesson';
+
+async function playFrom(app: App, at: number): Promise<void> {
+  const lesson = await buildPlayableLesson(draftStore.store.getState().draft);
+  if (lesson.ok) openLesson(app, lesson.value, getDraftProgressId(), at);
+  else pageStore.setState({ loadError: { from: 'file', problems: lesson.problems } });
+}
+
+/** Starts at the expanded scene, or at the first scene if none is expanded. */
+export function playDraft(app: App): Promise<void> {
+  const { draft, open } = draftStore.store.getState();
+  return playFrom(
+    app,
+    Math.max(
+      0,
+      draft.scenes.findIndex(({ key }) => key === open),
+    ),
+  );
+}
+
+/**
+ * The audience must never see teacher notes. In presentation mode the editor is replaced by the
+ * lesson from its first scene, or by the stage if the draft is empty.
+ */
+export function useHideEditorWhilePresenting(): void {
+  const app = useApp();
+  const present = useStore(pageStore, (state) => state.present);
+  useLayoutEffect(() => {
+    if (!present) return;
+    const { lesson } = app.stores;
+    const isEmpty = draftStore.store.getState().draft.scenes.length === 0;
+    if (!isEmpty) void reservePanelWhileLoading(lesson, playFrom(app, 0));
+    lesson.setState({ writing: false });
+    const unsubscribe = pageStore.subscribe((now) => {
+      if (now.present) return;
+      unsubscribe();
+      lesson.setState({ writing: true });
+    });
+  }, [present, app]);
+}

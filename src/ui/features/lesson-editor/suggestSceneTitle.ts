@@ -1,0 +1,32 @@
+/**
+ * Names a new scene after its scenario, or after the latest key event if the user has modified the
+ * run.
+ */
+import i18next from 'i18next';
+import { formatPhrase } from '../../../narration/phraseFormat';
+import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
+import type { RunView } from '../../../session/types';
+import type { App } from '../../state/context/app';
+import { getKeyEventMarkers } from '../../../scene/leader-bar/keyEventMarkers';
+import { createPhraseTranslator } from '../../lib/phrases';
+
+/**
+ * Returns the latest key event's caption without its period. Empty if there is none or it is too
+ * long.
+ */
+function describeLastKeyEvent(run: RunView): string {
+  const last = getKeyEventMarkers(run).findLast(({ event }) => event <= run.playhead.event);
+  if (last === undefined) return '';
+  const text = formatPhrase(last.phrase, createPhraseTranslator(i18next, run.algorithm)).replace(/\.$/, '');
+  return [...text].length <= MAX_LABEL_CODE_POINTS ? text : '';
+}
+
+/** `taken` lists the titles of the other scenes. */
+export function suggestSceneTitle({ session, algorithms }: App, taken: readonly string[]): string {
+  const { scenario, commands } = session;
+  const isChanged = commands.some(({ origin }) => origin === 'hand');
+  const algorithmName = algorithms.find(({ id }) => id === scenario.algorithm)?.name ?? '';
+  const name = scenario.name ?? algorithmName;
+  const candidates = isChanged ? [describeLastKeyEvent(session), name] : [name, describeLastKeyEvent(session)];
+  return candidates.find((title) => title !== '' && !taken.includes(title)) ?? name;
+}

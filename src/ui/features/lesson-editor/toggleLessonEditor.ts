@@ -1,0 +1,31 @@
+/** Opens and closes the lesson editor panel. */
+import { markSuggestionDone } from '../../state/stores/suggestionStore';
+import { notify } from '../../state/stores/noticeStore';
+import type { App } from '../../state/context/app';
+import { leaveLesson } from '../lesson/lessonController';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { isEditingLesson } from '../../state/stores/lessonStore';
+import { lessonToDraft } from './draft';
+import { draftStore, getDraftProgressId } from './draftStore';
+
+/** Also closes the lesson being played, if any. */
+export function toggleLessonEditor(app: App): void {
+  const { lesson, view } = app.stores;
+  const isOpen = isEditingLesson(lesson.getState()) && view.getState().panel === null;
+  markSuggestionDone('lesson');
+  view.setState({ panel: null });
+  const { active } = lesson.getState();
+  if (active !== null) {
+    leaveLesson(app);
+    offerCopy(active);
+  }
+  lesson.setState({ writing: !isOpen });
+}
+
+/** A user who opens the editor from a lesson may want to edit a copy of that lesson. */
+function offerCopy({ id, loaded }: ActiveLesson): void {
+  if (id === getDraftProgressId()) return;
+  const { title } = loaded.lesson;
+  const way = { key: 'writing.copyIt', go: () => draftStore.begin(lessonToDraft(loaded.lesson)) };
+  notify({ key: 'writing.left', values: { title }, tone: 'info', way });
+}

@@ -1,0 +1,38 @@
+/**
+ * Hooks that simulate the scene being edited, again whenever its scenario or time range changes.
+ */
+import { useEffect, useMemo, useState } from 'react';
+import type { Question, Scene } from '../../../lessons';
+import { evaluateAnswerOptions } from '../../../lessons';
+import type { Problem } from '../../../scenario/types';
+import type { ScenePreview } from './scenePreview';
+import { computeScenePreview } from './scenePreview';
+
+export type ScenePreviewResult = ScenePreview | readonly Problem[];
+
+/** Returns null until the first preview has been computed. */
+export function useScenePreview({ scenario, from, until }: Scene): ScenePreviewResult | null {
+  const [preview, setPreview] = useState<ScenePreviewResult | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    const range = { scenario, ...(from && { from }), ...(until && { until }) };
+    void computeScenePreview(range).then((result) => isWanted && setPreview(result));
+    return () => {
+      isWanted = false;
+    };
+  }, [scenario, from, until]);
+  return preview;
+}
+
+export const isPreviewReady = (preview: ScenePreviewResult | null): preview is ScenePreview => preview !== null && 'run' in preview;
+
+/** Returns whether each option is correct in the simulated run, or null if that is not known. */
+export function useCorrectOptions(preview: ScenePreviewResult | null, ask: Question): readonly boolean[] | null {
+  const conditions = JSON.stringify(ask.options.map(({ right }) => right));
+  return useMemo(() => {
+    if (!isPreviewReady(preview) || preview.until === null) return null;
+    return evaluateAnswerOptions(preview.run, ask, preview.from, preview.until).map(({ met }) => met);
+    // Editing an option's text must not trigger another evaluation.
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- `conditions` stands for `ask`
+  }, [preview, conditions]);
+}

@@ -1,0 +1,20 @@
+/** Renders lesson text with `**bold**` and glossary terms. No other markup is supported. */
+import type { ReactNode } from 'react';
+import { Fragment } from 'react';
+import { GlossaryText } from '../glossary/GlossaryText';
+import { splitBoldText } from './splitBoldText';
+
+interface Props {
+  readonly text: string;
+  /**
+   * Disables glossary terms, for example inside a button, where they cannot be clicked separately.
+   */
+  readonly noGlossary?: boolean;
+}
+
+export function LessonText({ text, noGlossary = false }: Props): ReactNode {
+  return splitBoldText(text).map(({ text: part, strong }, index) => {
+    const content = noGlossary ? part : <GlossaryText text={part} />;
+    return strong ? <strong key={index}>{content}</strong> : <Fragment key={index}>{content}</Fragment>;
+  });
+}

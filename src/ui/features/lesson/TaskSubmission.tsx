@@ -1,0 +1,127 @@
+/**
+ * Lets a learner submit a task as a share link that contains the whole run and, optionally, their
+ * name.
+ */
+import { Check, Copy } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useId, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { LinkContent, Result } from '../../../scenario/types';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
+import { loadLinkCodec } from '../../state/persistence/createRunAccess';
+import { Button } from '../../components/Button';
+import { answerTexts } from '../../../i18n/en/answers';
+import { addPageTexts } from '../../../i18n/translations';
+import { readLocalStorage, writeLocalStorage } from '../../lib/storage';
+import { isTaskSolvedByRun } from './lessonController';
+
+addPageTexts(answerTexts);
+
+/** The longest name that a share link accepts. */
+const NAME_CHARACTERS_MAX = 80;
+
+type Encode = (content: LinkContent) => Result<string>;
+
+/**
+ * Preloads the link encoder, and returns null until it is ready. Some browsers only allow copying
+ * directly after a click.
+ */
+function useEncoder(): Encode | null {
+  const [encode, setEncode] = useState<Encode | null>(null);
+  useEffect(() => {
+    let isMounted = true;
+    loadLinkCodec().then(
+      ({ encodeLink }) => isMounted && setEncode(() => encodeLink),
+      // On failure the button stays disabled, and the next scene retries.
+      () => null,
+    );
+    return () => {
+      isMounted = false;
+    };
+  }, []);
+  return encode;
+}
+
+interface Props {
+  /** The titles of the scene and of its lesson. */
+  readonly task: string;
+  readonly lesson: string;
+}
+
+export function TaskSubmission({ task, lesson }: Props): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const id = useId();
+  useSessionTick();
+  const field = useRef<HTMLInputElement>(null);
+  const encode = useEncoder();
+  const [name, setName] = useState(() => readLocalStorage('name') ?? '');
+  /** Result of the last copy attempt, shown only while the answer is unchanged. */
+  const [last, setLast] = useState({ of: '', did: '' });
+  const { revision, playhead } = app.session;
+  const now = `${revision} ${playhead.event} ${name}`;
+  const did = last.of === now ? last.did : '';
+  const copy = async (): Promise<void> => {
+    const { scenario, ...content } = app.runAccess.content();
+    const { view: _, ...run } = scenario;
+    const by = name.trim();
+    const answer = { task, lesson, ...(by !== '' && { by }) };
+    const link = encode?.({ ...content, scenario: run, answer });
+    if (link === undefined || field.current === null) return;
+    if (link.ok) {
+      field.current.value = getUrlWithFragment(link.value);
+      setLast({ of: now, did: (await copyFieldToClipboard(field.current)) ? 'copied' : 'refused' });
+    } else {
+      const [problem] = link.problems;
+      setLast({ of: now, did: `${problem?.problem} ${problem?.hint}` });
+    }
+  };
+  const isCopyBlocked = did === 'refused';
+  return (
+    <section className="lesson__answer" aria-label={t('answer.copy')}>
+      <label htmlFor={id}>{t('answer.name')}</label>
+      <div className="lesson__row">
+        <input
+          dir="auto"
+          id={id}
+          className="field"
+          autoComplete="name"
+          maxLength={NAME_CHARACTERS_MAX}
+          value={name}
+          onChange={({ target }) => {
+            const typed = target.value.replace(/\p{Cc}/gu, ' ');
+            setName(typed);
+            writeLocalStorage('name', typed);
+          }}
+        />
+        <Button
+          className="button--outlined"
+          label={t('answer.copy')}
+          icon={did === 'copied' ? Check : Copy}
+          iconSize={18}
+          disabledReason={encode === null ? t('panel.loading') : null}
+          onPress={() => void copy()}
+        >
+          {t(did === 'copied' ? 'answer.copied' : 'answer.copy')}
+        </Button>
+      </div>
+      <p className="lesson__quiet" role="status">
+        {isCopyBlocked
+          ? t('answer.byHand')
+          : did !== '' && did !== 'copied'
+            ? did
+            : t(isTaskSolvedByRun(app) ? 'answer.solved' : 'answer.unsolved')}
+      </p>
+      <input
+        ref={field}
+        className={isCopyBlocked ? 'field' : 'visually-hidden'}
+        aria-label={t('answer.link')}
+        tabIndex={isCopyBlocked ? 0 : -1}
+        aria-hidden={!isCopyBlocked}
+        readOnly
+        defaultValue=""
+      />
+    </section>
+  );
+}

@@ -1,0 +1,312 @@
+/**
+ * Plays a lesson on the stage: opens each scene's run at its start, stops it at its end, and
+ * restores the previous run afterward. Independent of React. Its state lives in the lesson store.
+ */
+import type { LoadedLesson, SceneDryRun, TaskState } from '../../../lessons';
+import { fillPlaceholders, findSceneEnd, startSceneDryRun, seekToPosition, evaluateTask } from '../../../lessons';
+import type { Scenario } from '../../../scenario/types';
+import type { Playhead, RunEnd } from '../../../session/types';
+import { markSuggestionDone } from '../../state/stores/suggestionStore';
+import { notify } from '../../state/stores/noticeStore';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/app';
+import { comparisonStore } from '../../state/context/comparisonStore';
+import { launchComparison } from '../compare/comparisonLauncher';
+import { runInTimeSlices } from '../../lib/timeSlicing';
+import { isAtRunEnd } from '../../state/player/runEnd';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { isAwaitingAnswer } from '../../state/stores/lessonStore';
+import type { FirstTryResults } from '../../state/stores/lessonProgress';
+import { saveLessonProgress } from '../../state/stores/lessonProgress';
+
+/**
+ * Opens a lesson at scene `at`, and remembers the current run so that leaving the lesson restores
+ * it.
+ */
+export function openLesson(
+  app: App,
+  loaded: LoadedLesson,
+  id: string,
+  at: number,
+  tried: FirstTryResults = {},
+): void {
+  const { session, stores, runAccess } = app;
+  const isFirst = stores.lesson.getState().active === null;
+  if (isFirst) {
+    const { scenario, playhead: place } = session;
+    const beside = comparisonStore.getState().now?.sides.slice(1) ?? [];
+    const others = beside.map(({ app: { session: other } }) => ({
+      scenario: other.toScenario(),
+      algorithm: other.algorithm,
+    }));
+    const whole = runAccess.content().scenario;
+    stores.lesson.setState({ before: { scenario, withCommands: whole, place, beside: others } });
+  }
+  stores.view.setState({ panel: null, timeline: false });
+  pageStore.setState({ dialog: null, loadError: null });
+  void openScene(app, { loaded, id, tried }, at, { entry: isFirst ? 'push' : 'keep' });
+}
+
+/**
+ * Opens or restarts a scene of the current lesson. `questionIndex` is the index of the question scene to
+ * return to.
+ */
+export function goToScene(app: App, at: number, questionIndex: number | null = null): void {
+  const { active } = app.stores.lesson.getState();
+  if (active !== null) void openScene(app, active, at, { questionIndex });
+}
+
+/**
+ * Opens a scene at its end with the answer revealed. A task scene opens at its start, since it is
+ * still unsolved.
+ */
+export function goToSceneEnd(app: App, at: number): void {
+  const { active } = app.stores.lesson.getState();
+  if (active !== null) void openScene(app, active, at, { seen: true });
+}
+
+/** Restarts the lesson from its first scene and clears all answers. */
+export function restartLesson(app: App): void {
+  const { active } = app.stores.lesson.getState();
+  if (active !== null) void openScene(app, { ...active, tried: {} }, 0);
+}
+
+interface OpenSceneOptions {
+  /** Index of the question scene that this scene is opened to explain. */
+  readonly questionIndex?: number | null;
+  readonly entry?: 'push' | 'keep';
+  /** Open at the scene's end, with the answer revealed. */
+  readonly seen?: boolean;
+}
+
+async function openScene(
+  app: App,
+  { loaded, id, tried }: Pick<ActiveLesson, 'loaded' | 'id' | 'tried'>,
+  at: number,
+  { questionIndex = null, entry = 'keep', seen = false }: OpenSceneOptions = {},
+): Promise<void> {
+  const { lesson } = app.stores;
+  const scene = loaded.scenes[at];
+  const of = loaded.scenes.length;
+  if (questionIndex === null) saveLessonProgress({ id, at, of, tried });
+  app.controls.pause();
+  const phase = scene === undefined ? 'seen' : 'opens';
+  const fresh = { run: null, onStage: null, chosen: null, end: null, solved: null } as const;
+  const opened = { ...fresh, revealed: false, loaded, id, at, phase, questionIndex, tried } as const;
+  lesson.setState(({ active }) => ({
+    // The previous scene's run stays on the stage until the next one is ready.
+    active: { ...opened, onStage: active?.onStage ?? null },
+  }));
+  if (scene === undefined) {
+    markSuggestionDone('lesson');
+    return;
+  }
+  const initial = lesson.getState().active;
+  const isCurrent = (): boolean => lesson.getState().active === initial;
+  const run = startSceneDryRun(scene);
+  if (!(await runInTimeSlices(() => run.advance() || canSkipDryRun(run), isCurrent))) return;
+  if (run.from === null || (run.until === null && scene.scene.ask !== undefined)) {
+    lesson.setState({ active: { ...opened, phase: 'failed', run } });
+    return;
+  }
+  const last = seen && scene.scene.task === undefined ? run.until : null;
+  // Do not play past the question until it is answered.
+  const end = scene.scene.ask === undefined || last !== null ? run.until : run.from;
+  const didOpen = await loadSceneRun(app, { ...opened, run }, last ?? run.from, end, entry);
+  const { active } = lesson.getState();
+  if (active?.run !== run) return;
+  const now = last === null ? 'stands' : 'seen';
+  lesson.setState({
+    active: { ...active, phase: didOpen ? now : 'failed', revealed: last !== null, end: last },
+  });
+}
+
+/**
+ * A task whose scenario has an explicit end only needs its start computed, because the learner
+ * determines the rest.
+ */
+function canSkipDryRun({ from, scene: { scene, scenario } }: SceneDryRun): boolean {
+  const isOpen = scene.ask === undefined && scene.until === undefined;
+  return from !== null && scene.task !== undefined && isOpen && scenario.untilMs !== undefined;
+}
+
+/** Opens the scene's run on the stage, paused at `place` and limited to `end`. */
+function loadSceneRun(
+  { stores, runAccess }: App,
+  standing: ActiveLesson & { readonly run: SceneDryRun },
+  place: Playhead,
+  end: Playhead | null,
+  entry: 'push' | 'keep',
+): Promise<boolean> {
+  const { scene, scenario, beside } = standing.run.scene;
+  const onStage = buildSceneScenario(scenario, scene.show, end);
+  stores.lesson.setState({ active: { ...standing, onStage } });
+  stores.view.setState({ messages: 'focus' });
+  return runAccess.openAtPosition(onStage, place, entry, beside);
+}
+
+/**
+ * Strips the scenario's descriptive fields, applies the scene's view settings and ends the run at
+ * `end`.
+ */
+export function buildSceneScenario(
+  scenario: Scenario,
+  { select, messages, pace }: NonNullable<LoadedLesson['lesson']['scenes'][number]['show']> = {},
+  end: Playhead | null,
+): Scenario {
+  const { name: _, about: _about, watch: _watch, notes: _notes, view: _view, ...run } = scenario;
+  const view = {
+    ...(select !== undefined && { select }),
+    ...(messages !== undefined && { messages }),
+    ...(pace !== undefined && { pace }),
+  };
+  return { ...run, view, ...(end !== null && { untilMs: end.us / 1000 }) };
+}
+
+/**
+ * Records an answer and plays the scene from the question, discarding any changes made to the run
+ * in the meantime.
+ */
+export async function answerQuestion(app: App, chosen: number): Promise<void> {
+  const { active } = app.stores.lesson.getState();
+  const { run = null } = active ?? {};
+  if (active === null || run === null || run.from === null) return;
+  if (active.phase !== 'stands') return;
+  // Only the first answer counts toward the score.
+  const tried = { [active.at]: run.options[chosen]?.met === true, ...active.tried };
+  const { loaded, id, at, questionIndex } = active;
+  saveLessonProgress({ id, at: questionIndex ?? at, of: loaded.scenes.length, tried });
+  const answered = { ...active, run, chosen, tried, revealed: true, phase: 'plays' } as const;
+  if (await loadSceneRun(app, answered, run.from, run.until, 'keep')) app.controls.play();
+}
+
+/**
+ * Unlocks a question's outcome for an audience without choosing an answer. Returns false if there
+ * is no open question or no run.
+ */
+export async function playWithoutAnswer(app: App): Promise<boolean> {
+  const { active } = app.stores.lesson.getState();
+  if (active === null || !isAwaitingAnswer(active)) return false;
+  const { run } = active;
+  if (run === null || run.from === null) return false;
+  return loadSceneRun(app, { ...active, run, phase: 'plays' }, run.from, run.until, 'keep');
+}
+
+export function setAnswerRevealed({ stores }: App, revealed: boolean): void {
+  const { active } = stores.lesson.getState();
+  if (active !== null) stores.lesson.setState({ active: { ...active, revealed } });
+}
+
+/** Evaluates the scene's task at the playhead. Returns null if the scene has no task. */
+export function getTaskState({ session, stores }: App): TaskState | null {
+  const { active } = stores.lesson.getState();
+  const { run = null } = active ?? {};
+  const task = run?.scene.scene.task;
+  if (run === null || run.from === null || task === undefined) return null;
+  return evaluateTask(session, task, run.from, isAtRunEnd(session));
+}
+
+/**
+ * Picks the message for a run that ended with the goal unmet. The task is only reported as failed
+ * if nothing more can be done. `mayAct` is true if the task allows another change.
+ */
+export function getTaskEndMessageKey(ended: RunEnd | null, mayAct: boolean): string {
+  const isIdle = ended?.reason === 'quiet' || ended?.reason === 'held';
+  return isIdle && mayAct ? 'lesson.still' : 'lesson.over';
+}
+
+/** True if the computed run solves the task, regardless of the playhead position. */
+export function isTaskSolvedByRun({ session, stores }: App): boolean {
+  const { run = null } = stores.lesson.getState().active ?? {};
+  const task = run?.scene.scene.task;
+  if (run === null || run.from === null || task === undefined) return false;
+  return evaluateTask(session, task, run.from, session.ended !== null, session.frontier).solved;
+}
+
+/** Marks the scene as finished when the run reaches its end or the task is solved. */
+export function updateLessonProgress(app: App): void {
+  const { session, stores } = app;
+  const { active } = stores.lesson.getState();
+  const { run = null } = active ?? {};
+  if (active === null || run === null || run.from === null) return;
+  if (active.phase === 'opens' || active.phase === 'failed') return;
+  if (session.scenario !== active.onStage) return;
+  if (run.scene.scene.task !== undefined) updateTaskProgress(app, active, run, run.from);
+  else updateSceneProgress(app, active, run, run.from);
+}
+
+function updateSceneProgress(
+  app: App,
+  standing: ActiveLesson,
+  { scene: { scene } }: SceneDryRun,
+  from: Playhead,
+): void {
+  const { session, stores } = app;
+  const { phase } = standing;
+  // Until the question is answered, the run ends at the question.
+  if (isAwaitingAnswer(standing)) return;
+  if (phase === 'seen' || isAtRunEnd(session)) {
+    // A scene ends at one specific event. Later events with the same timestamp are neither shown
+    // nor described.
+    const end = findSceneEnd(session, scene, from);
+    if (phase !== 'seen' || end?.event !== standing.end?.event)
+      stores.lesson.setState({ active: { ...standing, phase: 'seen', end } });
+    if (end !== null && end.event < session.playhead.event) seekAndPause(app, end);
+  } else if (phase === 'stands' && stores.player.getState().playing) {
+    stores.lesson.setState({ active: { ...standing, phase: 'plays' } });
+  }
+}
+
+/** Pauses at the point where the task was solved and shows the explanation. */
+function updateTaskProgress(app: App, standing: ActiveLesson, run: SceneDryRun, from: Playhead): void {
+  const { session, stores } = app;
+  const { phase } = standing;
+  if (phase !== 'stands' && phase !== 'plays') return;
+  const state = getTaskState(app);
+  if (state?.solved === true) {
+    const place = state.at ?? session.playhead;
+    const { done } = run.scene.scene.task ?? {};
+    const solved = done === undefined ? null : fillPlaceholders(done, session, from, place);
+    stores.lesson.setState({ active: { ...standing, phase: 'seen', solved } });
+    seekAndPause(app, place);
+  } else if (phase === 'stands' && stores.player.getState().playing) {
+    stores.lesson.setState({ active: { ...standing, phase: 'plays' } });
+  }
+}
+
+export function seekAndPause({ session, controls }: App, place: Playhead): void {
+  seekToPosition(session, place);
+  controls.pause();
+}
+
+/** Closes the lesson when another run is opened on this stage, and offers a way to resume it. */
+export function closeLessonIfRunReplaced(app: App): void {
+  const { session, stores } = app;
+  const { active } = stores.lesson.getState();
+  const { onStage = null } = active ?? {};
+  if (active === null || onStage === null || session.scenario === onStage) return;
+  // The scene's own run is still loading.
+  if (active.phase === 'opens') return;
+  stores.lesson.setState({ active: null, before: null });
+  const { loaded, id, at, tried } = active;
+  const way = { key: 'lesson.return', go: () => openLesson(app, loaded, id, at, tried) };
+  notify({ key: 'lesson.madeRoom', values: {}, tone: 'info', way });
+}
+
+/**
+ * Closes the lesson and restores the previous run, including its undo history and any side-by-side
+ * comparison.
+ */
+export function leaveLesson(app: App): void {
+  const own = comparisonStore.getState().now?.own ?? app;
+  const { stores, session, controls, runAccess } = own;
+  comparisonStore.setState({ now: null });
+  const { before } = stores.lesson.getState();
+  stores.lesson.setState({ active: null, before: null });
+  if (before === null) return;
+  const { scenario, withCommands, place, beside } = before;
+  while (session.scenario !== scenario && controls.canUndo()) controls.undo();
+  // The undo history no longer reaches back to that run, so reopen it from the saved copy.
+  if (session.scenario !== scenario) void runAccess.openAtPosition(withCommands, place, 'keep', beside);
+  else if (beside.length > 0) void launchComparison(own, beside, true);
+}

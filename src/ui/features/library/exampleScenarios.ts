@@ -1,0 +1,74 @@
+/** Loads the built-in scenarios and their descriptions for the library and the command palette. */
+import { useEffect, useState } from 'react';
+import { algorithmRegistry } from '../../../algorithms/registry';
+import type { LibraryEntry } from '../../../scenario/scenarioLibrary';
+import { getAlgorithmLibraryEntries, loadWorkloadCatalogs } from '../../../scenario/scenarioLibrary';
+import type { Scenario } from '../../../scenario/types';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/app';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+
+export interface ExampleScenario extends Pick<
+  LibraryEntry,
+  'id' | 'question' | 'level' | 'load' | 'point' | 'title' | 'watch'
+> {
+  /** The algorithm or workload that the scenario demonstrates. */
+  readonly shelf: { readonly id: string; readonly name: string };
+}
+
+async function loadExamples(): Promise<readonly ExampleScenario[]> {
+  const [algorithms, workloads] = await Promise.all([
+    Promise.all(algorithmRegistry.map(({ load }) => load())),
+    loadWorkloadCatalogs(),
+  ]);
+  const catalogs = [
+    ...algorithms.map(({ algorithm }, index) => {
+      const { id, name } = algorithmRegistry[index]!;
+      return { id, name, entries: getAlgorithmLibraryEntries(algorithm) };
+    }),
+    ...workloads.map(({ kind, ...shelf }) => ({ ...shelf, id: kind })),
+  ];
+  return catalogs.flatMap(({ id, name, entries }) =>
+    entries.map((entry) => ({ ...entry, shelf: { id, name } })),
+  );
+}
+
+let loading: Promise<readonly ExampleScenario[]> | null = null;
+
+/**
+ * Returns all built-in scenarios, or null while they load. They are loaded once, with a retry after
+ * a failure.
+ */
+export function useExampleScenarios(): readonly ExampleScenario[] | 'failed' | null {
+  const [found, setFound] = useState<readonly ExampleScenario[] | 'failed' | null>(null);
+  useEffect(() => {
+    let isMounted = true;
+    loading ??= loadExamples();
+    loading.then(
+      (all) => isMounted && setFound(all),
+      () => {
+        loading = null;
+        if (isMounted) setFound('failed');
+      },
+    );
+    return () => {
+      isMounted = false;
+    };
+  }, []);
+  return found;
+}
+
+/**
+ * Opens a built-in scenario with its title and description embedded, so that share links include
+ * them.
+ */
+export function openExampleScenario({ runAccess }: App, { load, title, watch }: ExampleScenario): void {
+  const loaded = load();
+  closeDialogAndFocusCaption();
+  if (loaded.ok) {
+    const { scenario } = loaded.value;
+    const about = [watch, scenario.about].filter(Boolean).join('\n\n');
+    const described: Scenario = { ...scenario, name: scenario.name ?? title, about };
+    void runAccess.openScenario(described, 'start');
+  } else pageStore.setState({ loadError: { from: 'file', problems: loaded.problems } });
+}

@@ -1,0 +1,177 @@
+/**
+ * Suggests one next step: the remedy if the run is stuck, otherwise the current onboarding prompt.
+ * Its space is always reserved, so that the layout does not shift.
+ */
+import { ArrowRight, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect } from 'react';
+import type { WorldView } from '../../../engine/protocol';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { getKeyEvents } from '../../../narration/keyEventList';
+import type { DeadEnd } from '../../../narration/deadEnd';
+import { getCurrentNetworkRules } from '../../../scene/networkRules';
+import type { RunView } from '../../../session/types';
+import { markSuggestionDone, suggestionStore } from '../../state/stores/suggestionStore';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { getQuickAction } from '../../state/player/quickActions';
+import { isLessonPanelOpen } from '../../state/stores/lessonStore';
+import { lessonProgressStore, findUnfinishedLesson } from '../../state/stores/lessonProgress';
+import type { OnboardingPrompt, OnboardingStepId } from './onboardingPrompts';
+import { updateCompletedSteps, getCurrentOnboardingPrompt } from './onboardingPrompts';
+import { launchLessons } from '../lesson/lessonLauncher';
+import { Button } from '../../components/Button';
+
+export function NextStepPrompt({ end }: { readonly end: DeadEnd | null }): ReactNode {
+  const app = useApp();
+  const { session, stores } = app;
+  const { t } = useTranslation();
+  const tick = useSessionTick();
+  const inLesson = useStore(stores.lesson, isLessonPanelOpen);
+  const unfinishedLesson = useStore(lessonProgressStore, ({ places }) => findUnfinishedLesson(places));
+  const done = useStore(suggestionStore, (state) => state.done) as readonly OnboardingStepId[];
+  useEffect(() => {
+    const now = updateCompletedSteps(done, session);
+    if (now !== done) suggestionStore.setState({ done: now });
+  }, [done, session, tick]);
+
+  if (inLesson) return <div className="next" />;
+  if (end !== null) {
+    const label = t(`way.${end.remedy}`, { node: end.node ?? '' });
+    return (
+      <div className="next">
+        <Button
+          className="button--strong"
+          label={label}
+          icon={ArrowRight}
+          iconSize={18}
+          onPress={() => applyRemedy(app, end)}
+        >
+          {label}
+        </Button>
+      </div>
+    );
+  }
+  const invitation = getCurrentOnboardingPrompt(done, session);
+  if (invitation === null) return <div className="next" />;
+  // With two leaders "the leader" is ambiguous, so name the node.
+  const named = invitation.id === 'crash' && countSelfDeclaredLeaders(session.world) > 1;
+  const { first } = invitation;
+  const label =
+    invitation.id === 'lesson' && unfinishedLesson !== null
+      ? t('invite.lessonOn', { at: unfinishedLesson.at + 1, of: unfinishedLesson.of })
+      : first === undefined
+        ? t(`invite.${invitation.id}${named ? 'Named' : ''}`, { node: invitation.node ?? '' })
+        : first.do === 'restart'
+          ? t('way.restart', { node: first.node })
+          : t('button.nextReign');
+  return (
+    <div className="next">
+      <span className="invitation">
+        <Button
+          className="invitation__go"
+          label={label}
+          icon={ArrowRight}
+          iconSize={18}
+          onPress={() => acceptInvitation(app, invitation)}
+        >
+          {label}
+        </Button>
+        <Button
+          label={t('invite.dismiss')}
+          icon={X}
+          iconSize={16}
+          onPress={() => markSuggestionDone(invitation.id)}
+        />
+      </span>
+    </div>
+  );
+}
+
+function applyRemedy({ controls, session }: App, { remedy, node }: DeadEnd): void {
+  switch (remedy) {
+    case 'restart':
+    case 'resume':
+    case 'timeout':
+      controls.intervene(getQuickAction(remedy), node ?? null);
+      controls.play();
+      return;
+    case 'freeDisk':
+      if (node !== undefined) controls.act({ do: 'set', disk: { node, stuck: false } });
+      controls.play();
+      return;
+    case 'heal':
+      controls.act({ do: 'heal' });
+      controls.play();
+      return;
+    case 'unblock':
+      controls.act({ do: 'unblock', types: blockedTypes(session) });
+      controls.play();
+      return;
+    case 'unhold':
+      controls.unhold();
+      controls.play();
+      return;
+    case 'newSeed':
+      controls.newSeed();
+      return;
+    case 'replay':
+      controls.replay();
+      return;
+  }
+}
+
+function blockedTypes(run: RunView): readonly string[] {
+  return [...new Set(getCurrentNetworkRules(run).blocked.flatMap(({ types }) => types))];
+}
+
+/** Counts the candidates that believe they are the leader. */
+function countSelfDeclaredLeaders(world: WorldView): number {
+  return world.candidates.filter((id) => world.node(id).belief.leader === id).length;
+}
+
+/** Performs the action that an onboarding prompt suggests. */
+function acceptInvitation(app: App, { id, node, first }: OnboardingPrompt): void {
+  const { controls, session, stores } = app;
+  if (id === 'lesson') {
+    // This prompt stays until the lesson is finished.
+    launchLessons(app);
+    return;
+  }
+  if (first?.do === 'goOn') {
+    controls.nextReign();
+    return;
+  }
+  if (first !== undefined) {
+    controls.intervene(getQuickAction('restart'), first.node);
+    controls.play();
+    return;
+  }
+  markSuggestionDone(id);
+  switch (id) {
+    case 'crash':
+      controls.intervene(getQuickAction('crash'), null);
+      controls.play();
+      return;
+    case 'why': {
+      const { event } = session.playhead;
+      const won = getKeyEvents(session).all.findLast(
+        (keyEvent) => keyEvent.kind === 'ballotDecided' && keyEvent.node === node && keyEvent.until <= event,
+      );
+      const leadership = session.reigns.findLast((period) => period.leader === node);
+      const at = won?.until ?? (leadership === undefined ? null : leadership.fromEvent + 1);
+      if (at !== null) controls.seekEvent(at);
+      stores.view.setState({ panel: 'why' });
+      return;
+    }
+    case 'cut':
+      controls.intervene(getQuickAction('cutOff'), node);
+      controls.play();
+      return;
+    case 'share':
+      pageStore.setState({ dialog: 'share' });
+      return;
+  }
+}

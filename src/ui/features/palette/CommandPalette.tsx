@@ -1,0 +1,149 @@
+/**
+ * The command palette: a search field over actions, lessons and library scenarios. Arrow keys move
+ * the selection, and Enter or a click runs an item.
+ */
+import type { ReactNode } from 'react';
+import { useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useApp } from '../../state/context/app';
+import { formatShortcut } from '../../lib/shortcuts';
+import type { CatalogLesson } from '../../../lessons';
+import type { ExampleScenario } from '../library/exampleScenarios';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+import { launchLesson } from '../lesson/lessonLauncher';
+import { useLessonCatalog } from '../lesson/openLessons';
+import { openExampleScenario, useExampleScenarios } from '../library/exampleScenarios';
+import { runMenuChoice } from '../../state/actions/runMenuChoice';
+import { createFuzzySearch } from '../../lib/fuzzySearch';
+import { SEARCH_KEYWORDS } from './searchKeywords';
+import { pageActionList, formatShortcutSequence } from '../../state/actions/pageActions';
+import { buildPaletteActionEntries, parsePaletteQuery } from '../../state/actions/paletteEntries';
+import { useActionLabels } from '../actions/useActionLabels';
+import { Combobox } from '../../components/Combobox';
+
+const MAX_RESULTS = 60;
+/** Ranks scenarios and lessons below equally good matches among the actions. */
+const EXAMPLE_WEIGHT = 0.3;
+/** Actions whose label takes the target as its object (“Crash n3”). The rest read “n3: Power loss”. */
+const TRANSITIVE_ACTIONS = new Set(['crash', 'restart', 'pause', 'resume', 'cutOff', 'drop', 'copy']);
+
+interface PaletteItem {
+  readonly id: string;
+  readonly title: string;
+  readonly choice: string;
+  /** The keyboard shortcut, or empty if there is none. */
+  readonly keys: string;
+  /** Additional searchable text. Only scenarios and lessons have it. */
+  readonly more?: string;
+  /** Synonyms that find a command but are not shown. */
+  readonly keywords?: string | undefined;
+  readonly go: () => void;
+}
+
+function useLessonItems(): readonly PaletteItem[] {
+  const app = useApp();
+  const { t } = useTranslation();
+  const catalog = useLessonCatalog();
+  return useMemo(
+    () =>
+      (Array.isArray(catalog) ? (catalog as readonly CatalogLesson[]) : []).map((lesson): PaletteItem => ({
+        id: `lesson ${lesson.id}`,
+        title: t('palette.lesson', { title: lesson.title }),
+        choice: '',
+        keys: '',
+        more: lesson.about,
+        go: () => launchLesson(app, lesson),
+      })),
+    [app, catalog, t],
+  );
+}
+
+/** Returns the items that match the query, best first. */
+function useMatchingItems(query: string): readonly PaletteItem[] {
+  const app = useApp();
+  const { t } = useTranslation();
+  const words = useActionLabels();
+  const found = useExampleScenarios();
+  const examples = useMemo(
+    () =>
+      (Array.isArray(found) ? (found as readonly ExampleScenario[]) : []).map((example): PaletteItem => ({
+        id: `example ${example.id}`,
+        title: t('library.line', { title: example.title }),
+        choice: example.shelf.name,
+        keys: '',
+        more: example.watch,
+        go: () => openExampleScenario(app, example),
+      })),
+    [app, found, t],
+  );
+  const lessons = useLessonItems();
+  const { ids, events } = app.session.world;
+  const meant = JSON.stringify(parsePaletteQuery(query, ids));
+  const find = useMemo(() => {
+    const page = pageActionList
+      .filter(({ unlisted }) => unlisted !== true)
+      .map((action): PaletteItem => ({
+        id: `page ${action.id}`,
+        title: t(`key.${action.id}`),
+        choice: '',
+        keys: formatShortcut(action).shown,
+        keywords: SEARCH_KEYWORDS[action.id],
+        go: () => action.go(app, ''),
+      }));
+    const { positions } = app.stores.view.getState();
+    const actions = buildPaletteActionEntries(app.session, positions, query).map(({ act: action, subject, choice }): PaletteItem => {
+      const only = choice.words === null ? '' : words.choice(choice.words);
+      const values = { act: words.action(action), subject: words.subject(subject) };
+      const title = TRANSITIVE_ACTIONS.has(action.id) ? t('palette.do', values) : t('palette.of', values);
+      return {
+        id: `${action.id} ${JSON.stringify(subject)} ${choice.id}`,
+        title: only === '' ? title : t('palette.choice', { line: title }),
+        choice: only,
+        keys: formatShortcutSequence(action),
+        keywords: SEARCH_KEYWORDS[action.id],
+        go: () => runMenuChoice(app, choice, true),
+      };
+    });
+    return createFuzzySearch(
+      [...actions, ...page, ...lessons, ...examples],
+      ({ title, choice, more, keywords }) => ({
+        title: `${title} ${choice}`,
+        ...(keywords !== undefined && { more: keywords }),
+        ...(more !== undefined && { more, weight: EXAMPLE_WEIGHT }),
+      }),
+    );
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- the index is dear, and most letters change no line of it
+  }, [app, t, meant, events, words, lessons, examples]);
+  return useMemo(() => find(query).slice(0, MAX_RESULTS), [find, query]);
+}
+
+export function CommandPalette(): ReactNode {
+  const { t } = useTranslation();
+  const [query, setQuery] = useState('');
+  const options = useMatchingItems(query).map(({ id, title, choice, keys, go }) => ({
+    id,
+    label: title,
+    detail: choice,
+    shortcut: keys,
+    onAction: () => {
+      closeDialogAndFocusCaption();
+      go();
+    },
+  }));
+  return (
+    <div className="palette">
+      <Combobox
+        label={t('palette.field')}
+        placeholder={t('palette.hint')}
+        listLabel={t('palette.list')}
+        emptyText={t('palette.none')}
+        query={query}
+        onQueryChange={setQuery}
+        options={options}
+      />
+      <p className="visually-hidden" role="status">
+        {t('palette.count', { count: options.length })}
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+/**
+ * Tests search matching and ranking for the command palette and library, and number parsing in
+ * palette queries.
+ */
+import { describe, expect, it } from 'vitest';
+import { createFuzzySearch } from '../../lib/fuzzySearch';
+import { parseTypedAmounts } from '../../state/actions/nodeActions';
+
+const LINES = [
+  'Crash n3',
+  'Crash the leader (n2)',
+  'Pause n3',
+  'Pause and choose what goes first n3: timers first',
+  'Link n1 – n3: loss 20%',
+  'All links: loss 20%',
+  'Crash n13',
+  'A fence at the bank',
+];
+const search = createFuzzySearch(LINES, (title) => ({ title }));
+
+describe("search", () => {
+  it("ranks an exact match above longer matches", () => {
+    expect(search('pause n3')[0]).toBe('Pause n3');
+    expect(search('crash n3')[0]).toBe('Crash n3');
+    expect(search('crash leader')).toEqual(['Crash the leader (n2)']);
+    expect(search('loss 20%')[0]).toBe('All links: loss 20%');
+  });
+
+  it("tolerates a different ending or a missing letter, but not an unrelated word", () => {
+    expect(search('fenced')).toEqual(['A fence at the bank']);
+    expect(search('crsh n13')).toEqual(['Crash n13']);
+    expect(search('zzz')).toEqual([]);
+  });
+
+  it("returns all items in their original order for an empty query", () => {
+    expect(search('  ')).toEqual(LINES);
+  });
+});
+
+describe("numbers in a query", () => {
+  it("are parsed as percentages or durations, depending on the unit", () => {
+    expect(parseTypedAmounts('loss 35%')).toEqual({ percent: 35, ms: 35 });
+    expect(parseTypedAmounts('loss 35 %')).toEqual({ percent: 35, ms: 35 });
+    expect(parseTypedAmounts('delay 12.5 ms')).toEqual({ percent: null, ms: 12.5 });
+    expect(parseTypedAmounts('jump 2 s')).toEqual({ percent: null, ms: 2000 });
+    expect(parseTypedAmounts('pause n3')).toEqual({ percent: null, ms: null });
+  });
+});

@@ -1,0 +1,131 @@
+/** Lists the built-in and user-defined breakpoints, with a form to add one. */
+import { X } from 'lucide-react';
+import type { FormEvent, ReactNode } from 'react';
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { isConditionApplicable } from '../../../session/eventConditions';
+import type { EventCondition } from '../../../session/eventConditions';
+import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
+import type { RunView } from '../../../session/types';
+import type { Breakpoint } from '../../state/stores/breakpointStore';
+import { addBreakpoint, removeBreakpoint, getBreakpointKey, setBreakpointEnabled } from '../../state/stores/breakpointStore';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { Button } from '../../components/Button';
+import { getBreakpointLabel } from './watchBreakpoints';
+
+/**
+ * Returns the per-node events that a breakpoint can wait for. Message events are listed once per
+ * message type.
+ */
+function getNodeConditions(run: RunView): readonly EventCondition[] {
+  const types = Object.keys(run.algorithm.presentation.messages);
+  return EVENT_CONDITION_NAMES.filter((when) => EVENT_CONDITIONS[when].does !== undefined)
+    .flatMap((when): readonly EventCondition[] =>
+      EVENT_CONDITIONS[when].typed ? types.map((type) => ({ when, type })) : [{ when }],
+    )
+    .filter((condition) => isConditionApplicable(run, condition));
+}
+
+export function BreakpointsSection(): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores } = useApp();
+  const list = useStore(stores.stops, (state) => state.list);
+  useSessionTick();
+  return (
+    <section className="time-sheet__part">
+      <fieldset>
+        <legend>{t('stops.when')}</legend>
+        <ul>
+          {list
+            .filter(({ stop }) => isConditionApplicable(session, stop))
+            .map((one) => (
+              <BreakpointRow key={getBreakpointKey(one.stop)} breakpoint={one} />
+            ))}
+        </ul>
+      </fieldset>
+      <AddBreakpointForm />
+      <p className="time-sheet__help">{t('stops.help')}</p>
+    </section>
+  );
+}
+
+function BreakpointRow({ breakpoint }: { readonly breakpoint: Breakpoint }): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const { stop, on, isCustom } = breakpoint;
+  const { key, values } = getBreakpointLabel(stop);
+  const what = t(key, values);
+  return (
+    <li className="time-sheet__stop">
+      <label>
+        <input
+          type="checkbox"
+          checked={on}
+          onChange={(event) => setBreakpointEnabled(stores.stops, stop, event.target.checked)}
+        />
+        {what}
+      </label>
+      {isCustom && (
+        <Button
+          label={t('stops.remove', { what })}
+          icon={X}
+          iconSize={16}
+          onPress={() => removeBreakpoint(stores.stops, stop)}
+        />
+      )}
+    </li>
+  );
+}
+
+/** A form that reads as a sentence: "Stop when [any node] [grants a vote] [Add]". */
+function AddBreakpointForm(): ReactNode {
+  const { t } = useTranslation();
+  const { session, stores } = useApp();
+  const id = useId();
+  const [who, setWho] = useState('');
+  const [what, setWhat] = useState('');
+  const conditions = getNodeConditions(session);
+  const condition = conditions.find((one) => getBreakpointKey(one) === what) ?? conditions[0];
+  if (condition === undefined) return null;
+  const node = session.world.ids.includes(who) ? who : null;
+  const add = (event: FormEvent): void => {
+    event.preventDefault();
+    addBreakpoint(stores.stops, { ...condition, ...(node !== null && { node }) });
+  };
+  return (
+    <form className="time-sheet__add" onSubmit={add}>
+      <span aria-hidden="true">{t('stops.add')}</span>
+      <select
+        id={`${id}-who`}
+        className="field"
+        aria-label={t('stops.who')}
+        value={node ?? ''}
+        onChange={(event) => setWho(event.target.value)}
+      >
+        <option value="">{t('stops.any')}</option>
+        {session.world.ids.map((one) => (
+          <option key={one} value={one}>
+            {one}
+          </option>
+        ))}
+      </select>
+      <select
+        id={`${id}-what`}
+        className="field"
+        aria-label={t('stops.what')}
+        value={getBreakpointKey(condition)}
+        onChange={(event) => setWhat(event.target.value)}
+      >
+        {conditions.map((one) => (
+          <option key={getBreakpointKey(one)} value={getBreakpointKey(one)}>
+            {t(`stops.does.${one.when}`, { type: one.type })}
+          </option>
+        ))}
+      </select>
+      <button type="submit" className="button button--outlined">
+        {t('stops.addIt')}
+      </button>
+    </form>
+  );
+}

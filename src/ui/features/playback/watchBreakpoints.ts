@@ -1,0 +1,75 @@
+/** Pauses playback at enabled breakpoints and reports which one was hit. */
+import type { EventCondition, ConditionMatch } from '../../../session/eventConditions';
+import { isConditionApplicable, getConditionNodes } from '../../../session/eventConditions';
+import { EVENT_CONDITIONS, EVENT_CONDITION_NAMES } from '../../../session/eventConditionKinds';
+import type { Session } from '../../../session/types';
+import type { Breakpoint } from '../../state/stores/breakpointStore';
+import type { App } from '../../state/context/app';
+import { createBreakpointGate } from '../../state/player/breakpointGate';
+
+const BUILT_IN_BREAKPOINTS: readonly Breakpoint[] = EVENT_CONDITION_NAMES.filter((when) => EVENT_CONDITIONS[when].isPredefined).map(
+  (when) => ({ stop: { when }, on: false, isCustom: false }),
+);
+
+/** Returns the conditions of the enabled breakpoints that apply to this run, in list order. */
+function getActiveConditions(session: Session, list: readonly Breakpoint[]): readonly EventCondition[] {
+  return list.filter(({ on, stop }) => on && isConditionApplicable(session, stop)).map(({ stop }) => stop);
+}
+
+/** Returns the i18n key and values that describe a breakpoint's condition. */
+export function getBreakpointLabel(stop: EventCondition): {
+  readonly key: string;
+  readonly values: { readonly [name: string]: string };
+} {
+  const nodes = getConditionNodes(stop);
+  return {
+    key: `stop.${stop.when}${nodes === null ? '' : '.at'}`,
+    values: {
+      ...(nodes !== null && { node: nodes.join(', ') }),
+      ...(stop.type !== undefined && { type: stop.type }),
+    },
+  };
+}
+
+const watched = new WeakSet<Session>();
+
+/**
+ * Makes playback pause at enabled breakpoints. With none enabled the gate is removed, so playback
+ * has no overhead. Further calls for the same session do nothing.
+ */
+export function watchBreakpoints({ session, controls, stores }: App): void {
+  if (watched.has(session)) return;
+  watched.add(session);
+  stores.stops.setState({ list: BUILT_IN_BREAKPOINTS });
+  let cache: {
+    readonly revision: number;
+    readonly list: unknown;
+    stops: readonly EventCondition[];
+  } | null = null;
+  const stops = (): readonly EventCondition[] => {
+    const { list } = stores.stops.getState();
+    if (cache?.list !== list || cache.revision !== session.revision) {
+      cache = { list, revision: session.revision, stops: getActiveConditions(session, list) };
+    }
+    return cache.stops;
+  };
+  const onMet = ({ condition }: ConditionMatch): void => {
+    stores.time.setState({
+      stopped: {
+        ...getBreakpointLabel(condition),
+        event: session.playhead.event,
+        revision: session.revision,
+      },
+    });
+    controls.pause();
+  };
+  const gate = createBreakpointGate({ session, getBreakpoints: stops, onHit: onMet });
+  const updateGate = (): void => {
+    const isOn = stores.stops.getState().list.some(({ on }) => on);
+    if (isOn !== (stores.time.getState().gate !== null)) {
+      stores.time.setState({ gate: isOn ? gate : null });
+    }
+  };
+  updateGate();
+  stores.stops.subscribe(updateGate);
+}

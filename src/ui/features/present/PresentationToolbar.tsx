@@ -1,0 +1,236 @@
+/**
+ * Presentation mode shows the cluster or a lesson enlarged for an audience, in fullscreen where
+ * allowed. Keyboard shortcuts and clickers work, and the toolbar appears only while the pointer
+ * moves.
+ */
+import { ChevronLeft, ChevronRight, Minimize, NotebookText, Pause, Play } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/app';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { ActionButton } from '../actions/ActionButton';
+import { Button } from '../../components/Button';
+import { presentationTexts } from '../../../i18n/en/presentation';
+import { addPageTexts } from '../../../i18n/translations';
+import { formatShortcut } from '../../lib/shortcuts';
+import { isLessonPanelOpen } from '../../state/stores/lessonStore';
+import { isAtRunEnd } from '../../state/player/runEnd';
+import type { RunStores } from '../../state/stores/stores';
+import type { ClickerAction } from './clickerKeys';
+import { listenForClickerKeys } from './clickerKeys';
+import { runClickerAction } from './runClickerAction';
+import { savePresentationOnPageHide } from './restoreAfterReload';
+import { openPresenterWindow } from './presenterWindow';
+import { DETAIL_VIEWS, getOpenDetailView, toggleDetailView } from './detailViews';
+import { rewindPresentation, advancePresentation } from './presentationNavigation';
+import { PRESENTER_ACTIONS, getPresenterActionBlockReason, runPresenterAction } from './presenterActions';
+import { presentationStore } from './presentationStore';
+import { scaleTextToScreen, enterFullscreen, exitFullscreen, watchFullscreenExit } from './fullscreen';
+import './presentationMode.css';
+
+export { restorePresentation } from './restoreAfterReload';
+
+addPageTexts(presentationTexts);
+
+/** The pointer and toolbar are hidden after this much wall-clock time without movement. */
+const POINTER_IDLE_MS = 3000;
+
+export function togglePresentationMode(stores: RunStores): void {
+  const present = !pageStore.getState().present;
+  stores.view.setState({ panel: null, timeline: false });
+  pageStore.setState({ present, ...(present && { dialog: null }) });
+  presentationStore.setState({ dark: false });
+  void (present ? enterFullscreen() : exitFullscreen());
+}
+
+/** Opens the presenter's window, or brings it to the front. */
+export function openPresenterNotes(app: App): void {
+  savePresentationOnPageHide(app);
+  openPresenterWindow(app);
+}
+
+/**
+ * Clicker keys drive a lesson. For a plain run they fall through to the global shortcuts, which
+ * handle them too.
+ */
+function handleClickerKey(app: App, click: ClickerAction): boolean {
+  const { stores } = app;
+  const { tool, moving } = stores.tool.getState();
+  if (pageStore.getState().dialog !== null) return false;
+  if (click === 'dark' && !pageStore.getState().singleKeys) return false;
+  const isDriven = isLessonPanelOpen(stores.lesson.getState()) || presentationStore.getState().dark;
+  // While the Partition tool is active or a node is being moved, the arrow keys and Enter control
+  // that instead.
+  const isFree = tool !== 'knife' && moving === null;
+  if (click !== 'dark' && click !== 'start' && !(isDriven && isFree)) return false;
+  if (click !== 'start') runClickerAction(app, click);
+  return true;
+}
+
+function usePresentationMode(): void {
+  const app = useApp();
+  useEffect(() => {
+    const { stores } = app;
+    savePresentationOnPageHide(app);
+    const onExitFullscreen = (): void => pageStore.setState({ present: false });
+    const cleanups = [scaleTextToScreen(), watchFullscreenExit(onExitFullscreen), listenForClickerKeys((click) => handleClickerKey(app, click))];
+    return () => {
+      for (const stop of cleanups) stop();
+      resumeOnClickerStart(stores);
+    };
+  }, [app]);
+}
+
+/**
+ * Clickers use one key to start and end a slide show, so that key also resumes a lesson that it
+ * exited.
+ */
+function resumeOnClickerStart(stores: RunStores): void {
+  const stop = listenForClickerKeys((click) => {
+    const isLeft = stores.lesson.getState().active !== null && !pageStore.getState().present;
+    if (!isLeft) stop();
+    if (!isLeft || click !== 'start') return false;
+    stop();
+    togglePresentationMode(stores);
+    return true;
+  });
+}
+
+function useHidePointerWhenIdle(): void {
+  useEffect(() => {
+    const { dataset } = document.documentElement;
+    let timer = 0;
+    const rest = (): void => {
+      dataset['resting'] = '';
+    };
+    const wake = (): void => {
+      delete dataset['resting'];
+      window.clearTimeout(timer);
+      timer = window.setTimeout(rest, POINTER_IDLE_MS);
+    };
+    wake();
+    const moves = ['pointermove', 'pointerdown'] as const;
+    for (const move of moves) document.addEventListener(move, wake);
+    return () => {
+      window.clearTimeout(timer);
+      for (const move of moves) document.removeEventListener(move, wake);
+      delete dataset['resting'];
+    };
+  }, []);
+}
+
+export function PresentationToolbar(): ReactNode {
+  const { t } = useTranslation();
+  const dark = useStore(presentationStore, (state) => state.dark);
+  usePresentationMode();
+  useHidePointerWhenIdle();
+  return (
+    <>
+      <IdleStatus />
+      <header className="present-bar">
+        <h1 className="visually-hidden">{t('app.name')}</h1>
+        <div className="present-bar__buttons" role="toolbar" aria-label={t('present.bar')}>
+          <StepButtons />
+          <FaultButtons />
+          <DetailViewButtons />
+          <ActionButton action="scenarios" />
+          <ActionButton action="notes" icon={NotebookText} />
+          <ActionButton action="present" label={t('present.leave')} icon={Minimize} />
+        </div>
+        {dark && <div className="present-dark" role="status" aria-label={t('present.dark')} />}
+      </header>
+    </>
+  );
+}
+
+/**
+ * Replaces the hidden toolbar with the scenario's name and a "paused" hint. Lessons show their own
+ * status.
+ */
+function IdleStatus(): ReactNode {
+  const { session, stores } = useApp();
+  const { t } = useTranslation();
+  const playing = useStore(stores.player, (state) => state.playing);
+  const inLesson = useStore(stores.lesson, isLessonPanelOpen);
+  useSessionTick();
+  if (inLesson) return null;
+  return (
+    <p className="present-cue" aria-hidden="true">
+      <b dir="auto">{session.scenario.name}</b>
+      {!playing && !isAtRunEnd(session) && <span>{t('present.paused')}</span>}
+    </p>
+  );
+}
+
+function StepButtons(): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  const playing = useStore(app.stores.player, (state) => state.playing);
+  return (
+    <>
+      <Button
+        label={t('present.back')}
+        icon={ChevronLeft}
+        shortcut={formatShortcut({ keys: ['PageUp'] })}
+        onPress={() => rewindPresentation(app)}
+      />
+      <ActionButton
+        action="toggle"
+        label={t(playing ? 'time.pause' : 'time.play')}
+        icon={playing ? Pause : Play}
+        disabledReason={null}
+      />
+      <Button
+        label={t('present.on')}
+        icon={ChevronRight}
+        shortcut={formatShortcut({ keys: ['PageDown'] })}
+        onPress={() => void advancePresentation(app)}
+      />
+    </>
+  );
+}
+
+/** Buttons that crash the leader, partition the network or heal it. */
+function FaultButtons(): ReactNode {
+  const app = useApp();
+  const { t } = useTranslation();
+  useSessionTick();
+  return (
+    <span className="present-bar__group">
+      {PRESENTER_ACTIONS.map((action) => {
+        const why = getPresenterActionBlockReason(app, action);
+        return (
+          <Button
+            key={action.id}
+            label={t(`present.${action.id}`)}
+            icon={action.icon}
+            disabledReason={why === null ? null : t(why)}
+            onPress={() => runPresenterAction(app, action.id)}
+          />
+        );
+      })}
+    </span>
+  );
+}
+
+function DetailViewButtons(): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const now = useStore(stores.view, () => getOpenDetailView(stores));
+  return (
+    <span className="present-bar__group">
+      {DETAIL_VIEWS.map(({ id, icon, label }) => (
+        <Button
+          key={id}
+          label={t(label)}
+          icon={icon}
+          pressed={now === id}
+          onPress={() => toggleDetailView(stores, id)}
+        />
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,300 @@
+/**
+ * The presenter's window: notes, the correct answer, what the next click will do, and the controls.
+ * It runs no simulation. All data comes from the audience window.
+ */
+import { Check, ChevronLeft, ChevronRight, MonitorOff, Pause, Play } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { StrictMode, useEffect, useState } from 'react';
+import { createRoot } from 'react-dom/client';
+import { useTranslation } from 'react-i18next';
+import { Button } from '../../components/Button';
+import { presentationTexts } from '../../../i18n/en/presentation';
+import { formatPresenterClock } from './formatPresenterClock';
+import { addPageTexts } from '../../../i18n/translations';
+import { splitBoldText } from '../lesson/splitBoldText';
+import { listenForClickerKeys } from './clickerKeys';
+import { DETAIL_VIEWS } from './detailViews';
+import { PRESENTER_ACTIONS } from './presenterActions';
+import type { PresenterNotes, PresenterRequest } from './presenterChannel';
+import { NOTES_URL_PARAM, openPresenterChannel, postPresenterMessage } from './presenterChannel';
+import './presenterNotes.css';
+
+addPageTexts(presentationTexts);
+
+type SendRequest = (order: PresenterRequest) => void;
+
+export function renderPresenterNotesPage(root: HTMLElement): void {
+  const id = new URLSearchParams(window.location.search).get(NOTES_URL_PARAM) ?? '';
+  createRoot(root).render(
+    <StrictMode>
+      <PresenterNotesPage id={id} />
+    </StrictMode>,
+  );
+}
+
+interface ReceivedState {
+  readonly notes: PresenterNotes | null;
+  readonly isGone: boolean;
+}
+
+/** Returns the latest state from the audience window and a function that sends it requests. */
+function useAudienceWindow(id: string): readonly [ReceivedState, SendRequest] {
+  const [received, setReceived] = useState<ReceivedState>({ notes: null, isGone: false });
+  const [send, setSend] = useState<SendRequest>(() => () => undefined);
+  useEffect(() => {
+    const channel = openPresenterChannel(id, (message) => {
+      if ('notes' in message) setReceived({ notes: message.notes, isGone: false });
+      else if ('gone' in message) setReceived(({ notes }) => ({ notes, isGone: true }));
+    });
+    const order: SendRequest = (one) => postPresenterMessage(channel, { order: one });
+    setSend(() => order);
+    order({ do: 'hello' });
+    const stop = listenForClickerKeys((click) => {
+      order({ do: 'click', click });
+      return true;
+    });
+    return () => {
+      stop();
+      channel.close();
+    };
+  }, [id]);
+  return [received, send];
+}
+
+function PresenterNotesPage({ id }: { readonly id: string }): ReactNode {
+  const { t } = useTranslation();
+  const [{ notes, isGone }, send] = useAudienceWindow(id);
+  useEffect(() => {
+    document.title = `${t('notes.window')}: ${notes?.title ?? t('app.name')}`;
+  }, [t, notes?.title]);
+  if (notes === null) {
+    return (
+      <main className="notes notes--waiting">
+        <p role="status">{t('notes.waiting')}</p>
+      </main>
+    );
+  }
+  return (
+    <div className="notes" data-single={notes.scenes.length === 0}>
+      <NotesHeader notes={notes} />
+      <main className="notes__main">
+        {isGone && (
+          <p className="notes__gone" role="alert">
+            {t('notes.gone')}
+          </p>
+        )}
+        <SceneNotes notes={notes} />
+      </main>
+      {notes.scenes.length > 0 && <SceneNavigation notes={notes} send={send} />}
+      <PresenterControls notes={notes} send={send} />
+    </div>
+  );
+}
+
+/** Shows the position in the lesson, the elapsed time and the time of day. */
+function NotesHeader({ notes: { title, scenes, at, startedMs } }: { readonly notes: PresenterNotes }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const [nowMs, setNow] = useState(() => Date.now());
+  useEffect(() => {
+    const timer = window.setInterval(() => setNow(Date.now()), 1000);
+    return () => window.clearInterval(timer);
+  }, []);
+  const place =
+    at < scenes.length
+      ? t('notes.place', { at: at + 1, of: scenes.length })
+      : scenes.length > 0
+        ? t('notes.end')
+        : '';
+  const { clock, since } = formatPresenterClock(nowMs, startedMs, i18n.language);
+  return (
+    <header className="notes__head">
+      <p dir="auto" className="notes__lesson">
+        {title}
+      </p>
+      <p>{place}</p>
+      <p>
+        <span className="notes__label">{t('notes.since')}</span> <strong>{since}</strong>
+      </p>
+      <p>
+        <span className="notes__label">{t('notes.clock')}</span> <strong>{clock}</strong>
+      </p>
+    </header>
+  );
+}
+
+function SceneNotes({ notes: { title, scenes, at, notes, ask, task } }: { readonly notes: PresenterNotes }) {
+  const { t } = useTranslation();
+  const isRun = scenes.length === 0;
+  const none = isRun ? 'notes.noneOfRun' : 'notes.none';
+  return (
+    <>
+      <h1 dir="auto">{scenes[at] ?? (isRun ? title : t('notes.end'))}</h1>
+      {at < scenes.length || isRun ? (
+        notes === '' ? (
+          <p className="notes__label">{t(none)}</p>
+        ) : (
+          <p dir="auto" className="notes__notes">
+            <BoldText text={notes} />
+          </p>
+        )
+      ) : null}
+      {ask !== null && (
+        <section aria-label={t('notes.ask')}>
+          <h2 dir="auto">
+            <BoldText text={ask.text} />
+          </h2>
+          <ol className="notes__options">
+            {ask.options.map(({ text, because, right }, index) => (
+              <li key={index} data-right={right}>
+                {right ? <Check size={20} aria-hidden /> : <span aria-hidden>{index + 1}</span>}
+                <div>
+                  <p dir="auto">
+                    {right && (
+                      <span className="visually-hidden" dir="ltr">
+                        {t('notes.right')}{' '}
+                      </span>
+                    )}
+                    <BoldText text={text} />
+                  </p>
+                  <p dir="auto" className="notes__because">
+                    <BoldText text={because} />
+                  </p>
+                </div>
+              </li>
+            ))}
+          </ol>
+        </section>
+      )}
+      {task !== null && (
+        <section aria-label={t('notes.task')}>
+          <h2 dir="auto">
+            <BoldText text={task.text} />
+          </h2>
+          {task.hint !== '' && <p>{t('notes.hint', { hint: task.hint })}</p>}
+        </section>
+      )}
+    </>
+  );
+}
+
+/**
+ * Renders lesson text with bold markup. Glossary terms are only available in the audience window.
+ */
+function BoldText({ text }: { readonly text: string }): ReactNode {
+  return splitBoldText(text).map(({ text: part, strong }, index) =>
+    strong ? <strong key={index}>{part}</strong> : part,
+  );
+}
+
+interface ControlsProps {
+  readonly notes: PresenterNotes;
+  readonly send: SendRequest;
+}
+
+/** Jumps to any scene. The audience sees only the scene, not this list. */
+function SceneNavigation({ notes: { scenes, at }, send }: ControlsProps): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <nav className="notes__scenes" aria-label={t('notes.scenes')}>
+      <ol>
+        {scenes.map((title, index) => (
+          <li key={title}>
+            <button
+              dir="auto"
+              type="button"
+              aria-current={index === at ? 'step' : undefined}
+              ref={index === at ? showInList : undefined}
+              onClick={() => send({ do: 'scene', at: index })}
+            >
+              <span aria-hidden>{index + 1}</span>
+              {title}
+            </button>
+          </li>
+        ))}
+      </ol>
+    </nav>
+  );
+}
+
+function showInList(one: HTMLElement | null): void {
+  one?.scrollIntoView({ block: 'nearest' });
+}
+
+/** Shows what the next click will do, and the presentation controls. */
+function PresenterControls({ notes, send }: ControlsProps): ReactNode {
+  const { t } = useTranslation();
+  const { next, dark, look, playing, scenes, at, blocked } = notes;
+  const following = scenes[at + 1];
+  const nextActionLabel = t(`notes.next.${dark ? 'light' : next}`, { title: following ?? '' });
+  const click = (one: Extract<PresenterRequest, { do: 'click' }>['click']) => (): void =>
+    send({ do: 'click', click: one });
+  return (
+    <footer className="notes__ways">
+      <p className="notes__next" role="status">
+        <span className="notes__label">{t('notes.next')}</span> {nextActionLabel}
+      </p>
+      {next !== 'scene' && following !== undefined && (
+        <p>
+          <span className="notes__label">{t('notes.following')}</span> {following}
+        </p>
+      )}
+      <div className="notes__row">
+        <Button
+          className="button--outlined"
+          label={t('present.back')}
+          icon={ChevronLeft}
+          onPress={click('back')}
+        >
+          {t('present.back')}
+        </Button>
+        <Button
+          className="button--strong notes__on"
+          label={t('present.on')}
+          icon={ChevronRight}
+          onPress={click('on')}
+        >
+          {t('present.on')}
+        </Button>
+        <Button
+          label={t(playing ? 'time.pause' : 'time.play')}
+          icon={playing ? Pause : Play}
+          onPress={click('pause')}
+        />
+        <Button
+          label={t('present.black')}
+          icon={MonitorOff}
+          pressed={dark}
+          onPress={click('dark')}
+        />
+        {DETAIL_VIEWS.map(({ id, icon, label }) => (
+          <Button
+            key={id}
+            label={t('notes.look', { what: t(label) })}
+            icon={icon}
+            pressed={look === id}
+            onPress={() => send({ do: 'look', look: id })}
+          />
+        ))}
+        <div className="notes__acts" role="group" aria-label={t('notes.acts')}>
+          {PRESENTER_ACTIONS.map(({ id, icon }) => {
+            const why = blocked[id];
+            return (
+              <Button
+                key={id}
+                className="button--outlined"
+                label={t(`present.${id}`)}
+                icon={icon}
+                iconSize={18}
+                disabledReason={why === null ? null : t(why)}
+                onPress={() => send({ do: 'act', act: id })}
+              >
+                {t(`present.${id}`)}
+              </Button>
+            );
+          })}
+        </div>
+      </div>
+      <p className="notes__label">{t('notes.keys')}</p>
+    </footer>
+  );
+}

@@ -1,0 +1,57 @@
+/** Builds the data for the presenter's window from the current lesson or run. */
+import type { App } from '../../state/context/app';
+import { getOpenDetailView } from './detailViews';
+import { getCurrentPresentationStep } from './presentationNavigation';
+import { PRESENTER_ACTIONS, getPresenterActionBlockReason } from './presenterActions';
+import { presentationStore } from './presentationStore';
+import type { PresenterNotes } from './presenterChannel';
+
+export function buildPresenterNotes(app: App, startedMs: number | null): PresenterNotes {
+  const { session, stores } = app;
+  const { active } = stores.lesson.getState();
+  const blocked = Object.fromEntries(PRESENTER_ACTIONS.map((action) => [action.id, getPresenterActionBlockReason(app, action)]));
+  const common = {
+    startedMs,
+    next: getCurrentPresentationStep(app) ?? 'beat',
+    playing: stores.player.getState().playing,
+    dark: presentationStore.getState().dark,
+    look: getOpenDetailView(stores),
+    blocked: blocked as PresenterNotes['blocked'],
+  } as const;
+  if (active === null) {
+    const { name, notes = '' } = session.scenario;
+    const algorithm = app.algorithms.find(({ id }) => id === session.algorithm.id);
+    return {
+      ...common,
+      title: name ?? algorithm?.name ?? '',
+      scenes: [],
+      at: 0,
+      notes,
+      ask: null,
+      task: null,
+    };
+  }
+  const { loaded, at, run } = active;
+  const { title, scenes } = loaded.lesson;
+  const { notes = '', ask, task } = scenes[at] ?? {};
+  const fill = (text: string): string => run?.fill(text) ?? text;
+  return {
+    ...common,
+    title,
+    at,
+    scenes: scenes.map((scene) => scene.title),
+    notes: fill(notes),
+    ask:
+      ask === undefined
+        ? null
+        : {
+            text: fill(ask.text),
+            options: ask.options.map(({ text, because }, index) => ({
+              text: fill(text),
+              because: fill(because),
+              right: run?.options[index]?.met === true,
+            })),
+          },
+    task: task === undefined ? null : { text: fill(task.text), hint: fill(task.hint ?? '') },
+  };
+}

@@ -1,0 +1,28 @@
+/** Entry points for presentation mode and the presenter's notes, which load on first use. */
+import { notify } from '../../state/stores/noticeStore';
+import type { App } from '../../state/context/app';
+import { readPresentationState } from '../../lib/storage';
+import type { RunStores } from '../../state/stores/stores';
+
+export const loadPresentationMode = () => import('./PresentationToolbar');
+
+type PresentationModule = Awaited<ReturnType<typeof loadPresentationMode>>;
+
+function withPresentationModule(callback: (module: PresentationModule) => void | Promise<void>): Promise<void> {
+  const notifyLoadFailed = (): void =>
+    notify({ key: 'notice.loadFailed', values: {}, tone: 'alert', way: null });
+  return loadPresentationMode().then(callback).catch(notifyLoadFailed);
+}
+
+export function togglePresentation(stores: RunStores): void {
+  void withPresentationModule(({ togglePresentationMode }) => togglePresentationMode(stores));
+}
+
+export function launchPresenterNotes(app: App): void {
+  void withPresentationModule(({ openPresenterNotes }) => openPresenterNotes(app));
+}
+
+/** Resumes a presentation that was interrupted by a page reload. */
+export async function restorePresentationIfSaved(app: App): Promise<void> {
+  if (readPresentationState() !== null) await withPresentationModule((module) => module.restorePresentation(app));
+}

@@ -1,0 +1,114 @@
+/** Tests the order in which a presented lesson advances, and that Back undoes every step. */
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import type { StoreApi } from 'zustand/vanilla';
+import { loadLessonCatalog } from '../../../lessons';
+import { createSession } from '../../../session/createSession';
+import { suggestionStore } from '../../state/stores/suggestionStore';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/app';
+import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
+import { createFrameLoop } from '../../lib/frameLoop';
+import { openLesson } from '../lesson/lessonController';
+import { lessonProgressStore } from '../../state/stores/lessonProgress';
+import { createRunAccess } from '../../state/persistence/createRunAccess';
+import { createControls } from '../../state/player/controls';
+import { createPlayer } from '../../state/player/player';
+import { createRunStores } from '../../state/stores/stores';
+import { rewindPresentation, advancePresentation, getCurrentPresentationStep } from './presentationNavigation';
+
+const noop = (): void => undefined;
+
+/** Creates an app without a browser. Reduced motion is on, so every step completes immediately. */
+async function createTestApp(): Promise<App> {
+  const algorithm = (await loadAlgorithmWithProperties('raft'))!;
+  const session = createSession({ v: 2, algorithm: 'raft', nodes: 5 }, algorithm);
+  const stores = createRunStores();
+  const frames = createFrameLoop({
+    request: () => 1,
+    cancel: noop,
+    hidden: () => false,
+    onVisibility: () => noop,
+  });
+  const player = createPlayer({ session, stores, frames, onSettled: noop });
+  const address = {
+    edited: noop,
+    settled: noop,
+    moving: noop,
+    opened: noop,
+    cancel: noop,
+  };
+  const controls = createControls({
+    session,
+    stores,
+    frames,
+    player,
+    address,
+    edit: async () => undefined,
+    drawSeed: () => '1',
+  });
+  const ways = createRunAccess({
+    session,
+    stores,
+    restoreAddress: noop,
+    isOpen: () => true,
+    mayPlay: () => false,
+    loadAlgorithm: loadAlgorithmWithProperties,
+    onOpened: () => controls.changed('entered'),
+  });
+  return { session, stores, frames, controls, ways, algorithms: [] } as unknown as App;
+}
+
+/** Returns the scene, the event, whether the answer is revealed, and what Next will do. */
+function describeState(app: App): string {
+  const { at = -1, revealed = false } = app.stores.lesson.getState().active ?? {};
+  return `${at} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${getCurrentPresentationStep(app)}`;
+}
+
+const waitUntilReady = async (app: App): Promise<string> => {
+  await vi.waitUntil(() => getCurrentPresentationStep(app) !== 'wait', { interval: 1, timeout: 10_000 });
+  return describeState(app);
+};
+
+/** Returns a function that restores a global store for other tests. */
+function snapshotStore<T>(store: StoreApi<T>): () => void {
+  const before = store.getState();
+  return () => store.setState(before, true);
+}
+
+const restoreFunctions = [snapshotStore(lessonProgressStore), snapshotStore(suggestionStore), snapshotStore(pageStore)];
+
+beforeAll(() => vi.stubGlobal('window', { matchMedia: () => ({ matches: true }) }));
+afterAll(() => {
+  vi.unstubAllGlobals();
+  for (const restore of restoreFunctions) restore();
+});
+
+describe("a presented lesson", () => {
+  const lessons = ['bully', 'ring'];
+
+  it.each(lessons)("%s advances to its end with Next and retraces every step with Back", async (id) => {
+    const app = await createTestApp();
+    const { load } = (await loadLessonCatalog()).find((one) => one.id === id)!;
+    const loaded = await load();
+    openLesson(app, loaded, id, 0);
+    const seen = [await waitUntilReady(app)];
+    while (!seen.at(-1)!.endsWith('stay')) {
+      await advancePresentation(app);
+      seen.push(await waitUntilReady(app));
+    }
+    const done = seen.map((one) => one.split(': ')[1]).join(' ');
+    const scenes = loaded.lesson.scenes.map(({ ask }) => (ask ? '(play )+reveal ' : ''));
+    expect(done).toMatch(new RegExp(`^${scenes.join('scene ')}end stay$`));
+    await advancePresentation(app);
+    expect(await waitUntilReady(app), 'nothing comes after the end').toBe(seen.at(-1));
+
+    const back = [seen.at(-1)!];
+    while (back.length < seen.length) {
+      rewindPresentation(app);
+      back.push(await waitUntilReady(app));
+    }
+    expect(back.toReversed()).toEqual(seen);
+    rewindPresentation(app);
+    expect(await waitUntilReady(app), 'nothing comes before the start').toBe(seen[0]);
+  });
+});

@@ -1,0 +1,161 @@
+/**
+ * Next and Back navigation for presentations, through a whole lesson or through the key events of a
+ * single run. This module only decides the order. The lesson controller decides what each scene
+ * shows.
+ */
+import type { KeyEvent } from '../../../narration/keyEvent';
+import { getKeyEvents } from '../../../narration/keyEventList';
+import { getRunEndUs } from '../../../scenario/commandTimeShift';
+import type { Session } from '../../../session/types';
+import type { App } from '../../state/context/app';
+import { prefersReducedMotion } from '../../state/persistence/theme';
+import {
+  updateLessonProgress,
+  setAnswerRevealed,
+  playWithoutAnswer,
+  seekAndPause,
+  getTaskState,
+  goToScene,
+  goToSceneEnd,
+} from '../lesson/lessonController';
+import type { ActiveLesson } from '../../state/stores/lessonStore';
+import { isAwaitingAnswer } from '../../state/stores/lessonStore';
+import { isAtRunEnd } from '../../state/player/runEnd';
+import { getNextPresentationStep } from './presentationSteps';
+import type { PresentationStep } from './presentationSteps';
+import { presentationStore } from './presentationStore';
+
+/** Virtual time to compute per step while searching for the next key event. */
+const SEARCH_STEP_US = 1000;
+/** Search limits in virtual time, for the next key event and for a task's solution. */
+const MAX_KEY_EVENT_SEARCH_US = 60_000_000;
+const MAX_TASK_SEARCH_US = 10_000_000;
+
+/**
+ * Returns what Next does in the current lesson. Null means that no lesson is open, so Next steps to
+ * the next key event.
+ */
+export function getCurrentPresentationStep({ session, stores }: App): PresentationStep | null {
+  const { active, isLoading } = stores.lesson.getState();
+  if (active === null) return isLoading ? 'wait' : null;
+  const isComing = active.onStage !== null && session.scenario !== active.onStage;
+  if (isComing) return 'wait';
+  const over = active.end !== null || isAtRunEnd(session);
+  return getNextPresentationStep(active, { playing: stores.player.getState().playing, over });
+}
+
+export async function advancePresentation(app: App): Promise<void> {
+  if (clearBlackScreen()) return;
+  const step = getCurrentPresentationStep(app);
+  const { active } = app.stores.lesson.getState();
+  if (step === 'wait') return;
+  if (active === null) app.controls.beatForward();
+  else if (step === 'play') await playToNextKeyEvent(app, active);
+  else if (step === 'hurry') skipAhead(app, active);
+  else if (step === 'reveal') setAnswerRevealed(app, true);
+  else if (step === 'scene' || step === 'end') goToScene(app, active.at + 1);
+}
+
+/** Undoes whatever the last Next showed. */
+export function rewindPresentation(app: App): void {
+  if (clearBlackScreen()) return;
+  const { session, stores } = app;
+  const { active } = stores.lesson.getState();
+  if (getCurrentPresentationStep(app) === 'wait') return;
+  if (active === null) {
+    app.controls.beatBack();
+    return;
+  }
+  const { at, run, loaded, revealed } = active;
+  const scene = loaded.lesson.scenes[at];
+  const from = run?.from ?? null;
+  const { playhead } = session;
+  const isMoved = from !== null && (playhead.event > from.event || playhead.us > from.us);
+  if (scene === undefined || !isMoved) {
+    if (at > 0) goToSceneEnd(app, at - 1);
+  } else if (scene.ask !== undefined && revealed) setAnswerRevealed(app, false);
+  else {
+    const keyEvent = getKeyEvents(session).previous(playhead.event);
+    if (scene.task === undefined && keyEvent !== null && keyEvent.until > from.event)
+      seekAndPause(app, { event: keyEvent.until, us: keyEvent.us });
+    else goToScene(app, at);
+    updateLessonProgress(app);
+  }
+}
+
+/** Opens a scene at its start. */
+export function presentScene(app: App, at: number): void {
+  clearBlackScreen();
+  goToScene(app, at);
+}
+
+/** Pauses playback, and blanks or restores the audience's screen. */
+export function toggleBlackScreen({ controls }: App): void {
+  controls.pause();
+  presentationStore.setState(({ dark }) => ({ dark: !dark }));
+}
+
+/** Returns true if the screen was black, in which case the key press does nothing else. */
+function clearBlackScreen(): boolean {
+  const { dark } = presentationStore.getState();
+  if (dark) presentationStore.setState({ dark: false });
+  return dark;
+}
+
+/**
+ * Plays to the next key event or the end of the scene. Jumps there if the user prefers reduced
+ * motion.
+ */
+async function playToNextKeyEvent(app: App, standing: ActiveLesson): Promise<void> {
+  const { session, stores, controls, frames } = app;
+  if (isAwaitingAnswer(standing) && !(await playWithoutAnswer(app))) return;
+  if (prefersReducedMotion()) {
+    skipAhead(app, standing);
+    return;
+  }
+  const from = session.playhead.event;
+  controls.play();
+  const off = frames.on('player', () => {
+    if (stores.player.getState().playing) {
+      const keyEvent = getKeyEvents(session).next(from);
+      if (keyEvent === null || keyEvent.until > session.playhead.event || isLastKeyEvent(app, keyEvent)) return;
+      seekAndPause(app, { event: keyEvent.until, us: keyEvent.us });
+    }
+    off();
+  });
+}
+
+/** True if the scene ends with this key event, so playback stops there anyway. */
+function isLastKeyEvent({ session, stores }: App, { us, until }: KeyEvent): boolean {
+  const { run = null } = stores.lesson.getState().active ?? {};
+  const last = run?.until?.event ?? Infinity;
+  return until >= last || us >= (getRunEndUs(session.scenario) ?? Infinity);
+}
+
+/** Jumps to where playback would have paused. In a task, that is where the task is solved. */
+function skipAhead(app: App, { loaded, at }: ActiveLesson): void {
+  const { session, controls } = app;
+  const hasTask = loaded.lesson.scenes[at]?.task !== undefined;
+  const farUs = session.playhead.us + (hasTask ? MAX_TASK_SEARCH_US : MAX_KEY_EVENT_SEARCH_US);
+  const endUs = Math.min(farUs, getRunEndUs(session.scenario) ?? Infinity);
+  const isDone = (): boolean =>
+    !hasTask || isAtRunEnd(session) || session.playhead.us >= endUs || getTaskState(app)?.solved === true;
+  do {
+    const keyEvent = findNextKeyEvent(session, endUs);
+    if (keyEvent === null || (!hasTask && isLastKeyEvent(app, keyEvent))) session.seekUs(endUs);
+    else session.seekEvent(keyEvent.until);
+  } while (!isDone());
+  controls.pause();
+  updateLessonProgress(app);
+}
+
+/** Finds the next key event before `endUs`, computing no more of the run than necessary. */
+function findNextKeyEvent(session: Session, endUs: number): KeyEvent | null {
+  const from = session.playhead.event;
+  let keyEvent = getKeyEvents(session).next(from);
+  while (keyEvent === null && session.ended === null && session.frontier.us < endUs) {
+    session.computeTo(Math.min(session.frontier.us + SEARCH_STEP_US, endUs), Infinity);
+    keyEvent = getKeyEvents(session).next(from);
+  }
+  return keyEvent;
+}

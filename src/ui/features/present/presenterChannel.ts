@@ -1,0 +1,61 @@
+/**
+ * The protocol between the two presentation windows. The audience window sends notes, and the
+ * presenter's window sends requests.
+ */
+import type { ClickerAction } from './clickerKeys';
+import type { DetailViewId } from './detailViews';
+import type { PresentationStep } from './presentationSteps';
+import type { PresenterActionId } from './presenterActions';
+
+/** The content of the presenter's window. Placeholders in the texts are already filled in. */
+export interface PresenterNotes {
+  /** Unix time at which the presentation started, or null if it has not. */
+  readonly startedMs: number | null;
+  readonly title: string;
+  /** Scene titles. Empty when a single run is presented. */
+  readonly scenes: readonly string[];
+  /** Index of the current scene. Equals the number of scenes at the end of the lesson. */
+  readonly at: number;
+  readonly notes: string;
+  readonly ask: { readonly text: string; readonly options: readonly PresenterNotesOption[] } | null;
+  readonly task: { readonly text: string; readonly hint: string } | null;
+  /** What the next click does. `beat` steps to the next key event of a single run. */
+  readonly next: PresentationStep | 'beat';
+  readonly playing: boolean;
+  readonly dark: boolean;
+  readonly look: DetailViewId | null;
+  /**
+   * For each action, the i18n key of the reason that it is unavailable, or null if it is available.
+   */
+  readonly blocked: { readonly [act in PresenterActionId]: string | null };
+}
+
+export interface PresenterNotesOption {
+  readonly text: string;
+  readonly because: string;
+  readonly right: boolean;
+}
+
+export type PresenterRequest =
+  | { readonly do: 'hello' }
+  | { readonly do: 'click'; readonly click: ClickerAction }
+  | { readonly do: 'scene'; readonly at: number }
+  | { readonly do: 'act'; readonly act: PresenterActionId }
+  | { readonly do: 'look'; readonly look: DetailViewId };
+
+/** `gone` means that the audience window was closed or is reloading. */
+export type PresenterMessage = { readonly notes: PresenterNotes } | { readonly gone: true } | { readonly order: PresenterRequest };
+
+/** The query parameter that links the presenter's window to its audience window. */
+export const NOTES_URL_PARAM = 'notes';
+
+export function openPresenterChannel(id: string, onMessage: (message: PresenterMessage) => void): BroadcastChannel {
+  const channel = new BroadcastChannel(`conclave.notes.${id}`);
+  // Only same-origin pages can post to the channel, so messages are trusted.
+  channel.addEventListener('message', ({ data }: MessageEvent<PresenterMessage>) => onMessage(data));
+  return channel;
+}
+
+export function postPresenterMessage(channel: BroadcastChannel, message: PresenterMessage): void {
+  channel.postMessage(message);
+}

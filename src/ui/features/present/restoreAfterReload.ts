@@ -1,0 +1,86 @@
+/** Restores presentation mode, the lesson and the presenter's notes after a page reload. */
+import { readLessonText } from '../../../lessons';
+import { pageStore } from '../../state/stores/pageStore';
+import type { App } from '../../state/context/app';
+import { openLesson } from '../lesson/lessonController';
+import type { FirstTryResults } from '../../state/stores/lessonProgress';
+import { savePresentationState, readPresentationState } from '../../lib/storage';
+import type { PresenterConnection } from './presenterWindow';
+import { startBroadcastingNotes, getPresenterConnection } from './presenterWindow';
+import { enterFullscreenOnNextInput } from './fullscreen';
+
+interface SavedPresentation {
+  readonly present: boolean;
+  readonly sharing: PresenterConnection | null;
+  readonly lesson: {
+    /**
+     * The full lesson document, because a lesson opened from a file is not stored anywhere else.
+     */
+    readonly text: string;
+    readonly id: string;
+    readonly at: number;
+    readonly tried: FirstTryResults;
+  } | null;
+}
+
+let isListening = false;
+
+export function savePresentationOnPageHide({ stores }: App): void {
+  if (isListening) return;
+  isListening = true;
+  window.addEventListener('pagehide', () => {
+    const { present } = pageStore.getState();
+    const sharing = getPresenterConnection();
+    const { active } = stores.lesson.getState();
+    const lesson = active && {
+      id: active.id,
+      at: active.at,
+      tried: active.tried,
+      text: JSON.stringify(active.loaded.lesson),
+    };
+    const saved: SavedPresentation = { present, sharing, lesson };
+    savePresentationState(present || sharing !== null ? JSON.stringify(saved) : null);
+  });
+}
+
+/**
+ * Until the scene opens, the page shows the previous run, which could give away the answer to a
+ * question.
+ */
+function waitForSceneOpen({ stores }: App): Promise<void> {
+  const isSceneOpen = (): boolean => stores.lesson.getState().active?.phase !== 'opens';
+  if (isSceneOpen()) return Promise.resolve();
+  return new Promise((resolve) => {
+    const unsubscribe = stores.lesson.subscribe(() => {
+      if (!isSceneOpen()) return;
+      unsubscribe();
+      resolve();
+    });
+  });
+}
+
+/** False if the user navigated to a new URL in this tab, in which case nothing is restored. */
+function isReloadOrHistoryNavigation(): boolean {
+  const [entry] = performance.getEntriesByType('navigation');
+  return entry instanceof PerformanceNavigationTiming && entry.type !== 'navigate';
+}
+
+/** Resolves when the page is ready to be shown. */
+export async function restorePresentation(app: App): Promise<void> {
+  const text = readPresentationState();
+  savePresentationState(null);
+  if (text === null || !isReloadOrHistoryNavigation()) return;
+  savePresentationOnPageHide(app);
+  const { present, sharing, lesson } = JSON.parse(text) as SavedPresentation;
+  if (lesson !== null) {
+    const read = await readLessonText(lesson.text);
+    if (read.ok) {
+      openLesson(app, read.value, lesson.id, lesson.at, lesson.tried);
+      await waitForSceneOpen(app);
+    }
+  }
+  if (sharing !== null) startBroadcastingNotes(app, sharing);
+  if (!present) return;
+  pageStore.setState({ present });
+  enterFullscreenOnNextInput();
+}

@@ -1,0 +1,164 @@
+/**
+ * The Settings dialog: algorithm parameters, workload, disks, clocks and crash behavior. All
+ * changes are applied together, at the playhead if every one allows it, and otherwise by restarting
+ * the run.
+ */
+import { RotateCcw } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useApp } from '../../state/context/app';
+import { ActionButton } from '../actions/ActionButton';
+import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
+import { Button } from '../../components/Button';
+import { formatTime } from '../../../i18n/format';
+import { notifyOfLeaving } from '../../state/player/editNotices';
+import { getAmbiguousNumberError } from '../../lib/ambiguousNumbers';
+import { paramValuesToDrafts } from './paramForm';
+import type { SettingsPlan } from './paramPlan';
+import { PlainLabelsSwitch } from './PlainLabelsSwitch';
+import type { ParamsSectionProps } from './SettingsSections';
+import { ClockDriftFields, DiskLatencyField, CrashedInboxField, ParamsSection, InitialTimersField } from './SettingsSections';
+import type { SetupFields } from './setupForm';
+import type { SettingsOptions } from './useSettingsForm';
+import { useSettingsForm, useSettingsOptions } from './useSettingsForm';
+import { WorkloadSection } from './WorkloadSection';
+
+export function SettingsDialog(): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { id } = session.algorithm;
+  const offered = useSettingsOptions(id);
+  if (offered === null) return <p className="setup__intro">{t('setup.loading')}</p>;
+  if (offered === 'failed') return <p className="setup__problem">{t('setup.failed')}</p>;
+  return <SettingsForm key={id} offered={offered} />;
+}
+
+function SettingsForm({ offered }: { readonly offered: SettingsOptions }): ReactNode {
+  const { t } = useTranslation();
+  const { session, algorithms } = useApp();
+  const form = useSettingsForm(offered);
+  const { baseAlgorithm } = offered;
+  const { state, presentation, setup, plan, isDefault } = form;
+  const { fields } = state;
+  const change = (part: Partial<SetupFields>): void =>
+    form.change({ fields: { ...fields, ...part } });
+  const params: ParamsSectionProps = {
+    presentation,
+    variants: baseAlgorithm.variantNames,
+    variant: state.variant,
+    drafts: state.drafts,
+    nodes: session.world.candidates,
+    problems: plan.problems,
+    onVariant: form.selectVariant,
+    onDraft: (name, draft) => form.change({ drafts: { ...state.drafts, [name]: draft } }),
+  };
+  const name = algorithms.find(({ id }) => id === baseAlgorithm.id)?.name ?? baseAlgorithm.id;
+  const numberTexts = [fields.writeFrom, fields.writeTo, ...Object.values(fields.clocks)];
+  const refused = 'refused' in setup ? (getAmbiguousNumberError(t, ...numberTexts) ?? t(setup.refused)) : null;
+  return (
+    <FormWithApplyButtons plan={plan} refused={refused}>
+      <PlainLabelsSwitch />
+      <WorkloadSection offered={offered.workloads} form={form} />
+      <section className="setup__part" aria-label={t('setup.params', { algorithm: name })}>
+        <h3>{t('setup.params', { algorithm: name })}</h3>
+        <ParamsSection {...params} />
+        {presentation.params.length > 0 && (
+          <Button
+            className="button--outlined"
+            label={t('params.resetAll')}
+            icon={RotateCcw}
+            iconSize={18}
+            disabledReason={isDefault ? t('params.allUsual') : null}
+            onPress={() => form.change({ drafts: paramValuesToDrafts(presentation.params, {}) })}
+          >
+            {t('params.resetAll')}
+          </Button>
+        )}
+      </section>
+      <section className="setup__part" aria-label={t('setup.rest')}>
+        <h3>{t('setup.rest')}</h3>
+        <ActionButton action="network" showLabel className="button--outlined" iconSize={18} />
+        <CrashedInboxField fields={fields} change={change} />
+        <InitialTimersField fields={fields} change={change} />
+        <DiskLatencyField fields={fields} change={change} />
+        <ClockDriftFields fields={fields} change={change} />
+      </section>
+    </FormWithApplyButtons>
+  );
+}
+
+interface FormWithApplyButtonsProps {
+  readonly plan: SettingsPlan;
+  readonly refused: string | null;
+  readonly children: ReactNode;
+}
+
+/** Wraps the fields in a form whose apply buttons stay visible at the bottom. */
+function FormWithApplyButtons({ plan, refused, children }: FormWithApplyButtonsProps): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session, controls, runAccess } = useApp();
+  const { live, anew, dropsScript, problems, above, warnings } = plan;
+  const [first] = [...problems, ...above];
+  const firstError = first === undefined ? null : first[0] || `${first[1].problem} ${first[1].hint}`;
+  const problem = refused ?? (firstError === null ? null : t('setup.refused', { what: firstError }));
+  const time = formatTime(session.playhead.us, i18n.language);
+  const restart = dropsScript ? 'bare' : 'anew';
+  const intro = live !== null ? 'live' : anew !== null ? restart : 'none';
+  const reason = problem ?? (anew === null ? t('setup.nothing') : null);
+  const applyAndRestart = (): void => {
+    if (reason !== null || anew === null) return;
+    closeDialogAndFocusCaption();
+    notifyOfLeaving(session.scenario);
+    void runAccess.openScenario(anew, 'firstReign');
+  };
+  const applyAtPlayhead = (): void => {
+    if (reason !== null || live === null) return;
+    closeDialogAndFocusCaption();
+    controls.act({ do: 'set', params: live });
+  };
+  return (
+    <form
+      className="setup setup__form"
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (live !== null) applyAtPlayhead();
+        else applyAndRestart();
+      }}
+    >
+      {children}
+      <div className="setup__done">
+        {warnings.map(({ problem: warning, hint }) => (
+          <p key={warning} className="setup__problem" role="status">
+            {`${warning} ${hint}`}
+          </p>
+        ))}
+        <p className={problem === null ? 'setup__intro' : 'setup__problem'} role="status">
+          {problem ?? t(`setup.intro.${intro}`, { time })}
+        </p>
+        <div className="setup__ways">
+          {live !== null && (
+            <Button
+              className="button--strong"
+              label={t('setup.here')}
+              disabledReason={reason}
+              submits
+              onPress={() => undefined}
+            >
+              {t('setup.here')}
+            </Button>
+          )}
+          <Button
+            className={live === null ? 'button--strong' : 'button--outlined'}
+            label={t('setup.apply')}
+            disabledReason={reason}
+            submits={live === null}
+            onPress={live === null ? () => undefined : applyAndRestart}
+          >
+            {t('setup.apply')}
+          </Button>
+        </div>
+      </div>
+    </form>
+  );
+}

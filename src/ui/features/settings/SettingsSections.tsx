@@ -1,0 +1,210 @@
+/**
+ * Stateless sections of the Settings form: parameters, crashed nodes' inboxes, timers, disk and
+ * clocks.
+ */
+import type { ReactNode } from 'react';
+import { useId } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { NodeId, ParamSpec } from '../../../engine/protocol';
+import type { Problem } from '../../../scenario/types';
+import type { VariantFormSpec } from '../../../scenario/variants';
+import { useApp } from '../../state/context/app';
+import { ParamField } from './ParamField';
+import type { ParamDraft, ParamDrafts } from './paramForm';
+import { paramValueToDraft } from './paramForm';
+import { useParamFormatter } from './useParamFormatter';
+import type { SetupFields } from './setupForm';
+
+export interface ParamsSectionProps {
+  readonly presentation: VariantFormSpec;
+  readonly variants: readonly string[];
+  readonly variant: string | null;
+  readonly drafts: ParamDrafts;
+  readonly nodes: readonly NodeId[];
+  readonly problems: ReadonlyMap<string, Problem>;
+  readonly onVariant: (variant: string) => void;
+  readonly onDraft: (name: string, draft: ParamDraft) => void;
+}
+
+/** Lists all parameters, starting with the ones that can change during a run. */
+export function ParamsSection(props: ParamsSectionProps): ReactNode {
+  const { t } = useTranslation();
+  const { presentation, variants, variant, onVariant } = props;
+  const words = useParamFormatter(presentation.texts);
+  const live = presentation.params.filter((spec) => spec.live === true);
+  const fixed = presentation.params.filter((spec) => spec.live !== true);
+  return (
+    <>
+      {variants.length > 1 && variant !== null && (
+        <LabeledSelect
+          label={t('params.variant')}
+          value={variant}
+          options={variants}
+          getLabel={words.variant}
+          onChange={onVariant}
+        />
+      )}
+      {presentation.params.length === 0 && <p className="setup__intro">{t('params.none')}</p>}
+      <ParamGroup {...props} title={t('params.live')} specs={live} />
+      <ParamGroup {...props} title={t('params.fixed')} specs={fixed} />
+    </>
+  );
+}
+
+interface GroupProps extends ParamsSectionProps {
+  readonly title: string;
+  readonly specs: readonly ParamSpec[];
+}
+
+function ParamGroup({ title, specs, presentation, drafts, nodes, problems, onDraft }: GroupProps): ReactNode {
+  const id = useId();
+  if (specs.length === 0) return null;
+  return (
+    <div className="params" role="group" aria-labelledby={id}>
+      <h4 id={id} className="params__title">
+        {title}
+      </h4>
+      {specs.map((spec) => (
+        <ParamField
+          key={spec.name}
+          spec={spec}
+          draft={drafts[spec.name] ?? paramValueToDraft(spec, spec.default)}
+          nodes={nodes}
+          texts={presentation.texts}
+          problem={problems.get(spec.name) ?? null}
+          onChange={(draft) => onDraft(spec.name, draft)}
+        />
+      ))}
+    </div>
+  );
+}
+
+interface SectionProps {
+  readonly fields: SetupFields;
+  readonly change: (change: Partial<SetupFields>) => void;
+}
+
+/** Chooses whether messages sent to a crashed node are lost or kept. */
+export function CrashedInboxField({ fields, change }: SectionProps): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <LabeledSelect
+      label={t('setup.crashedInbox')}
+      value={fields.crashedInbox}
+      options={['lost', 'kept']}
+      getLabel={(one) => t(`setup.crashedInbox.${one}`)}
+      onChange={(crashedInbox) => change({ crashedInbox })}
+    />
+  );
+}
+
+/** Chooses whether timers start fresh or at a random point. */
+export function InitialTimersField({ fields, change }: SectionProps): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <LabeledSelect
+      label={t('setup.timers')}
+      value={fields.timers}
+      options={['fresh', 'random']}
+      getLabel={(one) => t(`setup.timers.${one}`)}
+      onChange={(timers) => change({ timers })}
+    />
+  );
+}
+
+export function DiskLatencyField({ fields, change }: SectionProps): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <div className="setup__line">
+      <span>{t('setup.write')}</span>
+      <span className="setup__pair">
+        <NumberInput
+          label={t('setup.write.from')}
+          value={fields.writeFrom}
+          onChange={(writeFrom) => change({ writeFrom })}
+        />
+        <span aria-hidden>–</span>
+        <NumberInput
+          label={t('setup.write.to')}
+          value={fields.writeTo}
+          onChange={(writeTo) => change({ writeTo })}
+        />
+        <span>{t('unit.ms')}</span>
+      </span>
+    </div>
+  );
+}
+
+/** Sets each node's clock drift, in percent. */
+export function ClockDriftFields({ fields, change }: SectionProps): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { ids } = session.world;
+  return (
+    <fieldset className="setup__clocks">
+      <legend>{t('setup.clocks')}</legend>
+      {ids.map((node) => (
+        <label key={node} className="setup__clock">
+          <span>{node}</span>
+          <NumberInput
+            label={t('setup.clock', { node })}
+            value={fields.clocks[node] ?? '0'}
+            onChange={(text) => change({ clocks: { ...fields.clocks, [node]: text } })}
+          />
+          <span>%</span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+interface NumberInputProps {
+  readonly label: string;
+  readonly value: string;
+  readonly onChange: (text: string) => void;
+}
+
+function NumberInput({ label, value, onChange }: NumberInputProps): ReactNode {
+  return (
+    <input
+      className="field setup__figure"
+      inputMode="decimal"
+      aria-label={label}
+      value={value}
+      onChange={(event) => onChange(event.target.value)}
+    />
+  );
+}
+
+interface LabeledSelectProps<T extends string> {
+  readonly label: string;
+  readonly value: T;
+  readonly options: readonly T[];
+  readonly getLabel: (one: T) => string;
+  readonly onChange: (one: T) => void;
+}
+
+export function LabeledSelect<T extends string>(props: LabeledSelectProps<T>): ReactNode {
+  const { label, value, options, getLabel, onChange } = props;
+  const id = useId();
+  return (
+    <div className="setup__line">
+      <label htmlFor={id}>{label}</label>
+      <select
+        id={id}
+        className="field"
+        value={value}
+        onChange={(event) => {
+          const chosen = options.find((one) => one === event.target.value);
+          if (chosen !== undefined) onChange(chosen);
+        }}
+      >
+        {options.map((one) => (
+          <option key={one} value={one}>
+            {getLabel(one)}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}

@@ -1,0 +1,88 @@
+/**
+ * The stateless Settings section that chooses the workload to run on top of the algorithm, and its
+ * parameters.
+ */
+import { RotateCcw } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { MAX_NODES } from '../../../scenario/limits';
+import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
+import { useApp } from '../../state/context/app';
+import { Button } from '../../components/Button';
+import { paramValuesToDrafts, isSameParamValue } from './paramForm';
+import { LabeledSelect, ParamsSection } from './SettingsSections';
+import type { WorkloadOption, SettingsFormModel } from './useSettingsForm';
+
+/** The dropdown value for "no workload". */
+const NONE = '';
+
+interface Props {
+  readonly offered: readonly WorkloadOption[];
+  readonly form: SettingsFormModel;
+}
+
+export function WorkloadSection({ offered, form }: Props): ReactNode {
+  const { t } = useTranslation();
+  const { state, change } = form;
+  const entry = offered.find(({ of }) => of.id === state.workload);
+  const nameOf = (kind: string): string =>
+    offered.find(({ of }) => of.id === kind)?.name ?? t('workload.none');
+  return (
+    <section className="setup__part" aria-label={t('workload.title')}>
+      <h3>{t('workload.title')}</h3>
+      <LabeledSelect
+        label={t('workload.kind')}
+        value={state.workload ?? NONE}
+        options={[NONE, ...offered.map(({ of }) => of.id)]}
+        getLabel={nameOf}
+        onChange={(kind) => change({ workload: kind === NONE ? null : kind })}
+      />
+      <p className="setup__intro">{entry?.of.idea ?? t('workload.noneIdea')}</p>
+      {entry !== undefined && <WorkloadParams entry={entry} form={form} />}
+    </section>
+  );
+}
+
+function WorkloadParams({ entry, form }: { readonly entry: WorkloadOption; readonly form: SettingsFormModel }) {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { state, change, chosen, plan } = form;
+  const { of, name } = entry;
+  const { params, presentation } = of;
+  const drafts = state.workloadDrafts[of.id] ?? {};
+  const setDrafts = (next: typeof drafts): void =>
+    change({ workloadDrafts: { ...state.workloadDrafts, [of.id]: next } });
+  const values = chosen?.values ?? {};
+  const defaults = fillWorkloadDefaults(of, undefined);
+  const isDefault = params.every((spec) =>
+    isSameParamValue(spec, values[spec.name] ?? null, defaults[spec.name] ?? null),
+  );
+  const nodes = of.otherNodes(values).map(({ id }) => id);
+  return (
+    <>
+      <p className="setup__intro">
+        {t('workload.brings', { nodes: nodes.join(', '), most: MAX_NODES })}
+      </p>
+      <ParamsSection
+        presentation={{ params, texts: presentation.texts.en }}
+        variants={[]}
+        variant={null}
+        drafts={drafts}
+        nodes={session.world.candidates}
+        problems={plan.above}
+        onVariant={() => undefined}
+        onDraft={(param, draft) => setDrafts({ ...drafts, [param]: draft })}
+      />
+      <Button
+        className="button--outlined"
+        label={t('workload.resetAll', { workload: name })}
+        icon={RotateCcw}
+        iconSize={18}
+        disabledReason={isDefault ? t('params.allUsual') : null}
+        onPress={() => setDrafts(paramValuesToDrafts(params, {}))}
+      >
+        {t('workload.resetAll', { workload: name })}
+      </Button>
+    </>
+  );
+}

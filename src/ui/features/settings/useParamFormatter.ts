@@ -1,0 +1,70 @@
+/**
+ * Formats parameter values, units, bounds, choices and variant names. An algorithm can supply
+ * labels for a choice (`<help key>.<choice>`) or a variant (`variant.<id>`). Otherwise the ID is
+ * shown.
+ */
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Json, ParamSpec } from '../../../engine/protocol';
+import { getParamBounds } from '../../../scenario/algorithmCompatibility';
+import { formatNumber } from '../../../i18n/format';
+
+export interface ParamFormatter {
+  unit(unit: ParamSpec['unit']): string;
+  value(spec: ParamSpec, value: Json): string;
+  /** Describes the allowed range, or returns null for non-numeric parameters. */
+  bounds(spec: ParamSpec): string | null;
+  choice(spec: ParamSpec, choice: string): string;
+  variant(id: string): string;
+}
+
+type Texts = { readonly [key: string]: string };
+
+const HOUR_MS = 3_600_000;
+
+/** For example, `chang-roberts` becomes "Chang-Roberts". */
+function toTitleCase(id: string): string {
+  const formatter = id.split('-').map((word) => word.slice(0, 1).toUpperCase() + word.slice(1));
+  return formatter.join('-');
+}
+
+export function useParamFormatter(texts: Texts): ParamFormatter {
+  const { t, i18n } = useTranslation();
+  const { language } = i18n;
+  return useMemo(() => {
+    const formatValue = (value: number): string => formatNumber(value, 6, language);
+    const time = (ms: number): string =>
+      ms >= HOUR_MS && ms % HOUR_MS === 0
+        ? t('params.hours', { hours: formatValue(ms / HOUR_MS) })
+        : `${formatValue(ms)} ${t('unit.ms')}`;
+    const withUnit = (unit: ParamSpec['unit'], value: number): string =>
+      unit === 'ms' ? time(value) : formatValue(value);
+    const formatter: ParamFormatter = {
+      unit: (unit) => (unit === 'ms' ? t('unit.ms') : ''),
+      choice: ({ help }, choice) =>
+        choice === '' ? t('params.nodes') : (texts[`${help}.${choice}`] ?? choice),
+      variant: (id) => texts[`variant.${id}`] ?? toTitleCase(id),
+      bounds: (spec) => {
+        if (!['number', 'range', 'numberOrNull', 'numbers'].includes(spec.shape)) return null;
+        const { min, max } = getParamBounds(spec);
+        return t('params.bounds', { low: withUnit(spec.unit, min), high: withUnit(spec.unit, max) });
+      },
+      value: (spec, value) => {
+        if (value === null) return t('params.off');
+        if (typeof value === 'boolean') return t(value ? 'params.on' : 'params.off');
+        if (typeof value === 'number') return withUnit(spec.unit, value);
+        if (typeof value === 'string') return formatter.choice(spec, value);
+        if (!Array.isArray(value)) return JSON.stringify(value);
+        const parts = (value as readonly Json[]).map((one) =>
+          typeof one === 'number' ? formatValue(one) : String(one),
+        );
+        const all =
+          spec.shape === 'range'
+            ? t('params.range', { low: parts[0], high: parts[1] })
+            : parts.join(', ');
+        return `${all} ${spec.shape === 'choiceOrNodes' ? '' : formatter.unit(spec.unit)}`.trim();
+      },
+    };
+    return formatter;
+  }, [t, language, texts]);
+}

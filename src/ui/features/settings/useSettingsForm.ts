@@ -1,0 +1,133 @@
+/**
+ * Hooks for the Settings form's state: the available options, the initial and current values, and
+ * the effect of applying them.
+ */
+import { useEffect, useMemo, useState } from 'react';
+import { loadAlgorithm } from '../../../algorithms/registry';
+import type { Algorithm } from '../../../engine/protocol';
+import type { VariantFormSpec } from '../../../scenario/variants';
+import { getVariantFormSpec } from '../../../scenario/variants';
+import { getCurrentParams } from '../../../session/currentParams';
+import { fillWorkloadDefaults } from '../../../workloads/withWorkload';
+import type { WorkloadEntry } from '../../../workloads/registry';
+import { workloadRegistry } from '../../../workloads/registry';
+import type { Workload } from '../../../workloads/types';
+import { useApp } from '../../state/context/app';
+import type { ParamDrafts } from './paramForm';
+import { migrateDraftsToVariant, paramValuesToDrafts, isSameParamValue, paramDraftsToValues } from './paramForm';
+import type { SettingsPlan, RequestedWorkload } from './paramPlan';
+import { planSettingsChange } from './paramPlan';
+import type { SetupFields } from './setupForm';
+import { scenarioToSetupFields, parseSetupFields } from './setupForm';
+
+export type WorkloadOption = Pick<WorkloadEntry, 'name'> & { readonly of: Workload };
+
+/** The current algorithm without its workload, and all available workloads. */
+export interface SettingsOptions {
+  readonly baseAlgorithm: Algorithm;
+  readonly workloads: readonly WorkloadOption[];
+}
+
+async function loadSettingsOptions(id: string): Promise<SettingsOptions | null> {
+  const [whole, found] = await Promise.all([
+    // The session holds only one variant of the algorithm, but the form offers all of them.
+    loadAlgorithm(id),
+    Promise.all(workloadRegistry.map(async ({ name, load }) => ({ name, of: (await load()).workload }))),
+  ]);
+  return whole && { baseAlgorithm: whole, workloads: found };
+}
+
+/** Returns null while loading. */
+export function useSettingsOptions(id: string): SettingsOptions | 'failed' | null {
+  const [options, setOptions] = useState<SettingsOptions | 'failed' | null>(null);
+  useEffect(() => {
+    let isMounted = true;
+    const handleLoaded = (found: SettingsOptions | null): void => {
+      if (isMounted) setOptions(found ?? 'failed');
+    };
+    loadSettingsOptions(id).then(handleLoaded, () => handleLoaded(null));
+    return () => {
+      isMounted = false;
+    };
+  }, [id]);
+  return options;
+}
+
+export interface SettingsFormState {
+  readonly variant: string | null;
+  readonly drafts: ParamDrafts;
+  /** The workload's kind, or null for no workload. */
+  readonly workload: string | null;
+  /** Field contents for every workload, including the unselected ones. */
+  readonly workloadDrafts: { readonly [kind: string]: ParamDrafts };
+  readonly fields: SetupFields;
+}
+
+/**
+ * Captures the values when the form opens, so that a run that keeps playing does not change them.
+ */
+function useInitialFormState({ baseAlgorithm, workloads: all }: SettingsOptions) {
+  const { session } = useApp();
+  return useState(() => {
+    const { scenario } = session;
+    const values = getCurrentParams(session);
+    const variant = typeof values['variant'] === 'string' ? values['variant'] : null;
+    const state: SettingsFormState = {
+      variant,
+      drafts: paramValuesToDrafts(getVariantFormSpec(baseAlgorithm, variant).params, values),
+      workload: scenario.workload?.kind ?? null,
+      workloadDrafts: Object.fromEntries(
+        all.map(({ of }) => {
+          const given = of.id === scenario.workload?.kind ? scenario.workload : undefined;
+          return [of.id, paramValuesToDrafts(of.params, fillWorkloadDefaults(of, given))];
+        }),
+      ),
+      fields: scenarioToSetupFields(scenario, session.world.ids),
+    };
+    return { values, state };
+  })[0];
+}
+
+export interface SettingsFormModel {
+  readonly state: SettingsFormState;
+  readonly change: (part: Partial<SettingsFormState>) => void;
+  readonly selectVariant: (variant: string) => void;
+  readonly presentation: VariantFormSpec;
+  readonly isDefault: boolean;
+  readonly chosen: RequestedWorkload | null;
+  readonly setup: ReturnType<typeof parseSetupFields>;
+  readonly plan: SettingsPlan;
+}
+
+export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
+  const { baseAlgorithm } = options;
+  const { session } = useApp();
+  const { scenario } = session;
+  const before = useInitialFormState(options);
+  const [state, setState] = useState<SettingsFormState>(before.state);
+  const { variant, drafts, fields, workloadDrafts } = state;
+  const face = useMemo(() => getVariantFormSpec(baseAlgorithm, variant), [baseAlgorithm, variant]);
+  const setup = parseSetupFields(fields, scenario.clocks);
+  const isSetupChanged = JSON.stringify(fields) !== JSON.stringify(before.state.fields);
+  const values = paramDraftsToValues(face.params, drafts);
+  const of = options.workloads.find((one) => one.of.id === state.workload)?.of;
+  const chosen = of ? { of, values: paramDraftsToValues(of.params, workloadDrafts[of.id] ?? {}) } : null;
+  const plan = planSettingsChange(scenario, baseAlgorithm, {
+    before: before.values,
+    after: values,
+    specs: face.params,
+    variant,
+    workload: chosen,
+    setup: isSetupChanged && !('refused' in setup) ? setup : null,
+  });
+  const change: SettingsFormModel['change'] = (part) => setState({ ...state, ...part });
+  const choose = (next: string): void =>
+    change({
+      variant: next,
+      drafts: migrateDraftsToVariant(getVariantFormSpec(baseAlgorithm, next).params, face.params, drafts),
+    });
+  const isUsual = face.params.every((spec) =>
+    isSameParamValue(spec, values[spec.name] ?? null, spec.default),
+  );
+  return { state, change, selectVariant: choose, presentation: face, isDefault: isUsual, chosen, setup, plan };
+}

@@ -1,0 +1,151 @@
+/**
+ * The Share dialog section with the HTML for embedding this run in another site, and the embed's
+ * options.
+ */
+import { Check, Copy } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { parseTypedNumber } from '../../../scenario/parseTypedNumber';
+import type { EmbedOptions, EmbedTheme } from '../../../scenario/embedLink';
+import { EMBED_THEMES, DEFAULT_EMBED_OPTIONS, formatEmbedLink, parseEmbedLink } from '../../../scenario/embedLink';
+import { getRunEndUs } from '../../../scenario/commandTimeShift';
+import { isSingleFileBuild, isLocalhost } from '../../lib/hosting';
+import { useApp } from '../../state/context/app';
+import { copyFieldToClipboard } from '../../lib/clipboard';
+import { Button } from '../../components/Button';
+import { embedTexts } from '../../../i18n/en/embed';
+import { addPageTexts } from '../../../i18n/translations';
+import { buildEmbedCode } from './embedCode';
+import './embedSection.css';
+
+addPageTexts(embedTexts);
+
+/** The start and end times as typed, in ms. */
+interface TimeRangeInput {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** Defaults the embed's time range to the loop marked on the leader bar. */
+function useLoopRange(): TimeRangeInput {
+  const { stores } = useApp();
+  const [marked] = useState(() => {
+    const { fromUs, toUs } = stores.time.getState().loop;
+    const formatMs = (us: number | null): string => (us === null ? '' : String(us / 1000));
+    return { from: formatMs(fromUs), to: formatMs(toUs) };
+  });
+  return marked;
+}
+
+export function EmbedSection({ link }: { readonly link: string }): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const marked = useLoopRange();
+  const [typed, setTyped] = useState(marked);
+  const [options, setOptions] = useState({ ...DEFAULT_EMBED_OPTIONS, loop: marked.to !== '' });
+  const change = (part: Partial<EmbedOptions>): void => setOptions({ ...options, ...part });
+  if (isSingleFileBuild) return null;
+  const invalidText = [typed.from, typed.to].find((text) => text !== '' && parseTypedNumber(text) === null);
+  const embedLink = formatEmbedLink(link, {
+    ...options,
+    fromMs: parseTypedNumber(typed.from),
+    toMs: parseTypedNumber(typed.to),
+  });
+  const read = parseEmbedLink(embedLink);
+  const isEndless = options.loop && typed.to === '' && getRunEndUs(session.scenario) === null;
+  const problem =
+    invalidText !== undefined
+      ? t('frame.noTime', { text: invalidText })
+      : !read.ok
+        ? read.problems.map((one) => one.problem).join(' ')
+        : isEndless
+          ? `${t('frame.endless')} ${t('frame.fillTo')}`
+          : null;
+  return (
+    <details className="share__files frame-part">
+      <summary>
+        <h3>{t('frame.title')}</h3>
+      </summary>
+      <p>{t('frame.intro')}</p>
+      {isLocalhost() && <p className="share__note">{t('frame.ownMachine')}</p>}
+      <div className="frame-part__look">
+        {(['from', 'to'] as const).map((name) => (
+          <label key={name}>
+            {t(`frame.${name}`)}
+            <input
+              className="field"
+              inputMode="decimal"
+              autoComplete="off"
+              placeholder={t(name === 'from' ? 'frame.fromStart' : 'frame.toEnd')}
+              value={typed[name]}
+              onChange={(event) => setTyped({ ...typed, [name]: event.target.value })}
+            />
+            {t('frame.ms')}
+          </label>
+        ))}
+        <label>
+          {t('frame.theme')}
+          <select
+            className="field"
+            value={options.theme}
+            onChange={(event) => change({ theme: event.target.value as EmbedTheme })}
+          >
+            {EMBED_THEMES.map((theme) => (
+              <option key={theme} value={theme}>
+                {t(`frame.theme.${theme}`)}
+              </option>
+            ))}
+          </select>
+        </label>
+        {(['loop', 'controls'] as const).map((name) => (
+          <label key={name}>
+            <input
+              type="checkbox"
+              checked={options[name]}
+              onChange={(event) => change({ [name]: event.target.checked })}
+            />
+            {t(`frame.${name}`)}
+          </label>
+        ))}
+      </div>
+      {problem === null ? <EmbedCode link={embedLink} /> : <p role="alert">{problem}</p>}
+    </details>
+  );
+}
+
+function EmbedCode({ link }: { readonly link: string }): ReactNode {
+  const { t } = useTranslation();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const [copied, setCopied] = useState<{ readonly link: string; readonly done: boolean }>();
+  const code = buildEmbedCode(new URL(`./embed.html${link}`, location.href).href, document.title);
+  const now = copied?.link === link ? copied : undefined;
+  const copy = async (): Promise<void> => setCopied({ link, done: await copyFieldToClipboard(field.current) });
+  return (
+    <>
+      <textarea
+        ref={field}
+        className="field mono frame-part__code"
+        aria-label={t('frame.code')}
+        rows={4}
+        value={code}
+        readOnly
+        onFocus={(event) => event.target.select()}
+      />
+      <div className="share__buttons">
+        <Button
+          className="button--outlined"
+          label={t('frame.copy')}
+          icon={now?.done === true ? Check : Copy}
+          iconSize={18}
+          onPress={() => void copy()}
+        >
+          {now?.done === true ? t('share.copied') : t('frame.copy')}
+        </Button>
+        <p className="share__note" role="status">
+          {now?.done === false && t('frame.copyByHand')}
+        </p>
+      </div>
+    </>
+  );
+}

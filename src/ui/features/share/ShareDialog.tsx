@@ -1,0 +1,151 @@
+/**
+ * The Share dialog: a share link to the current event, and the run as a file. If the browser blocks
+ * copying, the link is selected so that the user can copy it.
+ */
+import { Check, Copy, Download, FolderOpen } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { Result } from '../../../scenario/types';
+import { markSuggestionDone } from '../../state/stores/suggestionStore';
+import { useApp } from '../../state/context/app';
+import { ActionButton } from '../actions/ActionButton';
+import { getUrlWithFragment, copyFieldToClipboard } from '../../lib/clipboard';
+import { Button } from '../../components/Button';
+import { formatTime } from '../../../i18n/format';
+import { EmbedSection } from './EmbedSection';
+import { openScenarioOrLessonFile } from './openFile';
+
+export function ShareDialog(): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session, runAccess, controls, stores } = useApp();
+  const [link, setLink] = useState<Result<string> | null>(null);
+  useEffect(() => {
+    // A share link points to one event, so pause while the dialog is open and resume afterward.
+    const { playing } = stores.player.getState();
+    if (playing) controls.pause();
+    markSuggestionDone('share');
+    let wanted = true;
+    void runAccess.link().then((result) => wanted && setLink(result));
+    const { scenario, playhead } = session;
+    return () => {
+      wanted = false;
+      const isSame = session.scenario === scenario && session.playhead.event === playhead.event;
+      if (playing && isSame) controls.play();
+    };
+  }, [session, stores, runAccess, controls]);
+  useStore(stores.player, (state) => state.tick);
+  const { event } = session.playhead;
+  // The link opens at the event's own timestamp, which may be earlier than the playhead.
+  const us = event === 0 ? 0 : session.trace.timeUs(event - 1);
+  return (
+    <div className="share">
+      <p className="dialog__intro">{t('share.intro')}</p>
+      <p className="share__place">
+        {t('share.place', { event, time: formatTime(us, i18n.language) })}
+      </p>
+      {link === null && <p>{t('share.making')}</p>}
+      {link?.ok === true && (
+        <>
+          <LinkField address={getUrlWithFragment(link.value)} />
+          {(link.notes ?? []).map(({ problem, hint }) => (
+            <p key={problem} className="share__note">
+              {problem} {hint}
+            </p>
+          ))}
+        </>
+      )}
+      {link?.ok === false &&
+        link.problems.map(({ path, problem, hint }) => (
+          <p key={path + problem} role="alert">
+            {problem} {hint}
+          </p>
+        ))}
+      {link?.ok === true && <EmbedSection link={link.value} />}
+      <FileSection />
+      <div className="share__buttons">
+        <ActionButton action="export" showLabel className="button--outlined" />
+      </div>
+    </div>
+  );
+}
+
+function LinkField({ address }: { readonly address: string }): ReactNode {
+  const { t, i18n } = useTranslation();
+  const field = useRef<HTMLInputElement>(null);
+  const [state, setState] = useState<'fresh' | 'copied' | 'refused'>('fresh');
+  const copy = async (): Promise<void> =>
+    setState((await copyFieldToClipboard(field.current)) ? 'copied' : 'refused');
+  const length = address.length.toLocaleString(i18n.language);
+  return (
+    <div className="share__link">
+      <input
+        ref={field}
+        className="field mono"
+        aria-label={t('share.link')}
+        value={address}
+        readOnly
+        onFocus={(event) => event.target.select()}
+      />
+      <Button
+        className="button--strong"
+        label={t('share.copy')}
+        icon={state === 'copied' ? Check : Copy}
+        iconSize={18}
+        onPress={() => void copy()}
+      >
+        {state === 'copied' ? t('share.copied') : t('share.copy')}
+      </Button>
+      <p className="share__length" role="status">
+        {state === 'refused'
+          ? t('share.copyByHand')
+          : t('share.length', { count: address.length, replace: { count: length } })}
+      </p>
+    </div>
+  );
+}
+
+function FileSection(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { runAccess } = app;
+  const picker = useRef<HTMLInputElement>(null);
+  return (
+    <section className="share__files">
+      <h3>{t('share.file')}</h3>
+      <p>{t('share.fileIntro')}</p>
+      <div className="share__buttons">
+        <Button
+          className="button--outlined"
+          label={t('share.save')}
+          icon={Download}
+          iconSize={18}
+          onPress={runAccess.saveFile}
+        >
+          {t('share.save')}
+        </Button>
+        <Button
+          className="button--outlined"
+          label={t('share.open')}
+          icon={FolderOpen}
+          iconSize={18}
+          onPress={() => picker.current?.click()}
+        >
+          {t('share.open')}
+        </Button>
+        <input
+          ref={picker}
+          hidden
+          type="file"
+          accept=".json,application/json,text/plain,.eml,.md"
+          onChange={(event) => {
+            const file = event.target.files?.[0];
+            event.target.value = '';
+            if (file !== undefined) void openScenarioOrLessonFile(app, file);
+          }}
+        />
+      </div>
+    </section>
+  );
+}

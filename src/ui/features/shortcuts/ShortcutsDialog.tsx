@@ -1,0 +1,109 @@
+/** The Shortcuts dialog (`?`): the current key bindings, and a switch for single-key shortcuts. */
+import type { TFunction } from 'i18next';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { pageStore } from '../../state/stores/pageStore';
+import type { ShortcutGroup } from '../../state/actions/pageActions';
+import { pageActionList } from '../../state/actions/pageActions';
+import { isSingleKeyShortcut, formatShortcut } from '../../lib/shortcuts';
+import { LeaderBarLegend } from '../playback/LeaderBarLegend';
+import { TIMELINE_KEYS } from '../timeline/timelineKeys';
+
+const GROUPS: readonly ShortcutGroup[] = ['time', 'nodes', 'network', 'timeline', 'page'];
+
+/** Pointer gestures. Each has two texts: how to perform it and what it does. */
+const GESTURES = [
+  'select',
+  'drag',
+  'knife',
+  'menu',
+  'message',
+  'wheel',
+  'pan',
+  'scrub',
+  'finer',
+] as const;
+
+interface ShortcutRow {
+  readonly id: string;
+  readonly keys: readonly string[];
+  readonly words: string;
+  /** True for a single letter, digit or symbol. The user can turn these shortcuts off. */
+  readonly single: boolean;
+}
+
+function getShortcutRows(group: ShortcutGroup, t: TFunction): readonly ShortcutRow[] {
+  if (group === 'timeline') {
+    return TIMELINE_KEYS.map(({ id, shown, words }) => ({
+      id,
+      keys: [shown],
+      words,
+      single: false,
+    }));
+  }
+  return pageActionList
+    .filter((action) => action.group === group && action.keys.length > 0)
+    .map((action) => {
+      const { shown, alternative } = formatShortcut(action);
+      const keys = alternative === '' ? [shown] : [shown, alternative];
+      return {
+        id: action.id,
+        keys,
+        words: t(`key.${action.id}`),
+        single: action.keys.slice(0, 1).some(isSingleKeyShortcut),
+      };
+    });
+}
+
+export function ShortcutsDialog(): ReactNode {
+  const { t } = useTranslation();
+  const singleKeysEnabled = useStore(pageStore, (state) => state.singleKeys);
+  return (
+    <div className="keys">
+      <label className="keys__switch">
+        <input
+          type="checkbox"
+          checked={singleKeysEnabled}
+          onChange={(event) => pageStore.setState({ singleKeys: event.target.checked })}
+        />
+        {t('keys.singles')}
+      </label>
+      <div className="keys__groups">
+        {GROUPS.map((group) => (
+          <section key={group}>
+            <h3>{t(`keys.${group}`)}</h3>
+            <dl>
+              {getShortcutRows(group, t).map(({ id, keys, words, single }) => (
+                <div key={id} className={single && !singleKeysEnabled ? 'keys__off' : undefined}>
+                  <dt>
+                    {keys.map((key) => (
+                      <kbd key={key}>{key}</kbd>
+                    ))}
+                  </dt>
+                  <dd>{words}</dd>
+                </div>
+              ))}
+            </dl>
+          </section>
+        ))}
+        <section>
+          <h3>{t('keys.hand')}</h3>
+          <dl>
+            {GESTURES.map((id) => (
+              <div key={id} className="keys__gesture">
+                <dt>{t(`hand.${id}.how`)}</dt>
+                <dd>{t(`hand.${id}`)}</dd>
+              </div>
+            ))}
+          </dl>
+        </section>
+      </div>
+      <section className="keys__strip">
+        <h3>{t('keys.strip')}</h3>
+        <LeaderBarLegend />
+      </section>
+      <p className="keys__rest">{t('keys.rest')}</p>
+    </div>
+  );
+}

@@ -1,0 +1,156 @@
+/**
+ * A text alternative to the stage, for screen readers and for when drawing fails. It describes the
+ * time, nodes, messages in flight and altered links, from the run and not from the scene. It is not
+ * a live region, because only the caption announces changes.
+ */
+import type { TFunction } from 'i18next';
+import type { ReactNode } from 'react';
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { WorldView } from '../../../engine/protocol';
+import { getPartitionSides } from '../../../lib/partitionSides';
+import { getCurrentNetworkRules } from '../../../scene/networkRules';
+import { isNotableMessage } from '../../../narration/notableEvents';
+import { getMessageAppearance } from '../../../scene/messageAppearance';
+import { formatMessageLabel } from '../../../narration/messageName';
+import type { InFlightMessage, RunView } from '../../../session/types';
+import { useApp, useSessionTick } from '../../state/context/app';
+import { formatTime } from '../../../i18n/format';
+import { textAlternativeTexts } from '../../../i18n/en/textAlternative';
+import { addPageTexts } from '../../../i18n/translations';
+import { getNodeSummaries } from './nodeSummaries';
+import { createAlgorithmTranslator, describeNode } from './stageLabels';
+
+addPageTexts(textAlternativeTexts);
+
+/** Maximum lines per list. The rest are summarized as a count. */
+const MAX_LINES = 40;
+
+interface Props {
+  readonly visible?: boolean;
+  /** Names the cluster when several are shown. */
+  readonly clusterName?: string;
+}
+
+export function StageTextAlternative({ visible = false, clusterName }: Props): ReactNode {
+  const { t, i18n } = useTranslation();
+  const { session, stores } = useApp();
+  const words = useMemo(() => createAlgorithmTranslator(t, () => session.algorithm), [t, session]);
+  const playing = useStore(stores.player, (state) => state.playing);
+  const messages = useStore(stores.view, (state) => state.messages);
+  useSessionTick();
+  const { playhead, world, ended } = session;
+  const leaders = world.leaderships.map(({ node }) => node).join(', ');
+  const time = formatTime(playhead.us, i18n.language);
+  const held = world.holding.length > 0;
+  const over = ended !== null && ended.reason !== 'held' && playhead.us >= ended.us;
+  const state = held ? 'heldTime' : over ? 'ended' : playing ? 'plays' : 'paused';
+  return (
+    <section
+      className={visible ? 'twin' : 'visually-hidden'}
+      aria-label={[t('stage.twin.region'), clusterName].filter(Boolean).join(': ')}
+    >
+      <p>
+        {t('stage.twin.now', { time, event: playhead.event })} {t(`stage.twin.${state}`)}{' '}
+        {leaders === ''
+          ? t('stage.twin.leaderless')
+          : t('stage.twin.leaders', { nodes: leaders, count: world.leaderships.length })}
+      </p>
+      <ul aria-label={t('stage.twin')}>
+        {getNodeSummaries(session).map((node) => (
+          <li key={node.id}>{describeNode(t, words, node)}</li>
+        ))}
+      </ul>
+      <ul aria-label={t('stage.twin.messages')}>
+        {describeMessages(session, t, messages === 'all').map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+      <ul aria-label={t('stage.twin.links')}>
+        {describeLinks(session, t).map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/**
+ * Lists the significant messages in flight and only counts the routine ones, unless `all` is set.
+ */
+function describeMessages(run: RunView, t: TFunction, all: boolean): readonly string[] {
+  const held = run.world.holding.includes('messages');
+  const flights = run.flights().filter(({ from, to }) => from !== to);
+  const isListed = (flight: InFlightMessage): boolean => all || held || isNotableMessage(run, flight);
+  const listed = flights.filter(isListed);
+  const lines = listed.slice(0, MAX_LINES).map((flight) => {
+    const { from, to, message } = flight;
+    const word = formatMessageLabel(getMessageAppearance(run, message));
+    const late = flight.held && flight.arrivesUs <= run.playhead.us;
+    return t(late ? 'stage.twin.held' : 'stage.twin.message', { from, to, word });
+  });
+  const more = listed.length - lines.length;
+  const routine = flights.filter((flight) => !isListed(flight));
+  const types = [...new Set(routine.map(({ message }) => message.type))];
+  return [
+    ...collapseDuplicates(lines, t),
+    ...(more > 0 ? [t('stage.twin.more', { count: more })] : []),
+    ...(routine.length > 0
+      ? [t('stage.twin.quiet', { count: routine.length, types: types.join(', ') })]
+      : []),
+    ...(flights.length === 0 ? [t('stage.twin.noMessage')] : []),
+  ];
+}
+
+/** Merges identical lines into one line with a count. */
+function collapseDuplicates(lines: readonly string[], t: TFunction): readonly string[] {
+  const times = new Map<string, number>();
+  for (const line of lines) times.set(line, (times.get(line) ?? 0) + 1);
+  return [...times].map(([line, count]) =>
+    count === 1 ? line : t('stage.twin.times', { line, count }),
+  );
+}
+
+/**
+ * Describes partitions, cut links, blocked message types and altered link settings, or says that
+ * all links are up.
+ */
+function describeLinks(run: RunView, t: TFunction): readonly string[] {
+  const { world } = run;
+  const { links, everywhere, blocked } = getCurrentNetworkRules(run);
+  const types = new Set(blocked.flatMap((block) => block.types));
+  const altered = [...links.keys()];
+  const lines = [
+    ...describeLinkFailures(world, t),
+    ...(altered.length > 0
+      ? [t('stage.twin.altered', { links: altered.slice(0, MAX_LINES).join(', ') })]
+      : []),
+    ...(Object.keys(everywhere).length > 0 ? [t('stage.twin.alteredAll')] : []),
+    ...(types.size > 0 ? [t('stage.twin.blocked', { types: [...types].join(', ') })] : []),
+  ];
+  return lines.length > 0 ? lines : [t('stage.twin.whole')];
+}
+
+function describeLinkFailures(world: WorldView, t: TFunction): readonly string[] {
+  const { groups, ids } = world;
+  if (groups.length > 1) {
+    const { sides, between } = getPartitionSides(groups);
+    const list = sides.map((side) => side.join(' ')).join(' | ');
+    const cut = t('stage.twin.groups', { count: sides.length, list });
+    return between.length === 0
+      ? [cut]
+      : [cut, t('stage.twin.between', { nodes: between.join(', ') })];
+  }
+  const lines: string[] = [];
+  ids.forEach((a, index) => {
+    for (const b of ids.slice(index + 1)) {
+      const [forward, backward] = [world.linked(a, b), world.linked(b, a)];
+      if (!forward && !backward) lines.push(t('stage.twin.cut', { a, b }));
+      else if (!forward) lines.push(t('stage.twin.oneWay', { from: b, to: a }));
+      else if (!backward) lines.push(t('stage.twin.oneWay', { from: a, to: b }));
+    }
+  });
+  const more = lines.length - MAX_LINES;
+  return more > 0 ? [...lines.slice(0, MAX_LINES), t('stage.twin.more', { count: more })] : lines;
+}

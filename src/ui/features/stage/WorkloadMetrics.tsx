@@ -1,0 +1,52 @@
+/**
+ * Shows the workload's metrics at the playhead, such as charges, uptime or wrong answers, at the
+ * start of the legend. The workload defines the metrics and their labels.
+ */
+import type { ReactNode } from 'react';
+import { useRef } from 'react';
+import { useStore } from 'zustand';
+import type { WorkloadMetricLabel } from '../../../scene/workloadMetrics';
+import { getWorkloadMetricLabels } from '../../../scene/workloadMetrics';
+import type { SceneViewOptions } from '../../../scene/types';
+import { useApp } from '../../state/context/app';
+
+/** The largest fraction of wall-clock time to spend on computing metrics. */
+const TIME_BUDGET_FRACTION = 1 / 20;
+
+interface CachedMetrics {
+  readonly figures: readonly WorkloadMetricLabel[];
+  readonly us: number;
+  readonly algorithm: unknown;
+  /** The earliest wall-clock time to recompute. Long histories are slow to evaluate. */
+  readonly nextMs: number;
+}
+
+/**
+ * Updates whenever the legend renders. During playback, updates are throttled to the time budget.
+ */
+export function WorkloadMetrics({ words }: { readonly words: SceneViewOptions['words'] }): ReactNode {
+  const { session, stores } = useApp();
+  const playing = useStore(stores.player, (state) => state.playing);
+  const cache = useRef<CachedMetrics | null>(null);
+  const { us } = session.playhead;
+  const startMs = performance.now();
+  const last = cache.current;
+  const isNew = last === null || last.algorithm !== session.algorithm;
+  if (isNew || !playing || (last.us !== us && startMs >= last.nextMs)) {
+    const figures = getWorkloadMetricLabels(session, words);
+    const endMs = performance.now();
+    const nextMs = endMs + (endMs - startMs) / TIME_BUDGET_FRACTION;
+    cache.current = { figures, us, algorithm: session.algorithm, nextMs };
+  }
+  const { figures } = cache.current ?? { figures: [] };
+  if (figures.length === 0) return null;
+  return (
+    <li className="figures">
+      {figures.map(({ name, words: text, alarm }) => (
+        <b key={name} className={alarm ? 'is-alarm' : ''}>
+          {text}
+        </b>
+      ))}
+    </li>
+  );
+}

@@ -1,0 +1,96 @@
+/**
+ * Text for the stage: node descriptions for screen readers, and the algorithm's own labels. Lookups
+ * are cached, because the frame loop requests them 60 times per second.
+ */
+import type { TFunction } from 'i18next';
+import type { Algorithm } from '../../../engine/protocol';
+import type { NodeMark, SceneViewOptions } from '../../../scene/types';
+import { getAlgorithmNamespace } from '../../../i18n/translations';
+
+type Values = { readonly [name: string]: string | number };
+
+/** Returns a lookup function for an algorithm's texts. Texts without values are cached. */
+export function createAlgorithmTranslator(t: TFunction, algorithm: () => Algorithm): SceneViewOptions['words'] {
+  const cache = new Map<string, string>();
+  return (key: string, values?: Values) => {
+    const ns = getAlgorithmNamespace(algorithm());
+    if (values !== undefined) return t(key, { ns, ...values });
+    const id = `${ns} ${key}`;
+    let words = cache.get(id);
+    if (words === undefined) {
+      words = t(key, { ns });
+      cache.set(id, words);
+    }
+    return words;
+  };
+}
+
+/** The data needed to describe a node, taken from either the world or a scene's node mark. */
+export type NodeSummary = Pick<
+  NodeMark,
+  | 'id'
+  | 'up'
+  | 'wiped'
+  | 'seated'
+  | 'belief'
+  | 'roleWord'
+  | 'heldTimer'
+  | 'clock'
+  | 'paused'
+  | 'writing'
+  | 'diskStuck'
+> & {
+  /** Either formatted text, or a label key and a value. */
+  readonly badge: string | { readonly word: string; readonly value: string | number } | null;
+  /**
+   * Votes received and needed during an election. `word` names what is counted if it is not votes.
+   */
+  readonly votes: { readonly have: number; readonly need: number; readonly word: string } | null;
+};
+
+export function nodeMarkToSummary(node: NodeMark): NodeSummary {
+  const { ring } = node;
+  const votes =
+    ring?.kind === 'voters' ? { have: ring.have, need: ring.need, word: ring.word } : null;
+  return { ...node, votes };
+}
+
+/** Describes a node's role and belief in one line. A crashed node is only described as crashed. */
+export function describeNode(t: TFunction, words: SceneViewOptions['words'], node: NodeSummary): string {
+  if (!node.up) return t(node.wiped ? 'stage.node.wiped' : 'stage.node.down', { node: node.id });
+  const belief = node.seated
+    ? t('stage.node.seated')
+    : node.belief === null
+      ? t('stage.node.believesNone')
+      : node.belief === node.id
+        ? t('stage.node.believesSelf')
+        : t('stage.node.believes', { leader: node.belief });
+  const badge =
+    typeof node.badge === 'object' && node.badge !== null
+      ? `${words(node.badge.word)} ${node.badge.value}`
+      : (node.badge ?? '');
+  return t('stage.node', {
+    node: node.id,
+    // Between a restart and its first step a node has no role yet.
+    role: node.roleWord === '' ? t('stage.node.starting') : words(node.roleWord),
+    badge: badge === '' ? '' : t('stage.node.badge', { badge }),
+    belief,
+    state: [
+      node.votes === null ? '' : describeVotes(t, words, node.votes),
+      node.writing ? t('stage.node.writing') : '',
+      node.diskStuck ? t('stage.node.diskStuck') : '',
+      node.heldTimer ? t('stage.node.held') : '',
+      node.clock === null ? '' : t(`stage.node.${node.clock}`),
+      node.paused ? t('stage.node.paused') : '',
+    ].join(''),
+  });
+}
+
+function describeVotes(
+  t: TFunction,
+  words: SceneViewOptions['words'],
+  { have, need, word }: NonNullable<NodeSummary['votes']>,
+): string {
+  const what = word === '' ? t('stage.node.ballots') : words(word);
+  return t('stage.node.votes', { have, need, what });
+}

@@ -1,0 +1,167 @@
+/**
+ * Attaches the stage's DOM listeners for pointers, the wheel, the context menu and keys on a
+ * focused node. The pointer state machine and the zoom and move handlers interpret the events.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import type { Point } from '../../../scene/types';
+import { openActionMenu } from '../../state/stores/actionMenuStore';
+import { getNodesToPartition, selectNode } from '../../state/stores/selectionStore';
+import { selectTool } from '../../state/stores/toolStore';
+import type { App } from '../../state/context/app';
+import type { RunStores } from '../../state/stores/stores';
+import { handleMoveKey } from '../../state/actions/keyboardMove';
+import type { PointerStateMachine } from './pointerStateMachine';
+import { createStagePointer } from './stageGestures';
+import type { StageHandles } from './useStage';
+import { handleWheelZoom } from '../../state/actions/zoomGestures';
+
+/** A touch held for this long opens the action menu. */
+const LONG_PRESS_MS = 500;
+
+const ARROWS: { readonly [key: string]: number } = {
+  ArrowRight: 1,
+  ArrowDown: 1,
+  ArrowLeft: -1,
+  ArrowUp: -1,
+};
+
+/** Returns the node's SVG element that contains `target`. */
+export function findNodeElement(target: EventTarget | null): Element | null {
+  return target instanceof Element ? target.closest('[data-node]') : null;
+}
+
+/** Returns the ID of the node that contains `target`. */
+export function findNodeId(target: EventTarget | null): NodeId | null {
+  return findNodeElement(target)?.getAttribute('data-node') ?? null;
+}
+
+function toScenePoint(event: MouseEvent, svg: SVGSVGElement): Point {
+  const at = new DOMPoint(event.clientX, event.clientY);
+  const { x, y } = at.matrixTransform(svg.getScreenCTM()?.inverse());
+  return { x, y };
+}
+
+/**
+ * On a focused node, the arrow keys move focus (or the node itself in move mode), and Enter opens
+ * the toolbar.
+ */
+function onNodeKey(app: App, event: KeyboardEvent, stage: StageHandles): void {
+  const node = findNodeId(event.target);
+  if (node === null || event.ctrlKey || event.metaKey || event.altKey) return;
+  const { key, shiftKey } = event;
+  const step = ARROWS[key];
+  const { tool, moving } = app.stores.tool.getState();
+  if (moving === node) {
+    if (step === undefined && key !== 'Enter' && key !== 'Escape') return;
+    event.preventDefault();
+    event.stopPropagation();
+    handleMoveKey(app, node, key, shiftKey);
+    return;
+  }
+  if (shiftKey) return;
+  if (step !== undefined) {
+    const ids = stage.scene()?.nodes.map((one) => one.id) ?? [];
+    const next = ids[(ids.indexOf(node) + step + ids.length) % ids.length];
+    event.preventDefault();
+    if (next !== undefined) stage.renderer.current?.nodeElement(next)?.focus();
+  }
+  const confirmsPartition = tool === 'knife' && getNodesToPartition(app.stores.selection.getState()).length > 0;
+  if (key === 'Enter' && !confirmsPartition) {
+    event.preventDefault();
+    selectNode(app.stores.selection, node);
+    stage.openToolbar({ node, byKey: true });
+  }
+}
+
+/** Handles one or two pointers, and long presses. */
+function listenToPointers(
+  stores: RunStores,
+  svg: SVGSVGElement,
+  { hover }: StageHandles,
+  pointer: PointerStateMachine,
+  stop: AbortSignal,
+): void {
+  let longPressTimer = 0;
+  const on = <E extends keyof SVGSVGElementEventMap>(
+    name: E,
+    listener: (event: SVGSVGElementEventMap[E]) => void,
+  ): void => svg.addEventListener(name, listener, { signal: stop });
+  on('pointerdown', (event) => {
+    window.clearTimeout(longPressTimer);
+    const touch = event.pointerType !== 'mouse';
+    if (event.button !== 0 || (!touch && !event.isPrimary)) return;
+    svg.setPointerCapture(event.pointerId);
+    const knife = stores.tool.getState().tool === 'knife' || event.altKey;
+    pointer.down(event.pointerId, toScenePoint(event, svg), { partitionTool: knife, touch });
+    if (pointer.awaitsLongPress) longPressTimer = window.setTimeout(() => pointer.longPress(), LONG_PRESS_MS);
+  });
+  on('pointermove', (event) => {
+    const at = toScenePoint(event, svg);
+    if (pointer.busy) {
+      pointer.move(event.pointerId, at);
+      if (!pointer.awaitsLongPress) window.clearTimeout(longPressTimer);
+    } else if (event.pointerType === 'mouse' && stores.tool.getState().tool === 'hand') {
+      const backgroundCursor = stores.view.getState().zoom === null ? '' : 'grab';
+      const over = pointer.hitTest(at);
+      svg.style.cursor = over.of === 'ground' ? backgroundCursor : 'pointer';
+      hover(over.of === 'node' ? over.node : null);
+    }
+  });
+  on('pointerup', (event) => {
+    window.clearTimeout(longPressTimer);
+    if (pointer.busy) pointer.up(event.pointerId, toScenePoint(event, svg));
+  });
+  on('pointerleave', () => hover(null));
+  on('pointercancel', () => {
+    window.clearTimeout(longPressTimer);
+    pointer.abort();
+  });
+  stop.addEventListener('abort', () => window.clearTimeout(longPressTimer));
+}
+
+/** Returns a function that removes the listeners. */
+export function addStageListeners(app: App, svg: SVGSVGElement, stage: StageHandles): () => void {
+  const pointer = createStagePointer(app, stage.gestures);
+  const stop = new AbortController();
+  const { signal } = stop;
+  listenToPointers(app.stores, svg, stage, pointer, signal);
+  svg.addEventListener('keydown', (event) => onNodeKey(app, event, stage), { signal });
+  svg.addEventListener(
+    'contextmenu',
+    (event) => {
+      event.preventDefault();
+      const node = findNodeId(event.target);
+      // The context menu key reports no mouse button. A long press fires this event while the
+      // pointer is still down.
+      if (event.button !== 2 && !pointer.busy && node !== null) {
+        selectNode(app.stores.selection, node);
+        stage.openToolbar(null);
+        openActionMenu(app.stores.acts, { of: 'node', node }, true);
+      } else if (pointer.busy) pointer.longPress();
+      else pointer.menuAt(toScenePoint(event, svg));
+    },
+    { signal },
+  );
+  svg.addEventListener(
+    'wheel',
+    (event) => {
+      event.preventDefault();
+      const at = toScenePoint(event, svg);
+      stage.closeOverlays();
+      handleWheelZoom(app, at, event);
+    },
+    { signal, passive: false },
+  );
+  // Escape cancels a stroke or drag. Use the capture phase to run before other Escape handlers.
+  window.addEventListener(
+    'keydown',
+    (event) => {
+      if (event.key !== 'Escape' || !pointer.abort()) return;
+      selectTool(app.stores.tool, 'hand');
+      event.preventDefault();
+      event.stopPropagation();
+    },
+    { signal, capture: true },
+  );
+  return () => stop.abort();
+}

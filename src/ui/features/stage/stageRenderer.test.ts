@@ -1,0 +1,81 @@
+/**
+ * Tests that nodes glide for 400 ms when the partition groups change, unless reduced motion is on.
+ */
+import { describe, expect, it } from 'vitest';
+import { FakeSvgElement } from '../../../render/testing/fakeSvg';
+import { createTestSession, createTestViewOptions } from '../../../scene/testing/fixtures';
+import { GLIDE_MS, StageRenderer } from './stageRenderer';
+
+async function createRenderer(reducedMotion: boolean) {
+  const session = await createTestSession({
+    commands: [
+      { atMs: 100, do: 'partition', groups: [['n1', 'n3'], ['rest']] },
+      { atMs: 500, do: 'heal' },
+    ],
+  });
+  const svg = new FakeSvgElement('svg') as unknown as SVGSVGElement;
+  const renderer = new StageRenderer(
+    svg,
+    (node) => node.id,
+    () => reducedMotion,
+  );
+  const { glide: _glide, ...view } = createTestViewOptions();
+  const getPosition = (id: string) => {
+    const node = renderer.scene!.nodes.find((one) => one.id === id)!;
+    return { x: node.x, y: node.y };
+  };
+  return { session, picture: renderer, view, seatOf: getPosition };
+}
+
+describe("StageRenderer", () => {
+  it("glides nodes to new positions and back, then stops animating", async () => {
+    const { session, picture: renderer, view, seatOf: getPosition } = await createRenderer(false);
+    session.seekUs(50_000);
+    expect(renderer.paint(session, view, 0)).toBe(false);
+    const home = getPosition('n3');
+    session.seekUs(200_000);
+    expect(renderer.paint(session, view, 1000)).toBe(true);
+    expect(getPosition('n3')).toEqual(home);
+    renderer.paint(session, view, 1000 + GLIDE_MS / 2);
+    const half = getPosition('n3');
+    expect(renderer.paint(session, view, 1000 + GLIDE_MS)).toBe(false);
+    const moved = getPosition('n3');
+    expect(moved).not.toEqual(home);
+    expect(half.x).toBeCloseTo((home.x + moved.x) / 2);
+    session.seekUs(600_000);
+    expect(renderer.paint(session, view, 3000)).toBe(true);
+    renderer.paint(session, view, 3000 + GLIDE_MS);
+    expect(getPosition('n3')).toEqual(home);
+  });
+
+  it("reverses from the current position when the partition heals mid-glide", async () => {
+    const { session, picture: renderer, view, seatOf: getPosition } = await createRenderer(false);
+    session.seekUs(50_000);
+    renderer.paint(session, view, 0);
+    session.seekUs(200_000);
+    renderer.paint(session, view, 1000);
+    renderer.paint(session, view, 1200);
+    const half = getPosition('n3');
+    session.seekUs(600_000);
+    renderer.paint(session, view, 1200);
+    expect(getPosition('n3').x).toBeCloseTo(half.x);
+  });
+
+  it("moves nodes instantly with reduced motion", async () => {
+    const { session, picture: renderer, view, seatOf: getPosition } = await createRenderer(true);
+    session.seekUs(50_000);
+    renderer.paint(session, view, 0);
+    const home = getPosition('n3');
+    session.seekUs(200_000);
+    expect(renderer.paint(session, view, 1000)).toBe(false);
+    expect(getPosition('n3')).not.toEqual(home);
+  });
+
+  it('does not glide when the stage is resized or a node is dragged', async () => {
+    const { session, picture: renderer, view } = await createRenderer(false);
+    session.seekUs(50_000);
+    renderer.paint(session, view, 0);
+    expect(renderer.paint(session, { ...view, width: 1000 }, 100)).toBe(false);
+    expect(renderer.paint(session, { ...view, positions: { n1: [0.2, 0.2] } }, 200)).toBe(false);
+  });
+});

@@ -1,0 +1,90 @@
+/**
+ * Builds and paints the stage's scene on every frame, independently of React. Its only animation
+ * state is the wall-clock glide of nodes to new positions.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import type { SvgElementFactory } from '../../../render/svgElements';
+import { SceneSvgPainter, createSvgElementFactory } from '../../../render/sceneSvgPainter';
+import { buildScene, createSceneCache, getTargetNodeLayout } from '../../../scene/buildScene';
+import { interpolateNodePositions } from '../../../scene/nodeLayout';
+import type { NodeLayout } from '../../../scene/nodeLayout';
+import type { NodeMark, Point, Scene, SceneViewOptions } from '../../../scene/types';
+import type { RunView } from '../../../session/types';
+
+/** Wall-clock duration of the animation that moves nodes to new positions. */
+export const GLIDE_MS = 400;
+
+/** The scene view without `glide`, which the renderer manages itself. */
+export type StageRendererView = Omit<SceneViewOptions, 'glide'>;
+
+function easeInOutCubic(fraction: number): number {
+  return fraction < 0.5 ? 4 * fraction * fraction * fraction : 1 - 4 * (1 - fraction) * (1 - fraction) * (1 - fraction);
+}
+
+/** Identifies the current partition groups. A change starts a glide. */
+function groupsKey(run: RunView): string {
+  return run.world.groups.map((ids) => ids.join(' ')).join('|');
+}
+
+export class StageRenderer {
+  private readonly painter: SceneSvgPainter;
+  private readonly memory = createSceneCache();
+  /** The last painted scene, or null before the first frame. */
+  scene: Scene | null = null;
+  private plan: NodeLayout | null = null;
+  private groups = '';
+  private nodes = '';
+  private glide: { readonly from: ReadonlyMap<NodeId, Point>; startMs: number } | null = null;
+
+  constructor(
+    svg: SVGElement,
+    describe: (node: NodeMark) => string,
+    private readonly prefersReducedMotion: () => boolean,
+    make: SvgElementFactory = createSvgElementFactory(svg.ownerDocument),
+  ) {
+    this.painter = new SceneSvgPainter(svg, make, describe);
+  }
+
+  /** Paints one frame. Returns true while a glide is in progress. */
+  paint(run: RunView, view: StageRendererView, wallMs: number): boolean {
+    if (view.width <= 0 || view.height <= 0) return false;
+    const glide = this.glideAt(run, { ...view, glide: null }, wallMs);
+    this.scene = buildScene(run, { ...view, glide }, this.memory);
+    this.painter.paint(this.scene);
+    return this.glide !== null;
+  }
+
+  nodeElement(id: NodeId): SVGElement | null {
+    return this.painter.nodeElement(id);
+  }
+
+  /** Starts a glide if the partition groups have changed, and returns its progress. */
+  private glideAt(run: RunView, view: SceneViewOptions, wallMs: number): SceneViewOptions['glide'] {
+    const plan = getTargetNodeLayout(run, view, this.memory);
+    const groups = groupsKey(run);
+    const nodes = run.world.ids.join(' ');
+    if (this.plan !== plan) {
+      const moves = this.plan !== null && groups !== this.groups && nodes === this.nodes;
+      const from = this.plan === null ? null : this.getCurrentPositions(this.plan, wallMs);
+      this.glide =
+        moves && from !== null && !this.prefersReducedMotion() ? { from, startMs: wallMs } : null;
+      this.plan = plan;
+      this.groups = groups;
+      this.nodes = nodes;
+    }
+    if (this.glide === null) return null;
+    const fraction = (wallMs - this.glide.startMs) / GLIDE_MS;
+    if (fraction >= 1) {
+      this.glide = null;
+      return null;
+    }
+    return { from: this.glide.from, progress: easeInOutCubic(Math.max(0, fraction)) };
+  }
+
+  /** Returns the node positions at `wallMs`, taking a running glide into account. */
+  private getCurrentPositions(plan: NodeLayout, wallMs: number): ReadonlyMap<NodeId, Point> {
+    if (this.glide === null) return plan.positions;
+    const progress = easeInOutCubic(Math.min(1, (wallMs - this.glide.startMs) / GLIDE_MS));
+    return interpolateNodePositions(plan, { from: this.glide.from, progress });
+  }
+}

@@ -1,0 +1,107 @@
+/**
+ * The toolbar above the timeline: range presets, zoom, the message filter, the list view and Close.
+ */
+import { List, ListFilter, X, ZoomIn, ZoomOut } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import type { TimeWindowPreset } from '../../../scene/timeline/timeWindow';
+import { MIN_WINDOW_SPAN_US, MAX_WINDOW_SPAN_US } from '../../../scene/timeline/timeWindow';
+import { useApp } from '../../state/context/app';
+import { Button } from '../../components/Button';
+import { formatTime } from '../../../i18n/format';
+import type { TimelineController } from './timelineController';
+import { MessageFilterDialog } from './MessageFilterDialog';
+import { formatTimeSpan } from './timelineLabels';
+
+const PRESETS: readonly TimeWindowPreset[] = ['flight', 'election', 'run'];
+const ZOOM_FACTOR = 1.6;
+
+export interface TimelineToolbarProps {
+  readonly driver: TimelineController;
+  /** The status bar for the hovered or selected item. */
+  readonly children: ReactNode;
+}
+
+export function TimelineToolbar({ driver, children }: TimelineToolbarProps): ReactNode {
+  const { stores } = useApp();
+  const { t } = useTranslation();
+  const [isFilterOpen, setFilterOpen] = useState(false);
+  const preset = useStore(stores.timeline, (state) => state.preset);
+  const list = useStore(stores.timeline, (state) => state.list);
+  const hidden = useStore(stores.timeline, (state) => state.hidden.size);
+  return (
+    <div className="timeline__head">
+      <span className="segments" role="group" aria-label={t('timeline.window')}>
+        {PRESETS.map((one) => (
+          <Button
+            key={one}
+            label={t(`timeline.${one}`)}
+            tip={t(`timeline.${one}Tip`)}
+            pressed={preset === one}
+            onPress={() => driver.show(one)}
+          >
+            {t(`timeline.${one}`)}
+          </Button>
+        ))}
+      </span>
+      <ZoomControls driver={driver} />
+      {children}
+      <Button
+        label={t('timeline.kinds')}
+        tip={hidden === 0 ? t('timeline.kinds') : t('timeline.hiddenCount', { count: hidden })}
+        icon={ListFilter}
+        expanded={isFilterOpen}
+        onPress={() => setFilterOpen(!isFilterOpen)}
+      />
+      <Button
+        label={t('timeline.list')}
+        icon={List}
+        pressed={list}
+        onPress={() => stores.timeline.setState({ list: !list })}
+      />
+      <Button
+        label={t('timeline.close')}
+        icon={X}
+        iconSize={18}
+        onPress={() => stores.view.setState({ timeline: false })}
+      />
+      {isFilterOpen && <MessageFilterDialog onClose={() => setFilterOpen(false)} />}
+    </div>
+  );
+}
+
+/** Zoom buttons and the length of the visible time range. */
+function ZoomControls({ driver }: { readonly driver: TimelineController }): ReactNode {
+  const { stores } = useApp();
+  const { t, i18n } = useTranslation();
+  const fromUs = useStore(stores.timeline, (state) => state.fromUs);
+  const spanUs = useStore(stores.timeline, (state) => state.spanUs);
+  const { language } = i18n;
+  const span = formatTimeSpan(spanUs, language);
+  const [from, to] = [fromUs, fromUs + spanUs].map((us) => formatTime(Math.round(us), language));
+  return (
+    <span
+      className="timeline__zoom"
+      role="group"
+      aria-label={t('timeline.shows', { from, to, span })}
+    >
+      <Button
+        label={t('timeline.zoomOut')}
+        icon={ZoomOut}
+        disabledReason={spanUs >= MAX_WINDOW_SPAN_US ? t('timeline.widest') : null}
+        onPress={() => driver.zoom(ZOOM_FACTOR, null)}
+      />
+      <span className="timeline__span" aria-hidden="true">
+        {span}
+      </span>
+      <Button
+        label={t('timeline.zoomIn')}
+        icon={ZoomIn}
+        disabledReason={spanUs <= MIN_WINDOW_SPAN_US ? t('timeline.nearest') : null}
+        onPress={() => driver.zoom(1 / ZOOM_FACTOR, null)}
+      />
+    </span>
+  );
+}

@@ -1,0 +1,398 @@
+/**
+ * Draws the timeline in the frame loop, manages its visible range, positions the bracket on the
+ * leader bar and does hit testing. Independent of React. It updates the store a few times per
+ * second at most.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import type { TimelineColors } from '../../../render/timeline/timelineStyles';
+import { TimelinePainter } from '../../../render/timeline/timelinePainter';
+import { MessageHistogram } from '../../../scene/timeline/messageHistogram';
+import { CausalCone } from '../../../scene/timeline/causalCone';
+import type { TimelineHit, HitTolerance } from '../../../scene/timeline/timelineHitTest';
+import { hitTestTimeline } from '../../../scene/timeline/timelineHitTest';
+import { TimelineMessageIndex } from '../../../scene/timeline/messageIndex';
+import { MessageKindRegistry } from '../../../scene/timeline/messageKinds';
+import { buildTimelineScene, xToTime } from '../../../scene/timeline/buildTimelineScene';
+import { NodeStatusHistory } from '../../../scene/timeline/nodeStatusHistory';
+import type { TimelineScene, TimelineView } from '../../../scene/timeline/types';
+import type { TimeWindowPreset, TimeWindow } from '../../../scene/timeline/timeWindow';
+import {
+  clampWindowSpan,
+  easePlayheadAnchor,
+  panTimeWindow,
+  getPresetTimeWindow,
+  PLAYHEAD_ANCHOR_FRACTION,
+  alignWindowToPlayhead,
+  getFractionOfWindow,
+  scrollTimeIntoView,
+  zoomTimeWindow,
+} from '../../../scene/timeline/timeWindow';
+import type { App } from '../../state/context/app';
+import { getCssZoom } from '../../lib/cssZoom';
+import type { FrameTiming } from '../../lib/frameLoop';
+import type { RunStores } from '../../state/stores/stores';
+import { clearTimelineSelection } from '../../state/stores/timelineStore';
+
+/** Maximum number of events indexed per frame, which takes a few ms on a slow machine. */
+const EVENTS_PER_FRAME = 8000;
+/** Maximum number of messages whose kind is resolved by replay per frame. */
+const RESOLVE_PER_FRAME = 96;
+/** Minimum wall-clock time between updates of the visible range in the store. */
+const PUBLISH_INTERVAL_MS = 250;
+/**
+ * The rightmost position of the playhead when auto-scrolling starts, as a fraction of the visible
+ * range.
+ */
+const MAX_PLAYHEAD_FRACTION = 0.96;
+
+export interface TimelineDrawingOptions {
+  readonly canvas: HTMLCanvasElement;
+  readonly bracket: HTMLElement;
+  readonly colors: () => TimelineColors;
+  readonly words: Pick<TimelineView, 'axis' | 'attempt'>;
+}
+
+export class TimelineController {
+  picture: TimelineScene | null = null;
+  index!: TimelineMessageIndex;
+  kinds!: MessageKindRegistry;
+  private spans!: NodeStatusHistory;
+  private bins!: MessageHistogram;
+  private cone: CausalCone | null = null;
+  private options: TimelineDrawingOptions | null = null;
+  private painter: TimelinePainter | null = null;
+  private window: TimeWindow;
+  private width = 0;
+  private height = 0;
+  /** Device pixels per canvas CSS pixel. */
+  private scale = 1;
+  private playheadFraction = PLAYHEAD_ANCHOR_FRACTION;
+  /** Panning during playback turns auto-scrolling off until the next preset or Play. */
+  private followsPlayhead = true;
+  private wasPlaying = false;
+  private lastUs = -1;
+  private opened = -1;
+  private key = '';
+  private publishedMs = -Infinity;
+  private wantsPreset = true;
+  private readonly stores: RunStores;
+
+  constructor(private readonly app: App) {
+    const { session, stores } = app;
+    this.stores = stores;
+    this.resetIndexes();
+    this.window = getPresetTimeWindow('election', session, stores.span.getState().us);
+  }
+
+  /** Discards everything derived from a different run or a replaced future. */
+  private resetIndexes(): void {
+    const { session } = this.app;
+    this.index = new TimelineMessageIndex(session, session.revision);
+    this.kinds = new MessageKindRegistry(session);
+    this.spans = new NodeStatusHistory(session);
+    this.bins = new MessageHistogram(this.index);
+    this.cone = null;
+  }
+
+  /** Starts drawing, and returns a function that stops it. */
+  start(parts: TimelineDrawingOptions): () => void {
+    const { frames } = this.app;
+    const context = parts.canvas.getContext('2d', { alpha: false });
+    if (context === null) return () => undefined;
+    this.options = parts;
+    this.painter = new TimelinePainter(context, (px) => {
+      const tile = document.createElement('canvas');
+      tile.width = tile.height = px;
+      return tile;
+    });
+    this.wantsPreset = true;
+    this.key = '';
+    const size = new ResizeObserver(() => this.measure(parts.canvas));
+    size.observe(parts.canvas);
+    this.measure(parts.canvas);
+    const off = frames.on('picture', (frame) => this.frame(frame));
+    const wake = (): void => frames.invalidate();
+    const cleanups = [
+      this.stores.timeline.subscribe(wake),
+      this.stores.selection.subscribe(wake),
+      this.stores.time.subscribe(wake),
+    ];
+    return () => {
+      off();
+      size.disconnect();
+      for (const stop of cleanups) stop();
+      parts.bracket.hidden = true;
+      this.stores.time.setState({ timelineWindow: null });
+      this.options = null;
+    };
+  }
+
+  /** Forces a repaint, for example after the colors or texts change. */
+  repaint(): void {
+    this.key = '';
+    this.app.frames.invalidate();
+  }
+
+  private measure(canvas: HTMLCanvasElement): void {
+    this.width = canvas.clientWidth;
+    this.height = canvas.clientHeight;
+    this.scale = window.devicePixelRatio * getCssZoom(canvas);
+    canvas.width = Math.max(1, Math.round(this.width * this.scale));
+    canvas.height = Math.max(1, Math.round(this.height * this.scale));
+    this.repaint();
+  }
+
+  // Switches the visible range to a preset.
+
+  show(preset: TimeWindowPreset): void {
+    this.stores.timeline.setState({ preset });
+    this.wantsPreset = true;
+    this.app.frames.invalidate();
+  }
+
+  /**
+   * Zooms around canvas position `x`. If `x` is null, zooms around the playhead if it is visible,
+   * or else the center.
+   */
+  zoom(factor: number, x: number | null): void {
+    const { us } = this.app.session.playhead;
+    const share = getFractionOfWindow(this.window, us);
+    const middle = this.window.fromUs + this.window.spanUs / 2;
+    const around = share >= 0 && share <= 1 ? us : middle;
+    const at = x === null || this.picture === null ? around : xToTime(this.picture.plot, x);
+    this.move(zoomTimeWindow(this.window, factor, at), this.followsPlayhead);
+  }
+
+  pan(share: number): void {
+    this.move(panTimeWindow(this.window, share), false);
+  }
+
+  /** Moves the visible range, or one of its ends, by `us` when the bracket is dragged. */
+  shift(part: 'whole' | 'from' | 'to', us: number): void {
+    const { fromUs, spanUs } = this.window;
+    const toUs = fromUs + spanUs;
+    if (part === 'whole') this.move({ fromUs: Math.max(0, fromUs + us), spanUs }, false);
+    else if (part === 'to') this.move({ fromUs, spanUs: clampWindowSpan(spanUs + us) }, false);
+    else {
+      const span = Math.min(toUs, clampWindowSpan(spanUs - us));
+      this.move({ fromUs: toUs - span, spanUs: span }, false);
+    }
+  }
+
+  pxToRangeFraction(px: number): number {
+    const plot = this.picture?.plot;
+    return plot === undefined ? 0 : px / Math.max(1, plot.right - plot.left);
+  }
+
+  /** Scrolls the event into view. */
+  reveal(event: number): void {
+    this.window = scrollTimeIntoView(this.window, this.app.session.trace.timeUs(event));
+    this.repaint();
+  }
+
+  private move(window: TimeWindow, rides: boolean): void {
+    this.window = window;
+    this.followsPlayhead = rides;
+    // Auto-scrolling resumes from the playhead's current position, to avoid a jump.
+    this.playheadFraction = Math.min(MAX_PLAYHEAD_FRACTION, getFractionOfWindow(window, this.app.session.playhead.us));
+    this.stores.timeline.setState({ preset: null });
+    this.app.frames.invalidate();
+  }
+
+  hit(x: number, y: number, reach: HitTolerance): TimelineHit | null {
+    return this.picture === null ? null : hitTestTimeline(this.picture, this, x, y, reach);
+  }
+
+  // Renders one frame. Returns true if another frame is needed.
+
+  private frame({ elapsedMs, wallMs }: FrameTiming): boolean {
+    const { options, painter } = this;
+    const { session } = this.app;
+    if (options === null || painter === null || this.width < 60 || this.height < 60) return false;
+    if (session.revision !== this.index.revision) {
+      this.resetIndexes();
+      clearTimelineSelection(this.stores.timeline);
+    }
+    const isIndexComplete = this.index.extend(EVENTS_PER_FRAME);
+    this.spans.extend();
+    if (session.playhead.event === session.frontier.event) this.kinds.recordInFlight(session.flights());
+    this.moveWindow(elapsedMs);
+    this.follow();
+    const view = this.view(options);
+    const key = this.getRenderKey(view);
+    if (key !== this.key) {
+      this.key = key;
+      this.picture = buildTimelineScene({ ...this.sources(), cone: this.getCausalCone() }, view);
+      painter.paint(this.picture, options.colors(), this.scale);
+      options.canvas.dataset['lines'] = String(this.picture.lines.length);
+      options.canvas.dataset['loopMarks'] = this.picture.loop.map(({ name }) => name).join('');
+      this.moveBracket(options.bracket);
+    }
+    const hasUnresolved = this.resolve();
+    const isPublishPending = this.publish(wallMs);
+    return !isIndexComplete || hasUnresolved || isPublishPending;
+  }
+
+  private sources() {
+    const { index, kinds, spans, bins } = this;
+    return { run: this.app.session, index, kinds, spans, bins };
+  }
+
+  private view(parts: TimelineDrawingOptions): TimelineView {
+    const { cursor, hidden } = this.stores.timeline.getState();
+    const { message, node } = this.stores.selection.getState();
+    this.kinds.hide(hidden);
+    return {
+      window: this.window,
+      width: this.width,
+      height: this.height,
+      message,
+      cursor,
+      selectedNode: node,
+      hiddenKey: [...hidden].join('\n'),
+      ...parts.words,
+      initials: this.width < 640,
+      loop: this.stores.time.getState().loop,
+    };
+  }
+
+  /** The key stays the same as long as the drawing would. */
+  private getRenderKey(view: TimelineView): string {
+    const { session } = this.app;
+    const { event, cursor } = this.stores.timeline.getState();
+    const { playhead, frontier } = session;
+    return [
+      view.window.fromUs,
+      view.window.spanUs,
+      view.width,
+      view.height,
+      view.hiddenKey,
+      playhead.us,
+      playhead.event,
+      frontier.us,
+      frontier.event,
+      session.revision,
+      this.index.events,
+      this.kinds.known,
+      view.message,
+      view.selectedNode,
+      event?.event,
+      cursor?.event,
+      cursor?.lane,
+      view.loop.fromUs,
+      view.loop.toUs,
+    ].join(' ');
+  }
+
+  private getCausalCone(): CausalCone | null {
+    const { event } = this.stores.timeline.getState();
+    if (event === null || event.event >= this.index.events) return (this.cone = null);
+    if (this.cone?.event !== event.event) this.cone = new CausalCone(this.index, event.event);
+    return this.cone;
+  }
+
+  private moveWindow(elapsedMs: number): void {
+    const { session } = this.app;
+    const { playing, opened } = this.stores.player.getState();
+    const { us } = session.playhead;
+    if (opened !== this.opened) {
+      this.opened = opened;
+      this.wantsPreset = true;
+      this.stores.timeline.setState(({ preset }) => ({ preset: preset ?? 'election' }));
+      clearTimelineSelection(this.stores.timeline);
+    }
+    const { preset } = this.stores.timeline.getState();
+    const runSpanUs = this.stores.span.getState().us;
+    const isRun = preset === 'run' && this.window.spanUs !== runSpanUs;
+    if (preset !== null && (this.wantsPreset || isRun)) {
+      this.window = getPresetTimeWindow(preset, session, runSpanUs);
+      this.followsPlayhead = true;
+      this.playheadFraction = Math.min(MAX_PLAYHEAD_FRACTION, getFractionOfWindow(this.window, us));
+    }
+    this.wantsPreset = false;
+    this.applyRequestedRange(us);
+    if (playing && !this.wasPlaying) this.followsPlayhead = true;
+    this.wasPlaying = playing;
+    if (playing && this.followsPlayhead && preset !== 'run') this.scrollWithPlayhead(us, elapsedMs);
+    else if (us !== this.lastUs && !playing) this.window = scrollTimeIntoView(this.window, us);
+    this.lastUs = us;
+  }
+
+  /** Applies a range requested by a share link. */
+  private applyRequestedRange(us: number): void {
+    const { requestedTimelineWindow } = this.stores.time.getState();
+    if (requestedTimelineWindow === null) return;
+    this.move({ ...requestedTimelineWindow, spanUs: clampWindowSpan(requestedTimelineWindow.spanUs) }, true);
+    this.lastUs = us;
+    this.stores.time.setState({ requestedTimelineWindow: null, timelineWindow: this.window });
+  }
+
+  private scrollWithPlayhead(us: number, elapsedMs: number): void {
+    const share = getFractionOfWindow(this.window, us);
+    if (share < 0) this.window = scrollTimeIntoView(this.window, us);
+    if (share <= PLAYHEAD_ANCHOR_FRACTION) return;
+    this.playheadFraction = easePlayheadAnchor(Math.min(MAX_PLAYHEAD_FRACTION, Math.max(PLAYHEAD_ANCHOR_FRACTION, this.playheadFraction)), elapsedMs);
+    this.window = alignWindowToPlayhead(this.window, us, this.playheadFraction);
+  }
+
+  /** Pauses the run when the followed message is delivered or lost. */
+  private follow(): void {
+    const { following } = this.stores.timeline.getState();
+    if (following === null) return;
+    const { session, controls } = this.app;
+    const end = this.index.end[following] ?? -1;
+    const isOver = following < this.index.sends && end >= 0 && session.playhead.event > end;
+    if (!isOver && this.stores.player.getState().playing) return;
+    this.stores.timeline.setState({ following: null });
+    if (isOver) controls.seekEvent(end + 1);
+  }
+
+  /** Resolves the kinds of a batch of unknown messages. Returns true if another frame is needed. */
+  private resolve(): boolean {
+    const unknown = this.picture?.unknown ?? [];
+    let left = RESOLVE_PER_FRAME;
+    for (const sent of unknown) {
+      if (this.kinds.getKindId(sent) !== 0) continue;
+      if (left-- === 0) return true;
+      this.kinds.resolve(sent);
+    }
+    return left < RESOLVE_PER_FRAME;
+  }
+
+  private moveBracket(bracket: HTMLElement): void {
+    const spanUs = this.stores.span.getState().us;
+    const { fromUs, spanUs: shown } = this.window;
+    const left = Math.min(1, fromUs / spanUs);
+    const right = Math.min(1, (fromUs + shown) / spanUs);
+    bracket.hidden = false;
+    bracket.style.left = `${(100 * left).toFixed(3)}%`;
+    bracket.style.width = `${(100 * (right - left)).toFixed(3)}%`;
+  }
+
+  /**
+   * Writes the visible range and message kinds to the store, throttled. Returns true if the update
+   * was postponed.
+   */
+  private publish(wallMs: number): boolean {
+    const { fromUs, spanUs } = this.window;
+    const dense = (this.picture?.bands.length ?? 0) > 0;
+    const now = this.stores.timeline.getState();
+    const isSame =
+      now.fromUs === fromUs &&
+      now.spanUs === spanUs &&
+      now.kinds.length === this.kinds.all.length &&
+      now.kinds.at(-1) === this.kinds.all.at(-1) &&
+      now.dense === dense;
+    if (isSame) return false;
+    if (wallMs - this.publishedMs < PUBLISH_INTERVAL_MS) return true;
+    this.publishedMs = wallMs;
+    this.stores.timeline.setState({ fromUs, spanUs, kinds: [...this.kinds.all], dense });
+    this.stores.time.setState({ timelineWindow: this.window });
+    return false;
+  }
+
+  /** Returns a node's status at the playhead, for its row label. */
+  getNodeStatus(node: NodeId): string {
+    return this.spans.at(node, this.app.session.playhead.us).look;
+  }
+}

@@ -1,0 +1,28 @@
+/**
+ * Translates narration (captions, markers and key events) into the page's language. This is the
+ * only place where `Phrase` keys are passed to i18next.
+ */
+import type { i18n as I18n } from 'i18next';
+import { useTranslation } from 'react-i18next';
+import type { Algorithm, Phrase } from '../../engine/protocol';
+import type { Translate } from '../../narration/phraseFormat';
+import { NARRATION_NAMESPACE, formatPhrase } from '../../narration/phraseFormat';
+import { getAlgorithmNamespace } from '../../i18n/translations';
+
+const PREFIX = `${NARRATION_NAMESPACE}:`;
+
+/**
+ * Looks up prefixed keys in the narration namespace, and all other keys in the algorithm's
+ * namespace.
+ */
+export function createPhraseTranslator(i18n: I18n, algorithm: Algorithm): Translate {
+  return (key, values) =>
+    key.startsWith(PREFIX)
+      ? i18n.t(key.slice(PREFIX.length), { ns: NARRATION_NAMESPACE, ...values })
+      : i18n.t(key, { ns: getAlgorithmNamespace(algorithm), ...values });
+}
+
+export function usePhraseFormatter(algorithm: Algorithm): (phrase: Phrase) => string {
+  const { i18n } = useTranslation();
+  return (phrase) => formatPhrase(phrase, createPhraseTranslator(i18n, algorithm));
+}

@@ -1,0 +1,82 @@
+/**
+ * Types and helpers for actions. An action is a menu item together with the choices that it offers.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import type { CommandAction } from '../../../scenario/types';
+import type { RunView } from '../../../session/types';
+import type { ActionTarget } from '../stores/actionMenuStore';
+import type { DialogId } from '../stores/pageStore';
+import type { ViewState } from '../stores/viewStore';
+import type { PageActionId } from './pageActions';
+
+/** An i18n key with its interpolation values. */
+export interface TranslatableText {
+  readonly key: string;
+  readonly values?: { readonly [name: string]: string | number };
+}
+
+/**
+ * One option of an action. It runs a command, opens another menu or a dialog, or changes the view.
+ */
+export type ActionChoice = {
+  /** Unique within its action. */
+  readonly id: string;
+  /** The label, or null if this is the action's only choice. */
+  readonly words: TranslatableText | null;
+} & (
+  | { readonly deed: CommandAction }
+  | { readonly opens: ActionTarget }
+  | { readonly rulesOf: ActionTarget }
+  | { readonly sheet: DialogId }
+  | { readonly views: ViewCommand }
+);
+
+/** A change that affects only the view, not the run. A null `node` means all nodes. */
+export type ViewCommand =
+  | { readonly do: 'move'; readonly node: NodeId }
+  | { readonly do: 'putBack'; readonly node: NodeId | null };
+
+/** Amounts typed in the command palette (`20 %`, `35 ms`), offered in addition to the defaults. */
+export interface TypedAmounts {
+  readonly percent: number | null;
+  readonly ms: number | null;
+}
+
+export const NO_TYPED_AMOUNTS: TypedAmounts = { percent: null, ms: null };
+
+/** The positions of nodes that the user has moved. */
+export type ManualPositions = ViewState['positions'];
+
+type TargetOfKind<K extends ActionTarget['of']> = Extract<ActionTarget, { of: K }>;
+
+/** An action on one kind of target: a node, a link, a message or the network. */
+export interface Action<K extends ActionTarget['of']> {
+  readonly id: string;
+  readonly of: K;
+  readonly labelKey: string;
+  /** The page actions whose shortcuts, pressed in sequence, perform this action. */
+  readonly byKeys?: readonly PageActionId[];
+  /** Returns the choices that currently apply. An action without choices is hidden. */
+  choices(run: RunView, target: TargetOfKind<K>, typed: TypedAmounts, positions: ManualPositions): readonly ActionChoice[];
+}
+
+/** An action on any kind of target. */
+export type AnyAction = { [K in ActionTarget['of']]: Action<K> }[ActionTarget['of']];
+
+/** Returns the choice list of an action that has only one command. */
+export function createSingleChoice(deed: CommandAction): readonly ActionChoice[] {
+  return [{ id: '', words: null, deed }];
+}
+
+/**
+ * Puts the typed amount before the defaults, without duplicates. Ignores an amount that is out of
+ * range.
+ */
+export function mergeTypedAmount(
+  defaults: readonly number[],
+  typed: number | null,
+  [min, max]: readonly [number, number],
+): readonly number[] {
+  const fits = typed !== null && typed >= min && typed <= max;
+  return fits ? [typed, ...defaults.filter((value) => value !== typed)] : defaults;
+}

@@ -1,0 +1,72 @@
+/**
+ * The list of all actions on the cluster, both quick actions and those with choices. Used by the
+ * menus, the message card, the command palette and the text catalog test.
+ */
+import type { LucideIcon } from 'lucide-react';
+import type { NodeId } from '../../../engine/protocol';
+import type { RunView } from '../../../session/types';
+import type { ActionTarget } from '../stores/actionMenuStore';
+import type { QuickAction } from '../player/quickActions';
+import { QUICK_ACTIONS } from '../player/quickActions';
+import type { Action, AnyAction, TypedAmounts, ActionChoice, ManualPositions } from './action';
+import { NO_TYPED_AMOUNTS, createSingleChoice } from './action';
+import { LINK_ACTIONS, NETWORK_ACTIONS } from './networkActions';
+import { MESSAGE_ACTIONS } from './messageActions';
+import { NODE_ACTIONS } from './nodeActions';
+
+function getCommandTarget(node: NodeId, role: 'leader' | 'store-leader' | undefined): NodeId | null {
+  return role === 'leader' ? null : (role ?? node);
+}
+
+/** Adapts a quick action to the `Action` interface. */
+function toAction(one: QuickAction): Action<'node'> {
+  return {
+    id: one.id,
+    of: 'node',
+    labelKey: one.labelKey,
+    ...(one.byKeys !== undefined && { byKeys: one.byKeys }),
+    choices: (run, { node, role }) =>
+      // A null node targets the leader.
+      one.appliesTo(run, node) ? createSingleChoice(one.createCommand(run, getCommandTarget(node, role))) : [],
+  };
+}
+
+const QUICK_NODE_ACTIONS = QUICK_ACTIONS.map(toAction);
+
+export const CLUSTER_ACTIONS: readonly AnyAction[] = [
+  ...QUICK_NODE_ACTIONS,
+  ...NODE_ACTIONS,
+  ...LINK_ACTIONS,
+  ...MESSAGE_ACTIONS,
+  ...NETWORK_ACTIONS,
+];
+
+const TOOLBAR_ACTION_IDS: ReadonlySet<string> = new Set(QUICK_NODE_ACTIONS.map(({ id }) => id));
+
+/** Only quick actions have an icon. Returns null for all others. */
+export function getActionIcon({ id }: AnyAction): LucideIcon | null {
+  return QUICK_ACTIONS.find((one) => one.id === id)?.icon ?? null;
+}
+
+/** An action with the choices that currently apply. */
+export interface AvailableAction {
+  readonly act: AnyAction;
+  readonly choices: readonly ActionChoice[];
+}
+
+/**
+ * Returns the actions that currently apply to a target. Toolbar actions are left out unless
+ * `includeToolbar` is set.
+ */
+export function getAvailableActions(
+  run: RunView,
+  positions: ManualPositions,
+  subject: ActionTarget,
+  includeToolbar: boolean,
+  typed: TypedAmounts = NO_TYPED_AMOUNTS,
+): readonly AvailableAction[] {
+  if (subject.of === 'node' && !run.world.ids.includes(subject.node)) return [];
+  return CLUSTER_ACTIONS.filter((act) => act.of === subject.of && (includeToolbar || !TOOLBAR_ACTION_IDS.has(act.id)))
+    .map((act) => ({ act, choices: act.choices(run, subject as never, typed, positions) }))
+    .filter(({ choices }) => choices.length > 0);
+}

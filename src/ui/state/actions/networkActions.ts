@@ -1,0 +1,307 @@
+/** Actions on a single network link and on the whole network. */
+import type { Json, NodeId } from '../../../engine/protocol';
+import { getBlockedMessageTypes, getEffectiveLinkRules, doesBlockApplyToLink, getCurrentNetworkRules } from '../../../scene/networkRules';
+import type { CommandAction, LinkRules } from '../../../scenario/types';
+import { getCurrentParams } from '../../../session/currentParams';
+import type { RunView } from '../../../session/types';
+import type { ActionTarget } from '../stores/actionMenuStore';
+import { canHealNetwork } from '../player/quickActions';
+import type { Action, TypedAmounts, ActionChoice } from './action';
+import { mergeTypedAmount, createSingleChoice } from './action';
+
+type LinkTarget = Extract<ActionTarget, { of: 'link' }>;
+/** Settings apply to one link or to all links. */
+export type LinkSettingsTarget = LinkTarget | Extract<ActionTarget, { of: 'network' }>;
+type Direction = 'both' | 'there' | 'back';
+
+const DIRECTIONS: readonly Direction[] = ['both', 'there', 'back'];
+const MAX_MS = 14_400_000;
+
+/** Returns the sender and receiver for a direction. */
+const getEndpoints = ({ from, to }: LinkTarget, direction: Direction): { readonly from: NodeId; readonly to: NodeId } =>
+  direction === 'back' ? { from: to, to: from } : { from, to };
+
+function createCutOrJoinAction(what: 'cut' | 'join'): Action<'link'> {
+  return {
+    id: what,
+    of: 'link',
+    labelKey: `act.${what}`,
+    choices: ({ world }, link) => {
+      const open = (from: NodeId, to: NodeId): boolean => world.linked(from, to);
+      const there = open(link.from, link.to) === (what === 'cut');
+      const back = open(link.to, link.from) === (what === 'cut');
+      const fits = { both: there || back, there, back };
+      return DIRECTIONS.filter((direction) => fits[direction]).map((direction): ActionChoice => {
+        const { from, to } = getEndpoints(link, direction);
+        return {
+          id: direction,
+          words: { key: direction === 'both' ? 'act.ways.both' : 'act.ways.one', values: { from, to } },
+          deed: { do: what, from, to, ...(direction !== 'both' && { oneWay: true }) },
+        };
+      });
+    },
+  };
+}
+
+/** Returns every message type that the algorithm sends. */
+function getMessageTypes({ algorithm }: RunView): readonly string[] {
+  return Object.keys(algorithm.presentation.messages);
+}
+
+/** Returns the directed links that a target covers. */
+function getDirectedLinks({ world }: RunView, subject: LinkSettingsTarget): readonly (readonly [NodeId, NodeId])[] {
+  if (subject.of === 'network') {
+    return world.ids.flatMap((a) => world.ids.filter((b) => b !== a).map((b) => [a, b] as const));
+  }
+  const { from, to } = subject;
+  return [
+    [from, to],
+    [to, from],
+  ];
+}
+
+function createBlockAction<K extends 'link' | 'network'>(of: K): Action<K> {
+  return {
+    id: of === 'link' ? 'block' : 'blockAll',
+    of,
+    labelKey: 'act.block',
+    choices: (run, subject: LinkSettingsTarget) => {
+      const now = getCurrentNetworkRules(run);
+      const pairs = getDirectedLinks(run, subject);
+      const both = subject.of === 'link' ? [subject.from, subject.to] : null;
+      return getMessageTypes(run)
+        .filter((type) => !pairs.every(([a, b]) => getBlockedMessageTypes(now, a, b).includes(type)))
+        .map((type): ActionChoice => ({
+          id: type,
+          words: { key: 'act.type', values: { type } },
+          deed: { do: 'block', types: [type], ...(both !== null && { from: both, to: both }) },
+        }));
+    },
+  };
+}
+
+/**
+ * A block can only be removed as it was created, so a link's menu lists every block that affects
+ * the link, even if the block also covers other links.
+ */
+function createUnblockAction<K extends 'link' | 'network'>(of: K): Action<K> {
+  return {
+    id: of === 'link' ? 'unblock' : 'unblockAll',
+    of,
+    labelKey: 'act.unblock',
+    choices: (run, subject: LinkSettingsTarget) => {
+      const pairs = getDirectedLinks(run, subject);
+      return getCurrentNetworkRules(run)
+        .blocked.filter((one) => pairs.some(([a, b]) => doesBlockApplyToLink(one, a, b)))
+        .flatMap(({ types, from, to }, index) =>
+          types.map((type): ActionChoice => {
+            const names = (ids: readonly NodeId[] | null): string => ids?.join(', ') ?? '*';
+            const everywhere = from === null && to === null;
+            const key = everywhere ? 'act.type' : 'act.unblock.some';
+            return {
+              id: `${index} ${type}`,
+              words: { key, values: { type, from: names(from), to: names(to) } },
+              deed: {
+                do: 'unblock',
+                types: [type],
+                ...(from !== null && { from }),
+                ...(to !== null && { to }),
+              },
+            };
+          }),
+        );
+    },
+  };
+}
+
+export function createLinkSettingsCommand(subject: LinkSettingsTarget, rules: LinkRules): CommandAction {
+  if (subject.of === 'network') return { do: 'set', network: rules };
+  return { do: 'set', link: { from: subject.from, to: subject.to, ...rules } };
+}
+
+interface LinkSetting {
+  readonly id: 'loss' | 'duplicate' | 'delay' | 'order';
+  readonly getOptions: (
+    now: LinkRules,
+    typed: TypedAmounts,
+  ) => readonly (Omit<ActionChoice, 'deed'> & {
+    readonly rules: LinkRules;
+  })[];
+}
+
+const createRateSetting = (id: 'loss' | 'duplicate', defaults: readonly number[]): LinkSetting => ({
+  id,
+  getOptions: (now, { percent }) =>
+    mergeTypedAmount(defaults, percent, [0, 100])
+      .filter((value) => value / 100 !== now[id])
+      .map((value) => ({
+        id: String(value),
+        words: { key: value === 0 ? `act.${id}.none` : 'act.percent', values: { percent: value } },
+        rules: { [id]: value / 100 },
+      })),
+});
+
+const LINK_SETTINGS: readonly LinkSetting[] = [
+  createRateSetting('loss', [0, 10, 20, 50, 100]),
+  {
+    id: 'delay',
+    getOptions: (_now, { ms }) => [
+      ...mergeTypedAmount([1, 50, 200], ms, [0.001, MAX_MS]).map((value) => ({
+        id: String(value),
+        words: { key: 'act.delay.fixed', values: { ms: value } },
+        rules: { delayMs: value },
+      })),
+      {
+        id: 'usual',
+        words: { key: 'act.delay.range', values: { from: 5, to: 15 } },
+        rules: { delayMs: [5, 15] as const },
+      },
+      {
+        id: 'tail',
+        words: { key: 'act.delay.tail', values: { p50: 10, p99: 200 } },
+        rules: { delayMs: { dist: 'longTail' as const, p50: 10, p99: 200, min: 5 } },
+      },
+    ],
+  },
+  createRateSetting('duplicate', [0, 10, 50]),
+  {
+    id: 'order',
+    getOptions: (now) =>
+      [true, false]
+        .filter((fifo) => fifo !== now.fifo)
+        .map((fifo) => ({
+          id: fifo ? 'kept' : 'free',
+          words: { key: fifo ? 'act.order.kept' : 'act.order.free' },
+          rules: { fifo },
+        })),
+  },
+];
+
+function createSettingAction<K extends 'link' | 'network'>(setting: LinkSetting, of: K): Action<K> {
+  return {
+    id: of === 'link' ? setting.id : `${setting.id}All`,
+    of,
+    labelKey: `act.${setting.id}`,
+    choices: (run, subject: LinkSettingsTarget, typed) => {
+      const [a = '', b = ''] = run.world.ids;
+      const now =
+        subject.of === 'link'
+          ? getEffectiveLinkRules(run, subject.from, subject.to)
+          : getCurrentNetworkRules(run).links.size === 0
+            ? getEffectiveLinkRules(run, a, b)
+            : {};
+      return setting
+        .getOptions(now, typed)
+        .map(({ rules, ...choice }): ActionChoice => ({ ...choice, deed: createLinkSettingsCommand(subject, rules) }));
+    },
+  };
+}
+
+function createSettingsDialogAction<K extends 'link' | 'network'>(of: K): Action<K> {
+  return {
+    id: of === 'link' ? 'rules' : 'rulesAll',
+    of,
+    labelKey: 'act.rules',
+    ...(of === 'network' && { byKeys: ['network'] }),
+    choices: (_run, subject: LinkSettingsTarget) => [{ id: '', words: null, rulesOf: subject }],
+  };
+}
+
+/** Scales a number or a range. A range with equal bounds becomes a single number. */
+function scaleParam(value: Json, by: number): Json {
+  const times = (one: Json): number => Math.round(Number(one) * by * 1000) / 1000;
+  if (!Array.isArray(value)) return times(value);
+  return value[0] === value[1] ? times(value[0]) : value.map(times);
+}
+
+/** Offers to halve or double each time parameter that can change during a run. */
+const params: Action<'network'> = {
+  id: 'params',
+  of: 'network',
+  labelKey: 'act.params',
+  choices: (run) => {
+    const now = getCurrentParams(run);
+    return run.algorithm.params
+      .filter(({ live, unit }) => live === true && unit === 'ms')
+      .flatMap((spec) =>
+        [0.5, 2].map((by): ActionChoice => {
+          const value = scaleParam(now[spec.name] ?? spec.default, by);
+          return {
+            id: `${spec.name} ${by}`,
+            words: {
+              key: 'act.params.times',
+              values: {
+                name: spec.name,
+                value: Array.isArray(value) ? value.join(' – ') : String(value),
+              },
+            },
+            deed: { do: 'set', params: { [spec.name]: value } },
+          };
+        }),
+      );
+  },
+};
+
+const heal: Action<'network'> = {
+  id: 'heal',
+  of: 'network',
+  labelKey: 'do.heal',
+  byKeys: ['heal'],
+  choices: (run) => (canHealNetwork(run) ? createSingleChoice({ do: 'heal' }) : []),
+};
+
+export const LINK_ACTIONS: readonly Action<'link'>[] = [
+  createCutOrJoinAction('cut'),
+  createCutOrJoinAction('join'),
+  ...LINK_SETTINGS.map((setting) => createSettingAction(setting, 'link')),
+  createBlockAction('link'),
+  createUnblockAction('link'),
+  createSettingsDialogAction('link'),
+];
+
+const hold: Action<'network'> = {
+  id: 'hold',
+  of: 'network',
+  labelKey: 'act.hold',
+  byKeys: ['hold'],
+  choices: ({ world }) => (world.holding.length === 3 ? [] : createSingleChoice({ do: 'hold' })),
+};
+
+const unhold: Action<'network'> = {
+  id: 'unhold',
+  of: 'network',
+  labelKey: 'act.unhold',
+  choices: ({ world }) => (world.holding.length > 0 ? createSingleChoice({ do: 'unhold' }) : []),
+};
+
+/** Resets every node that the user has moved. */
+const resetAllPositions: Action<'network'> = {
+  id: 'putBackAll',
+  of: 'network',
+  labelKey: 'act.putBackAll',
+  choices: (_run, _subject, _asked, positions) =>
+    Object.keys(positions).length === 0
+      ? []
+      : [{ id: '', words: null, views: { do: 'putBack', node: null } }],
+};
+
+/** Opens the Export dialog. */
+const exportImage: Action<'network'> = {
+  id: 'takeAlong',
+  of: 'network',
+  labelKey: 'act.takeAlong',
+  choices: () => [{ id: '', words: null, sheet: 'export' }],
+};
+
+export const NETWORK_ACTIONS: readonly Action<'network'>[] = [
+  heal,
+  hold,
+  unhold,
+  resetAllPositions,
+  ...LINK_SETTINGS.map((setting) => createSettingAction(setting, 'network')),
+  createBlockAction('network'),
+  createUnblockAction('network'),
+  params,
+  createSettingsDialogAction('network'),
+  exportImage,
+];

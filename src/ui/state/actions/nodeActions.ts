@@ -1,0 +1,328 @@
+/** Node actions other than the quick actions in the node toolbar. */
+import type { NodeView } from '../../../engine/protocol';
+import { usesConnections, readsWallClock } from '../../../scenario/algorithmTraits';
+import type { CommandAction } from '../../../scenario/types';
+import type { RunView } from '../../../session/types';
+import type { ActionTarget } from '../stores/actionMenuStore';
+import { acceptsClientRequests } from '../player/quickActions';
+import { getOwn } from '../../../lib/getOwn';
+import type { Action, TypedAmounts, ActionChoice } from './action';
+import { mergeTypedAmount, NO_TYPED_AMOUNTS, createSingleChoice } from './action';
+
+type NodeTarget = Extract<ActionTarget, { of: 'node' }>;
+
+/** Parts per million. */
+const PPM_PER_PERCENT = 10_000;
+/** The largest clock drift that the engine accepts, in either direction. */
+const MAX_DRIFT_PERCENT = 50;
+const MAX_MS = 14_400_000;
+
+const getCommandTarget = ({ node, role }: NodeTarget): string => role ?? node;
+const getNodeView = (run: RunView, { node }: NodeTarget): NodeView => run.world.node(node);
+
+const pauseThen: Action<'node'> = {
+  id: 'pauseThen',
+  of: 'node',
+  labelKey: 'act.pauseThen',
+  choices: (run, subject, typed) => {
+    const { up, paused } = getNodeView(run, subject);
+    if (!up || paused) return [];
+    const node = getCommandTarget(subject);
+    const orders = (['timers', 'messages'] as const).map((first): ActionChoice => ({
+      id: first,
+      words: { key: `act.pauseThen.${first}` },
+      deed: { do: 'pause', node, resumeFirst: first },
+    }));
+    const spans = mergeTypedAmount([500], typed.ms, [0.001, MAX_MS]).map((forMs): ActionChoice => ({
+      id: `for${forMs}`,
+      words: { key: 'act.pauseThen.for', values: { ms: forMs } },
+      deed: { do: 'pause', node, forMs },
+    }));
+    return [...orders, ...spans];
+  },
+};
+
+/**
+ * Offered only if the algorithm uses connections. Otherwise a power loss is the same as a crash.
+ */
+const powerLoss: Action<'node'> = {
+  id: 'power',
+  of: 'node',
+  labelKey: 'act.power',
+  choices: (run, subject) =>
+    getNodeView(run, subject).up && usesConnections(run.algorithm)
+      ? createSingleChoice({ do: 'crash', node: getCommandTarget(subject), how: 'power' })
+      : [],
+};
+
+const wipe: Action<'node'> = {
+  id: 'wipe',
+  of: 'node',
+  labelKey: 'act.wipe',
+  choices: (_run, subject) => createSingleChoice({ do: 'wipe', node: getCommandTarget(subject) }),
+};
+
+/** Slows down, stalls or repairs the node's disk. */
+const disk: Action<'node'> = {
+  id: 'disk',
+  of: 'node',
+  labelKey: 'act.disk',
+  choices: (run, subject, { ms }) => {
+    const node = getCommandTarget(subject);
+    const { diskStuck } = getNodeView(run, subject);
+    const slow = mergeTypedAmount([200], ms, [0.001, MAX_MS]).map((writeMs): ActionChoice => ({
+      id: `slow ${writeMs}`,
+      words: { key: 'act.disk.slow', values: { ms: writeMs } },
+      deed: { do: 'set', disk: { node, writeMs } },
+    }));
+    const stuck: ActionChoice = {
+      id: diskStuck ? 'works' : 'stuck',
+      words: { key: diskStuck ? 'act.disk.works' : 'act.disk.stuck' },
+      deed: { do: 'set', disk: { node, stuck: !diskStuck } },
+    };
+    return [stuck, ...slow];
+  },
+};
+
+function getClockDriftChoices(run: RunView, subject: NodeTarget, percent: number | null): readonly ActionChoice[] {
+  const now = getNodeView(run, subject).clock?.ppm ?? 0;
+  const both = mergeTypedAmount([50, 10, 1], percent, [0.0001, MAX_DRIFT_PERCENT]);
+  const all = [...both, 0, ...[...both].reverse().map((value) => -value)];
+  return all
+    .filter((value) => Math.round(value * PPM_PER_PERCENT) !== now)
+    .map((value): ActionChoice => {
+      const direction = value === 0 ? 'right' : value > 0 ? 'fast' : 'slow';
+      return {
+        id: `rate ${value}`,
+        words: { key: `act.clockRate.${direction}`, values: { percent: Math.abs(value) } },
+        deed: { do: 'clock', node: getCommandTarget(subject), ppm: Math.round(value * PPM_PER_PERCENT) },
+      };
+    });
+}
+
+/** If the algorithm never reads the wall clock, the labels say that a jump has no effect. */
+function getClockJumpChoices(run: RunView, subject: NodeTarget, ms: number | null): readonly ActionChoice[] {
+  const idle = readsWallClock(run.algorithm, run.params) ? '' : '.idle';
+  const spans = mergeTypedAmount([50, 1000], ms, [0.001, MAX_MS]);
+  return [...spans, ...spans.map((value) => -value)].map((jumpMs): ActionChoice => ({
+    id: `jump ${jumpMs}`,
+    words: {
+      key: `act.clockJump.${jumpMs > 0 ? 'ahead' : 'back'}${idle}`,
+      values: { ms: Math.abs(jumpMs) },
+    },
+    deed: { do: 'clock', node: getCommandTarget(subject), jumpMs },
+  }));
+}
+
+const clock: Action<'node'> = {
+  id: 'clock',
+  of: 'node',
+  labelKey: 'act.clock',
+  choices: (run, subject, { percent, ms }) => [
+    ...getClockDriftChoices(run, subject, percent),
+    ...getClockJumpChoices(run, subject, ms),
+  ],
+};
+
+const fireTimer: Action<'node'> = {
+  id: 'fireTimer',
+  of: 'node',
+  labelKey: 'act.fireTimer',
+  choices: (run, subject) => {
+    const { up, paused, timers } = getNodeView(run, subject);
+    if (!up || paused) return [];
+    return (timers ?? []).map(({ name, key, dueUs }): ActionChoice => {
+      const word = run.algorithm.presentation.waits[name]?.word;
+      const inMs = Math.max(0, Math.round((dueUs - run.playhead.us) / 100) / 10);
+      return {
+        id: `${name} ${key}`,
+        words: {
+          key: key === '' ? 'act.fireTimer.one' : 'act.fireTimer.keyed',
+          values: { timer: word === undefined ? name : `@${word}`, key, ms: inMs },
+        },
+        deed: {
+          do: 'timeout',
+          node: getCommandTarget(subject),
+          timer: name,
+          ...(key !== '' && { key }),
+        },
+      };
+    });
+  },
+};
+
+const request: Action<'node'> = {
+  id: 'requestOf',
+  of: 'node',
+  labelKey: 'act.requestOf',
+  choices: (run, subject) => {
+    if (!acceptsClientRequests(run) || !getNodeView(run, subject).up) return [];
+    const node = getCommandTarget(subject);
+    const value = String(run.commands.length + 1);
+    return [
+      {
+        id: 'put',
+        words: { key: 'act.requestOf.put', values: { value } },
+        deed: { do: 'request', node, op: { put: ['x', value] } },
+      },
+      {
+        id: 'get',
+        words: { key: 'act.requestOf.get' },
+        deed: { do: 'request', node, op: { get: 'x' } },
+      },
+    ];
+  },
+};
+
+/** A one-way partition, which drops either all incoming or all outgoing messages. */
+const cutOneWay: Action<'node'> = {
+  id: 'cutOneWay',
+  of: 'node',
+  labelKey: 'act.cutOneWay',
+  choices: ({ world }, { node }) => {
+    const others = world.ids.filter((id) => id !== node);
+    const into = others.filter((id) => world.linked(id, node));
+    const out = others.filter((id) => world.linked(node, id));
+    const choices: ActionChoice[] = [];
+    if (into.length > 0) {
+      choices.push({
+        id: 'deaf',
+        words: { key: 'act.cutOneWay.deaf' },
+        deed: { do: 'cut', from: into, to: node, oneWay: true },
+      });
+    }
+    if (out.length > 0) {
+      choices.push({
+        id: 'mute',
+        words: { key: 'act.cutOneWay.mute' },
+        deed: { do: 'cut', from: node, to: out, oneWay: true },
+      });
+    }
+    return choices;
+  },
+};
+
+/** Algorithm-specific actions, such as transfer, resign or release. */
+const askNode: Action<'node'> = {
+  id: 'ask',
+  of: 'node',
+  labelKey: 'act.ask',
+  choices: (run, subject) => {
+    const node = getNodeView(run, subject);
+    if (!node.up) return [];
+    // Each kind of node, such as a service's clients, has its own actions.
+    const { kinds, candidates } = run.algorithm;
+    const kind = kinds[node.kind] ?? kinds[candidates];
+    const names = (kind?.order ?? []).flatMap((part) =>
+      Object.keys(kind?.parts[part]?.actions ?? {}),
+    );
+    const { aboutNodes = {} } = run.algorithm.presentation;
+    return names
+      .filter((action) => !(action in aboutNodes))
+      .map((action) => createNodeActionChoice(action, { do: 'act', node: getCommandTarget(subject), action }));
+  },
+};
+
+/** Asks the leader to add or remove this node, or to make it a voter. */
+const membership: Action<'node'> = {
+  id: 'membership',
+  of: 'node',
+  labelKey: 'act.membership',
+  choices: ({ algorithm, world }, { node }) =>
+    Object.entries(algorithm.presentation.aboutNodes ?? {})
+      .filter(([, applies]) => world.node(node).candidate && applies(world, node))
+      .map(([action]) => createNodeActionChoice(action, { do: 'act', node: 'leader', action, args: node })),
+};
+
+function createNodeActionChoice(action: string, deed: CommandAction): ActionChoice {
+  return {
+    id: action,
+    words: { key: 'act.ask.one', values: { action: `@action.${action}` } },
+    deed,
+  };
+}
+
+const linkTo: Action<'node'> = {
+  id: 'linkTo',
+  of: 'node',
+  labelKey: 'act.linkTo',
+  byKeys: ['linkTo'],
+  choices: ({ world }, { node, role }) =>
+    role !== undefined
+      ? []
+      : world.ids
+          .filter((id) => id !== node)
+          .map((other): ActionChoice => ({
+            id: other,
+            words: { key: 'act.linkTo.node', values: { node: other } },
+            opens: { of: 'link', from: node, to: other },
+          })),
+};
+
+/** Holds this node's events until the user chooses them. */
+const holdHere: Action<'node'> = {
+  id: 'holdHere',
+  of: 'node',
+  labelKey: 'act.holdHere',
+  choices: ({ world }, subject) =>
+    world.holding.length > 0 ? [] : createSingleChoice({ do: 'hold', nodes: getCommandTarget(subject) }),
+};
+
+const unhold: Action<'node'> = {
+  id: 'unholdHere',
+  of: 'node',
+  labelKey: 'act.unhold',
+  choices: ({ world }) => (world.holding.length > 0 ? createSingleChoice({ do: 'unhold' }) : []),
+};
+
+/** Lets the user move the node with the arrow keys. */
+const move: Action<'node'> = {
+  id: 'move',
+  of: 'node',
+  labelKey: 'act.move',
+  byKeys: ['move'],
+  choices: (_run, { node, role }) =>
+    role !== undefined ? [] : [{ id: '', words: null, views: { do: 'move', node } }],
+};
+
+const resetPosition: Action<'node'> = {
+  id: 'putBack',
+  of: 'node',
+  labelKey: 'act.putBack',
+  choices: (_run, { node, role }, _asked, positions) =>
+    role !== undefined || getOwn(positions, node) === undefined
+      ? []
+      : [{ id: '', words: null, views: { do: 'putBack', node } }],
+};
+
+export const NODE_ACTIONS: readonly Action<'node'>[] = [
+  linkTo,
+  cutOneWay,
+  fireTimer,
+  pauseThen,
+  clock,
+  powerLoss,
+  wipe,
+  disk,
+  request,
+  askNode,
+  membership,
+  holdHere,
+  unhold,
+  move,
+  resetPosition,
+];
+
+/**
+ * Finds a number in the text. It is a duration if followed by `ms` or `s`, and may otherwise be a
+ * percentage or a duration.
+ */
+export function parseTypedAmounts(text: string): TypedAmounts {
+  const found = /(?:^|\s)(\d+(?:\.\d{1,3})?)\s*(ms|s|%)?(?=\s|$)/i.exec(text);
+  if (found === null) return NO_TYPED_AMOUNTS;
+  const amount = Number(found[1]);
+  const unit = found[2]?.toLowerCase();
+  if (unit === 'ms' || unit === 's')
+    return { percent: null, ms: amount * (unit === 's' ? 1000 : 1) };
+  return { percent: amount, ms: amount };
+}

@@ -1,0 +1,73 @@
+/**
+ * Builds the command palette's entries for cluster actions: one for each choice of each action on
+ * each target. The query determines which links are included.
+ */
+import type { NodeId } from '../../../engine/protocol';
+import type { RunView } from '../../../session/types';
+import type { ActionTarget } from '../stores/actionMenuStore';
+import { findCurrentLeader } from '../player/quickActions';
+import type { AnyAction, ActionChoice, ManualPositions } from './action';
+import { getAvailableActions } from './clusterActions';
+import { parseTypedAmounts } from './nodeActions';
+
+export interface PaletteActionEntry {
+  readonly act: AnyAction;
+  readonly subject: ActionTarget;
+  readonly choice: ActionChoice;
+}
+
+/** In larger clusters, only the links of nodes named in the query are listed. */
+const MAX_NODES_FOR_ALL_LINKS = 5;
+const MAX_MESSAGES = 40;
+
+function getLinkTargets(ids: readonly NodeId[], named: readonly NodeId[]): readonly ActionTarget[] {
+  const included = named.length > 0 ? named : ids.length <= MAX_NODES_FOR_ALL_LINKS ? ids : [];
+  const found: ActionTarget[] = [];
+  ids.forEach((from, index) => {
+    for (const to of ids.slice(index + 1)) {
+      const [a, b] = [included.includes(from), included.includes(to)];
+      const fits = named.length > 1 ? a && b : a || b;
+      if (fits)
+        found.push(included.indexOf(to) >= 0 && named[0] === to ? createLinkTarget(to, from) : createLinkTarget(from, to));
+    }
+  });
+  return found;
+}
+
+const createLinkTarget = (from: NodeId, to: NodeId): ActionTarget => ({ of: 'link', from, to });
+
+/** Targets the node by its role. Returns an empty list if no node has the role. */
+function getRoleTargets(role: 'leader' | 'store-leader', node: NodeId | null): readonly ActionTarget[] {
+  return node === null ? [] : [{ of: 'node', node, role }];
+}
+
+/** Extracts the parts of a query that affect which entries exist: node names and a number. */
+export function parsePaletteQuery(query: string, ids: readonly NodeId[]) {
+  const words = query.toLowerCase().split(/[\s>–-]+/);
+  return { named: words.filter((word) => ids.includes(word)), asked: parseTypedAmounts(query) };
+}
+
+export function buildPaletteActionEntries(run: RunView, positions: ManualPositions, query: string): readonly PaletteActionEntry[] {
+  const { ids } = run.world;
+  const { named, asked } = parsePaletteQuery(query, ids);
+  const subjects: readonly ActionTarget[] = [
+    ...getRoleTargets('leader', findCurrentLeader(run.world)),
+    // The leader among the replicas of the coordination service.
+    ...getRoleTargets('store-leader', run.algorithm.storeLeader?.(run.world) ?? null),
+    ...ids.map((node): ActionTarget => ({ of: 'node', node })),
+    { of: 'network' },
+    ...getLinkTargets(ids, named),
+    ...run
+      .flights()
+      .slice(0, MAX_MESSAGES)
+      .map(({ sent }): ActionTarget => ({ of: 'message', sent })),
+  ];
+  return subjects.flatMap((subject) =>
+    getAvailableActions(run, positions, subject, true, asked).flatMap(({ act, choices }) =>
+      choices
+        // Links and dialogs have their own entries.
+        .filter((choice) => !('opens' in choice || 'sheet' in choice))
+        .map((choice): PaletteActionEntry => ({ act, subject, choice })),
+    ),
+  );
+}

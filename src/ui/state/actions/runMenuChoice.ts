@@ -1,0 +1,40 @@
+/** Runs a menu choice: issues a command, changes the view, or opens another menu or a dialog. */
+import type { ActionTarget } from '../stores/actionMenuStore';
+import { closeActionMenu, openActionMenu } from '../stores/actionMenuStore';
+import { pageStore } from '../stores/pageStore';
+import { selectNode } from '../stores/selectionStore';
+import type { App } from '../context/app';
+import { resetNodePosition, startKeyboardMove } from './keyboardMove';
+import type { RunStores } from '../stores/stores';
+import type { ActionChoice } from './action';
+
+export function runMenuChoice(app: App, choice: ActionChoice, byKey: boolean): void {
+  const { controls } = app;
+  if ('deed' in choice) {
+    closeActionMenu(app.stores.acts);
+    // After holding events, the user will want to choose the next one, so pause and open that
+    // panel.
+    if (choice.deed.do === 'hold') controls.pause();
+    controls.act(choice.deed);
+    if (choice.deed.do === 'hold') app.stores.view.setState({ panel: 'choosing' });
+  } else if ('views' in choice) {
+    closeActionMenu(app.stores.acts);
+    if (choice.views.do === 'move') startKeyboardMove(app, choice.views.node);
+    else resetNodePosition(app, choice.views.node);
+  } else if ('sheet' in choice) {
+    closeActionMenu(app.stores.acts);
+    pageStore.setState({ dialog: choice.sheet });
+  } else if ('opens' in choice) {
+    openActionMenu(app.stores.acts, choice.opens, byKey);
+  } else {
+    openNetworkSettings(app.stores, choice.rulesOf);
+  }
+}
+
+/** Opens the Network settings dialog for one link or for all links. */
+export function openNetworkSettings(stores: RunStores, subject: ActionTarget): void {
+  closeActionMenu(stores.acts);
+  selectNode(stores.selection, null);
+  stores.acts.setState({ rulesOf: subject });
+  pageStore.setState({ dialog: 'rules' });
+}

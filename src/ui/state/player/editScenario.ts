@@ -1,0 +1,112 @@
+/**
+ * Applies a change of seed, node count or algorithm to a scenario, and drops the settings that no
+ * longer fit. The user's commands are always dropped, because they belong to the original run.
+ */
+import { assumesFifo } from '../../../algorithms/registry';
+import { getCandidateIds, getCandidatePriorities } from '../../../scenario/nodeList';
+import type { NetworkConfig, NumberOrRange, Scenario } from '../../../scenario/types';
+
+/** The initial conditions of a run, other than its nodes and algorithm. */
+export interface RunSetup {
+  readonly crashedInbox: 'lost' | 'kept';
+  readonly writeMs: NumberOrRange;
+  readonly timers: 'fresh' | 'random';
+  readonly clocks: NonNullable<Scenario['clocks']>;
+}
+
+export interface ScenarioEdit {
+  readonly seed?: string;
+  readonly nodes?: number;
+  readonly algorithm?: string;
+  readonly setup?: RunSetup;
+}
+
+/** Settings that equal their default are omitted from the result. */
+function applySetup(scenario: Scenario, { crashedInbox, writeMs, timers, clocks }: RunSetup): Scenario {
+  const { crashedInbox: _inbox, ...network } = scenario.network ?? {};
+  const { timers: _timers, ...initial } = scenario.initial ?? {};
+  const { network: _network, disk: _disk, clocks: _clocks, initial: _initial, ...rest } = scenario;
+  const parts: Partial<Scenario> = omitEmpty({
+    network: crashedInbox === 'kept' ? { ...network, crashedInbox } : network,
+    disk: writeMs === 0 ? {} : { writeMs },
+    clocks,
+    initial: timers === 'random' ? { ...initial, timers } : initial,
+  });
+  return { ...rest, ...parts };
+}
+
+export function isNodeList(value: unknown): boolean {
+  return Array.isArray(value) && value.some((one) => typeof one === 'string');
+}
+
+type Nodes = Scenario['nodes'];
+
+/** True if priorities rise (1) or fall (-1) all along the list of nodes. */
+function isSorted(nodes: Nodes, direction: 1 | -1): boolean {
+  const all = getCandidatePriorities(nodes);
+  return all.slice(1).every((next, at) => Math.sign(next - (all[at] as number)) === direction);
+}
+
+/** Falling priorities, a ring's worst case, exist at every size. Any other order becomes the default. */
+function resize(nodes: Nodes, count: number): Nodes {
+  if (isSorted(nodes, 1) || !isSorted(nodes, -1)) return count;
+  return getCandidateIds(count).map((id, at) => ({ id, priority: count - at }));
+}
+
+/** True if `after` has the names and the priority order of `before`, whatever its size. */
+export function hasSameLayout(before: Nodes, after: Nodes): boolean {
+  if (before === after) return true;
+  const hasDefaultNames = getCandidateIds(before).every((id, at) => id === `n${at + 1}`);
+  return hasDefaultNames && (isSorted(before, 1) || isSorted(before, -1));
+}
+
+/**
+ * The network of a new cluster: no rules for single links, and FIFO channels if its algorithm assumes them.
+ * Resizing respects an explicit `fifo`.
+ */
+function createNetwork({ algorithm, network }: Scenario, nextAlgorithm = algorithm): NetworkConfig {
+  const { links: _links, ...rules } = network ?? {};
+  if (nextAlgorithm === algorithm) return assumesFifo(algorithm) ? { fifo: true, ...rules } : rules;
+  if (assumesFifo(nextAlgorithm)) return { ...rules, fifo: true };
+  const { fifo: _fifo, ...unordered } = rules;
+  return assumesFifo(algorithm) ? unordered : rules;
+}
+
+/** Parameters that list nodes become invalid when the nodes change. */
+function omitNodeListParams(params: Scenario['params'] = {}): NonNullable<Scenario['params']> {
+  return Object.fromEntries(Object.entries(params).filter(([, value]) => !isNodeList(value)));
+}
+
+export function editScenario(original: Scenario, { seed, nodes, algorithm, setup }: ScenarioEdit): Scenario {
+  const scenario = setup === undefined ? original : applySetup(original, setup);
+  const { v, params, workload, network, disk, clocks, initial, untilMs, shiftMs, commands } =
+    scenario;
+  const script = (commands ?? []).filter(({ origin }) => origin !== 'hand');
+  const sameNodes = nodes === undefined && algorithm === undefined;
+  const others: Omit<Scenario, 'v' | 'algorithm' | 'nodes'> = {
+    ...(seed === undefined ? omitEmpty({ seed: scenario.seed }) : { seed }),
+    ...(algorithm === undefined && omitEmpty({ params: sameNodes ? params : omitNodeListParams(params) })),
+    ...omitEmpty({ network: sameNodes ? network : createNetwork(scenario, algorithm), disk }),
+    // A new algorithm starts without a workload or a time limit.
+    ...(algorithm === undefined && omitEmpty({ workload, untilMs, shiftMs })),
+    // These settings refer to specific nodes, so they apply only to the same cluster.
+    ...(sameNodes && omitEmpty({ clocks, initial, commands: script })),
+  };
+  return {
+    v,
+    algorithm: algorithm ?? scenario.algorithm,
+    nodes: nodes === undefined ? scenario.nodes : resize(scenario.nodes, nodes),
+    ...others,
+  };
+}
+
+/** Removes undefined values, empty objects and empty arrays. */
+function omitEmpty<T extends object>(values: { [K in keyof T]: T[K] | undefined }): Partial<T> {
+  return Object.fromEntries(
+    Object.entries(values).filter(
+      ([, value]) =>
+        value !== undefined &&
+        (typeof value !== 'object' || value === null || Object.keys(value).length > 0),
+    ),
+  ) as Partial<T>;
+}

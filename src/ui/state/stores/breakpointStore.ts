@@ -1,0 +1,45 @@
+/**
+ * The breakpoints of a cluster view. They persist across runs while the page is open. A breakpoint
+ * that refers to something missing from the current run is ignored.
+ */
+import type { StoreApi } from 'zustand/vanilla';
+import { createStore } from 'zustand/vanilla';
+import type { EventCondition } from '../../../session/eventConditions';
+
+export interface Breakpoint {
+  readonly stop: EventCondition;
+  readonly on: boolean;
+  /** Only breakpoints added by the user can be removed. */
+  readonly isCustom: boolean;
+}
+
+export type BreakpointStore = StoreApi<{ readonly list: readonly Breakpoint[] }>;
+
+/** Starts empty, because the default breakpoints load with their dialog. */
+export function createBreakpointStore(): BreakpointStore {
+  return createStore(() => ({ list: [] }));
+}
+
+/** Two conditions have the same key if they have the same fields in the same order. */
+export const getBreakpointKey = (stop: EventCondition): string => JSON.stringify(stop);
+
+/** Adds an enabled breakpoint, or enables it if it already exists. */
+export function addBreakpoint(store: BreakpointStore, stop: EventCondition): void {
+  const key = getBreakpointKey(stop);
+  store.setState(({ list }) => {
+    const isKnown = list.some((one) => getBreakpointKey(one.stop) === key);
+    return isKnown
+      ? { list: list.map((one) => (getBreakpointKey(one.stop) === key ? { ...one, on: true } : one)) }
+      : { list: [...list, { stop, on: true, isCustom: true }] };
+  });
+}
+
+export function setBreakpointEnabled(store: BreakpointStore, stop: EventCondition, on: boolean): void {
+  store.setState(({ list }) => ({
+    list: list.map((one) => (one.stop === stop ? { ...one, on } : one)),
+  }));
+}
+
+export function removeBreakpoint(store: BreakpointStore, stop: EventCondition): void {
+  store.setState(({ list }) => ({ list: list.filter((one) => one.stop !== stop) }));
+}

@@ -1,0 +1,100 @@
+/**
+ * The bank, which moves money, and the database, which records paid invoices. Either can enforce
+ * fencing by rejecting tokens lower than the highest it has seen. The check and the effect are
+ * atomic, and the highest token survives a crash (Burrows 2006, 2.4; Kleppmann 2016).
+ */
+import type { ProtocolLayer } from '../../../engine/protocol';
+import { EMPTY_COUNTS, getCountAt, incrementCountAt } from '../../shared/chunkedCounts';
+import type { WithWorkloadParams } from '../../types';
+import { MESSAGES_TO_BANK, MESSAGES_TO_DATABASE, MESSAGES_TO_SERVERS } from './messages';
+import type {
+  BankContext,
+  BankState,
+  ChargeRequest,
+  DatabaseState,
+  LookupRequest,
+  MarkRequest,
+  PaymentsParams,
+  BankMessages,
+  DatabaseMessages,
+} from './types';
+
+/** True if the token is lower than the highest one seen. An equal token is accepted. */
+function isStaleToken(token: number | null, maxToken: number | null): boolean {
+  return token !== null && maxToken !== null && token < maxToken;
+}
+
+function getHigherToken(a: number | null, b: number | null): number | null {
+  if (a === null || b === null) return a ?? b;
+  return Math.max(a, b);
+}
+
+function onCharge(s: BankState, { invoice, token, key }: ChargeRequest, ctx: BankContext): void {
+  const { fence } = ctx.params.workload;
+  const { maxToken, charges } = s.stable;
+  // A known idempotency key always gets the saved result, regardless of the sender or its token.
+  const count = key === null ? null : getCountAt(charges, key - 1);
+  const isKnown = ctx.when('PB2', count !== null && count > 0, { count });
+  const isStale = fence === 'bank' && isStaleToken(token, maxToken);
+  if (!isKnown && ctx.when('PB1', isStale, { fence, token, maxToken })) {
+    s.refused = token;
+    s.refusals += 1;
+    ctx.reply({ type: 'ChargeReply', invoice, done: false });
+    return;
+  }
+  if (!isKnown) ctx.rule('PB3');
+  s.stable = {
+    maxToken: getHigherToken(maxToken, token),
+    charges: isKnown ? charges : incrementCountAt(charges, invoice - 1),
+  };
+  ctx.persist();
+  ctx.reply({ type: 'ChargeReply', invoice, done: true });
+}
+
+export const bankLayer: ProtocolLayer<BankState, BankMessages, never, WithWorkloadParams<PaymentsParams>> = {
+  plain: true,
+  messages: MESSAGES_TO_BANK,
+  sends: { ChargeReply: MESSAGES_TO_SERVERS.ChargeReply },
+  timers: [],
+  suspect: '',
+  init: () => ({ stable: { maxToken: null, charges: EMPTY_COUNTS }, refused: null, refusals: 0 }),
+  copyState: (s) => ({ ...s, stable: { ...s.stable } }),
+  onStart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
+  onRestart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
+  on: { Charge: onCharge },
+  timeouts: {},
+};
+
+function onLookup(s: DatabaseState, { invoice }: LookupRequest, ctx: BankContext): void {
+  ctx.rule('PD1');
+  ctx.reply({ type: 'LookupReply', invoice, paid: getCountAt(s.stable.paid, invoice - 1) > 0 });
+}
+
+function onMark(s: DatabaseState, { invoice, token }: MarkRequest, ctx: BankContext): void {
+  const { maxToken, paid } = s.stable;
+  const { fence } = ctx.params.workload;
+  const isStale = fence === 'database' && isStaleToken(token, maxToken);
+  if (ctx.when('PD2', isStale, { fence, token, maxToken })) {
+    s.refused = token;
+    ctx.reply({ type: 'MarkReply', invoice, done: false });
+    return;
+  }
+  ctx.rule('PD3');
+  s.stable = { maxToken: getHigherToken(maxToken, token), paid: incrementCountAt(paid, invoice - 1) };
+  ctx.persist();
+  ctx.reply({ type: 'MarkReply', invoice, done: true });
+}
+
+export const databaseLayer: ProtocolLayer<DatabaseState, DatabaseMessages, never, WithWorkloadParams<PaymentsParams>> = {
+  plain: true,
+  messages: MESSAGES_TO_DATABASE,
+  sends: { LookupReply: MESSAGES_TO_SERVERS.LookupReply, MarkReply: MESSAGES_TO_SERVERS.MarkReply },
+  timers: [],
+  suspect: '',
+  init: () => ({ stable: { maxToken: null, paid: EMPTY_COUNTS }, refused: null }),
+  copyState: (s) => ({ ...s, stable: { ...s.stable } }),
+  onStart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
+  onRestart: (_, ctx) => ctx.becomes('open', 'payments.opens'),
+  on: { Lookup: onLookup, Mark: onMark },
+  timeouts: {},
+};

@@ -1,0 +1,31 @@
+/**
+ * Message schemas for users and servers. Fields are listed in the order in which they are hashed.
+ */
+import { idOrNull } from '../../../lib/nullableFields';
+
+export const MESSAGES_TO_SERVERS = {
+  Write: { op: 'int', value: 'int' },
+  Read: { op: 'int' },
+  /**
+   * A leader asks the servers to follow it, in order to recover the latest value, renew its lease
+   * or confirm its leadership before a read.
+   */
+  Follow: { token: 'int', round: 'int' },
+  FollowReply: {
+    round: 'int',
+    /** The token from the Follow request. */
+    asked: 'int',
+    done: 'bool',
+    /** `token`, `seq` and `value` describe the sender's stored copy. */
+    token: 'int',
+    seq: 'int',
+    value: 'int',
+  },
+  Copy: { token: 'int', seq: 'int', value: 'int' },
+  CopyReply: { token: 'int', seq: 'int', done: 'bool' },
+} as const;
+export const MESSAGES_TO_USERS = {
+  WriteReply: { op: 'int' },
+  ReadReply: { op: 'int', value: 'int' },
+  Redirect: { op: 'int', leader: idOrNull },
+} as const;
